@@ -114,6 +114,7 @@ final class ClerkScenes {
 
     @Test
     @Check(id = "E3", title = "There is no leader for a long time, and then a different server leads", points = 3)
+    @AlsoRuns(stress = "KeyValueStress#serverOutages", schedules = 1, submitted = "clerk")
     void outage(RaftKeyValueSolution solution, Schedules schedules) {
         List<TryOutcome> failures = List.of(
                 TryOutcome.ELSEWHERE, TryOutcome.UNAVAILABLE, TryOutcome.UNKNOWN_DROPPED, TryOutcome.SILENT_DROPPED);

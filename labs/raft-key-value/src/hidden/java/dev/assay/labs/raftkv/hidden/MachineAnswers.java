@@ -79,6 +79,7 @@ final class MachineAnswers {
             hint = "Check apply() first. Then check that a snapshot has the value and version of every written key,"
                     + " whatever the strings contain, and that restore() leaves nothing of the earlier state.",
             hintFor = {"store"})
+    @AlsoRuns(stress = "KeyValueStress#largeStores", schedules = 1)
     void moves(RaftKeyValueSolution solution) {
         StateMachine<KeyCommand, KeyAnswer> source = solution.keyValues();
         StateMachine<KeyCommand, KeyAnswer> target = solution.keyValues();

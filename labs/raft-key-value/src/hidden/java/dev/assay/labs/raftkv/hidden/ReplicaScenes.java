@@ -46,6 +46,8 @@ final class ReplicaScenes {
             keeps = "It shows requests that are confused without any fault around them.")
     @AlsoRuns(stress = "KeyValueStress#replicas", schedules = 8, submitted = "replica")
     @AlsoRuns(stress = "KeyValueStress#store", schedules = 3, submitted = "replica")
+    @AlsoRuns(stress = "KeyValueStress#crowds", schedules = 1, submitted = "replica")
+    @AlsoRuns(stress = "KeyValueStress#costsAcrossTerms", schedules = 1, submitted = "replica")
     void crowd(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule).scrambleIds();
@@ -92,6 +94,7 @@ final class ReplicaScenes {
             title = "A leader steps down while requests wait, and later leads again",
             points = 7,
             keeps = "Under every seed a server leads twice, and inherits entries; others see that by chance.")
+    @AlsoRuns(stress = "KeyValueStress#comebacks", schedules = 1, submitted = "replica")
     void deposed(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (boolean hearsLeader : List.of(false, true)) {
@@ -140,6 +143,7 @@ final class ReplicaScenes {
             title = "A snapshot arrives that covers the indexes of waiting requests",
             points = 5,
             keeps = "Under every seed a snapshot covers a request that waits; others see that by chance.")
+    @AlsoRuns(stress = "KeyValueStress#comebacksFromSnapshots", schedules = 1, submitted = "replica")
     void overtaken(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule).judgeSnapshots();

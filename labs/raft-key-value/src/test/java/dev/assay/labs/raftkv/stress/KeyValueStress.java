@@ -55,6 +55,9 @@ final class KeyValueStress {
                         group.ask(server, client, new Plus(1 + random.nextInt(2)));
                     })
                     .run();
+            if (schedule.includes("bare majority")) {
+                group.executeWithBareMajority(schedule.stream("bare majority"), new Plus(1));
+            }
             group.settle(new Plus(1));
         });
     }
@@ -77,6 +80,9 @@ final class KeyValueStress {
                         group.ask(server, 1 + random.nextInt(3), command);
                     })
                     .run();
+            if (schedule.includes("bare majority")) {
+                group.executeWithBareMajority(schedule.stream("bare majority"), new Get("x"));
+            }
             group.settle(new Get("x"));
         });
     }
@@ -132,6 +138,52 @@ final class KeyValueStress {
             hintFor = {"truth"})
     void clerks(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomTries(solution, schedule).run());
+    }
+
+    @Test
+    @Check(id = "X7", title = "A leader steps down in every way while requests wait, and leads again")
+    void comebacks(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> Comebacks.run(solution, schedule, 2, 0, 1, 4));
+    }
+
+    @Test
+    @Check(id = "X8", title = "A replaced leader catches up from a snapshot, and leads again")
+    void comebacksFromSnapshots(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> Comebacks.run(solution, schedule, 35, 32));
+    }
+
+    @Test
+    @Check(id = "X9", title = "Up to 1,100 requests wait at once")
+    void crowds(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> Comebacks.runCrowds(solution, schedule));
+    }
+
+    @Test
+    @Check(id = "X10", title = "Replicas stay small and fast while leaders are replaced again and again")
+    @GradedIn(part = "A", others = true)
+    @GradedIn(
+            part = "D",
+            rules = {"log", "size", "speed"})
+    void costsAcrossTerms(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule);
+            Costs.requireBoundedMemoryAcrossTerms(group, Plus::new);
+            group.elect(0);
+            group.settle(new Plus(1));
+            Costs.requireSpeed(group, 2, Plus::new);
+        });
+    }
+
+    @Test
+    @Check(id = "X11", title = "Snapshots carry many keys, long texts and high versions")
+    void largeStores(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> LargeStores.run(solution, schedule));
+    }
+
+    @Test
+    @Check(id = "X12", title = "One server fails for a while, and then becomes the leader")
+    void serverOutages(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> ServerOutages.run(solution, schedule));
     }
 
     /** Three to five replicas of a machine that adds numbers. */

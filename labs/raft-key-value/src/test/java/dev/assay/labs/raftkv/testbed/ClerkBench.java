@@ -91,7 +91,8 @@ public final class ClerkBench {
         world.runUntil(() -> clients.stream().noneMatch(one -> one.state() == Request.State.RUNNING), PATIENCE_MILLIS);
         for (Request<?> client : clients) {
             if (client.state() == Request.State.RUNNING) {
-                throw Violation.of("pause", "The clerk slept indefinitely instead of retrying.");
+                String statement = "The clerk slept indefinitely instead of retrying.";
+                throw Violation.of("pause", statement, statement + world.waiting());
             }
             if (client.failure() != null) {
                 throw Violation.of(

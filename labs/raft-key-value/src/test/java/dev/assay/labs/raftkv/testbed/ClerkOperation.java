@@ -94,10 +94,13 @@ final class ClerkOperation {
     }
 
     void executed(KeyAnswer result) {
+        Situation.LATE_ATTEMPT.reachedIf(answer != null);
         hasWritten |= result.written();
     }
 
     void answered(KeyAnswer result) {
+        Situation.THOUSAND_ROUNDS.reachedIf(tries > 1_000 * lastTry.length);
+        Situation.REFUSED_AFTER_OWN_WRITE.reachedIf(hasWritten && !result.written());
         answer = result;
     }
 

@@ -18,6 +18,9 @@ import java.util.stream.IntStream;
 public final class Costs {
     private static final int REQUESTS = 600;
 
+    /** From here the terms soon pass 127, above which equal boxed numbers are different objects. */
+    private static final int FIRST_MEASURED_TERM = 75;
+
     private Costs() {}
 
     /**
@@ -54,13 +57,44 @@ public final class Costs {
         for (int number = 1; number <= 100; number++) {
             group.execute(leader, commands.apply(number));
         }
+        requireNoGrowth(group, () -> {
+            for (int number = 1; number <= REQUESTS; number++) {
+                group.ask((leader + 1) % group.size(), 0, commands.apply(number));
+                group.execute(leader, commands.apply(number));
+            }
+        });
+    }
+
+    /** Like {@link #requireBoundedMemory(ReplicaGroup, IntFunction)}, for requests whose leader S0 is replaced. */
+    public static <C, A> void requireBoundedMemoryAcrossTerms(ReplicaGroup<C, A> group, IntFunction<C> commands) {
+        group.boot();
+        while (group.process(0).status().term() < FIRST_MEASURED_TERM) {
+            group.replaceLeader(group.awaitLeader());
+            group.network().heal();
+        }
+        abandonRequests(group, REQUESTS / 2, commands);
+        requireNoGrowth(group, () -> abandonRequests(group, REQUESTS, commands));
+    }
+
+    private static <C, A> void abandonRequests(ReplicaGroup<C, A> group, int count, IntFunction<C> commands) {
+        int perTerm = 30;
+        for (int term = 0; term < count / perTerm; term++) {
+            int old = group.elect(0);
+            int next = group.replaceLeader(old);
+            IntStream.range(0, perTerm).forEach(number -> group.ask(old, 0, commands.apply(number)));
+            group.execute(next, commands.apply(term));
+            group.depose(old, next);
+        }
+        // A replica may forget a request only when a snapshot covers its index.
+        int leader = group.awaitLeader();
+        IntStream.range(0, 100).forEach(number -> group.execute(leader, commands.apply(number)));
+    }
+
+    private static void requireNoGrowth(ReplicaGroup<?, ?> group, Runnable requests) {
         long[] before = IntStream.range(0, group.size())
                 .mapToLong(id -> slots(group, id))
                 .toArray();
-        for (int number = 1; number <= REQUESTS; number++) {
-            group.ask((leader + 1) % group.size(), 0, commands.apply(number));
-            group.execute(leader, commands.apply(number));
-        }
+        requests.run();
         for (int id = 0; id < group.size(); id++) {
             long growth = slots(group, id) - before[id];
             if (growth >= REQUESTS) {

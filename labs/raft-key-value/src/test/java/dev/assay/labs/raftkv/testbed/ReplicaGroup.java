@@ -4,15 +4,19 @@ import dev.assay.exam.Submission;
 import dev.assay.kit.StateMachine;
 import dev.assay.labs.raftkv.RaftKeyValueSolution;
 import dev.assay.labs.raftkv.RaftReplica;
+import dev.assay.labs.raftkv.ReplyStatus;
 import dev.assay.labs.raftlog.RaftMessage;
 import dev.assay.labs.raftlog.RaftNode;
 import dev.assay.labs.raftlog.RaftSolution;
 import dev.assay.labs.raftlog.Role;
+import dev.assay.simulator.BareMajority;
 import dev.assay.simulator.Cluster;
 import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Network;
+import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Stall;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +89,7 @@ public final class ReplicaGroup<C, A> {
             });
         }
         world.watch(new ExecutionOrder<>(this));
+        world.watch(new ReplicaSituations(size, replies));
         world.watch(replies);
         world.showDisks(this::disk);
         world.showLogs(id -> {
@@ -187,13 +192,16 @@ public final class ReplicaGroup<C, A> {
     }
 
     private void awaitReply(ClientRequest<C, A> request) {
-        if (!world.runUntil(() -> request.reply != null, PATIENCE_MILLIS)) {
-            throw Violation.of(
-                    "reply",
-                    "A leader that reaches a majority did not reply to a request within 30 s.",
-                    "S" + request.server + " leads and reaches a majority, but request " + request.id
-                            + " has no reply after 30 s.");
-        }
+        Stall.requireProgress(world, () -> request.reply != null, PATIENCE_MILLIS, this::describe, () -> Violation.of(
+                "reply",
+                "A leader that reaches a majority did not reply to a request within 30 s.",
+                "S" + request.server + " leads and reaches a majority, but request " + request.id
+                        + " has no reply after 30 s."));
+    }
+
+    private String describe(int id) {
+        return (leads(id) ? "leads term " : "in term ") + process(id).status().term() + ", log up to index "
+                + lastIndex(id) + ", replica at index " + process(id).index();
     }
 
     // ------------------------------------------------------------------------------------------------------ leaders
@@ -229,6 +237,29 @@ public final class ReplicaGroup<C, A> {
     public int replaceLeader(int old) {
         network().isolate(old);
         return awaitLeader();
+    }
+
+    /**
+     * Replaces leaders until this server leads, without any command. All servers must run and be connected.
+     *
+     * @return the leader, which is another one if the server has lost 40 elections
+     */
+    public int elect(int wanted) {
+        int leader = awaitLeader();
+        for (int election = 0; election < 40 && leader != wanted; election++) {
+            replaceLeader(leader);
+            network().heal();
+            leader = awaitLeader();
+        }
+        return leader;
+    }
+
+    /** Ends the faults of a random smallest majority only, and requires that its leader answers a new command. */
+    public void executeWithBareMajority(RandomStream random, C command) {
+        BareMajority.draw(random, size()).establish(world, SETTLE_MILLIS);
+        ClientRequest<C, A> request = ask(awaitLeader(), 0, command);
+        awaitReply(request);
+        Situation.BARE_MAJORITY.reachedIf(request.is(ReplyStatus.DONE));
     }
 
     /** From now on a leader's entries reach its followers, and their answers are lost: nothing is committed. */

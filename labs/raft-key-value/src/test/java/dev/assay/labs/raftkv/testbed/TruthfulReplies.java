@@ -21,6 +21,11 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
 
     void arrives(ClientRequest<C, A> request) {
         waiting.add(request);
+        Situation.THOUSAND_WAITING.reachedIf(waiting.size() > 1_000);
+    }
+
+    boolean waitsAt(int server) {
+        return waiting.stream().anyMatch(request -> request.server == server);
     }
 
     /** The oldest request that waits at a running server. */
@@ -48,6 +53,7 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
                         "S" + id + " executed request " + request.id + ", to which S" + request.server
                                 + " had replied ELSEWHERE. That reply guarantees that it is never executed.");
             }
+            Situation.EXECUTED_AFTER_UNKNOWN.reachedIf(request.is(ReplyStatus.UNKNOWN));
             if (request.server == id) {
                 due.add(request);
             }
