@@ -305,6 +305,7 @@ final class Persistence {
     @AlsoRuns(stress = "ReplicationStress#follower", schedules = 15)
     @AlsoRuns(stress = "ReplicationStress#leader", schedules = 12)
     @AlsoRuns(stress = "ReplicationStress#faults", schedules = 3)
+    @AlsoRuns(stress = "ReplicationStress#catchUp", schedules = 1)
     void churnUnreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             LinkOptions links = schedule.stream("links").chance(500) ? LOSSY : REORDERING;

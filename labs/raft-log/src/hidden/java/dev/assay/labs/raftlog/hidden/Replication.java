@@ -1,5 +1,6 @@
 package dev.assay.labs.raftlog.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Feedback;
 import dev.assay.exam.Part;
@@ -172,6 +173,8 @@ final class Replication {
             points = 3,
             schedules = 8,
             keeps = "MIT's TestFailAgree, the plainest test of a follower that catches up")
+    @AlsoRuns(stress = "ReplicationStress#majorities", schedules = 3)
+    @AlsoRuns(stress = "ReplicationStress#sizes", schedules = 1)
     void catchUp(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();

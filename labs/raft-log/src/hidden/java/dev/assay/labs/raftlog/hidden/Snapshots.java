@@ -312,6 +312,8 @@ final class Snapshots {
     @AlsoRuns(stress = "ReplicationStress#follower", schedules = 15)
     @AlsoRuns(stress = "ReplicationStress#leader", schedules = 12)
     @AlsoRuns(stress = "ReplicationStress#faults", schedules = 3)
+    @AlsoRuns(stress = "ReplicationStress#snapshotTransfer", schedules = 2)
+    @AlsoRuns(stress = "ReplicationStress#snapshotMajorities", schedules = 5)
     void crashUnreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster =

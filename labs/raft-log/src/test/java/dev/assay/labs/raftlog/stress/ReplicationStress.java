@@ -10,6 +10,8 @@ import dev.assay.exam.play.ClientMoves;
 import dev.assay.labs.raftlog.HardState;
 import dev.assay.labs.raftlog.RaftNode;
 import dev.assay.labs.raftlog.RaftSolution;
+import dev.assay.labs.raftlog.testbed.Bench;
+import dev.assay.labs.raftlog.testbed.CheckedFollower;
 import dev.assay.labs.raftlog.testbed.Plays;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
 import dev.assay.labs.raftlog.testbed.Traffic;
@@ -18,6 +20,7 @@ import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.Plan;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.SituationLog;
 import dev.assay.simulator.Swarm;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -161,7 +164,7 @@ final class ReplicationStress {
         });
     }
 
-    private static void commitInPeace(RaftCluster cluster, int leader, String command, int times) {
+    static void commitInPeace(RaftCluster cluster, int leader, String command, int times) {
         for (int i = 0; i < times; i++) {
             cluster.submit(leader, command);
         }
@@ -197,5 +200,60 @@ final class ReplicationStress {
             cluster.boot().agree("two servers with different logs booted");
             traffic.requireFewRefusals();
         });
+    }
+
+    @Test
+    @Check(id = "X6", title = "One bare majority follows another, and messages of earlier terms arrive", schedules = 3)
+    void majorities(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> changeMajorities(solution, schedule, 0));
+    }
+
+    private static void changeMajorities(RaftSolution solution, Schedule schedule, int stateLength) {
+        new Majorities(solution, schedule.part("relay"), 5, stateLength).relay();
+        new Majorities(solution, schedule, Draw.oneOf(schedule.stream("size"), 3, 3, 4, 5, 5, 7), stateLength).rotate();
+    }
+
+    @Test
+    @Check(id = "X7", title = "Logs and commands of very different lengths are replicated")
+    void sizes(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> SituationLog.everyCase(List.of(17, 140, 1_100), size -> {
+            RandomStream random = schedule.stream("sizes", size);
+            long[] newer = new long[schedule.size("entries", size)];
+            long[] older = new long[newer.length / 2];
+            int shared = Draw.scaled(random, 0, older.length / 2);
+            Arrays.setAll(newer, i -> i < shared ? 1 : 200);
+            Arrays.setAll(older, i -> i < shared ? 1 : 2 + 12L * i / older.length);
+            HardState state = new HardState(200, RaftNode.NONE);
+            new CheckedFollower(new Bench(solution, 3, schedule, state, older))
+                    .send(1, Bench.append(200, 0, 0, newer.length, newer));
+
+            RaftCluster cluster = new RaftCluster(solution, 3, schedule).disk(0, state, newer).disk(1, state, older);
+            Operator operator = new Operator(cluster, random);
+            int leader = operator.connect(0, 1).commit(1).awaitLeader();
+            // The shortest log gets the longest command and the largest burst.
+            for (String command : List.of(" ", "noop", "x".repeat(1_200_000 / size))) {
+                cluster.submit(leader, command);
+            }
+            operator.commit(1).connect(1, 2).commit(1).commit(schedule.size("burst", 2_400 / size));
+        }));
+    }
+
+    @Test
+    @Check(id = "X8", title = "A follower's catch-up is interrupted after each message")
+    void catchUp(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> CatchUp.sweep(solution, schedule, 0));
+    }
+
+    @Test
+    @Check(id = "X9", title = "The transfer of a snapshot is interrupted after each message")
+    void snapshotTransfer(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> CatchUp.sweep(solution, schedule, CatchUp.findStateLength(solution, schedule)));
+    }
+
+    @Test
+    @Check(id = "X10", title = "Snapshots are passed on from one bare majority to the next", schedules = 3)
+    void snapshotMajorities(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(
+                schedule -> changeMajorities(solution, schedule, Draw.scaled(schedule.stream("state"), 32, 160)));
     }
 }

@@ -110,7 +110,7 @@ public final class CheckedFollower {
                     disk.lastLogIndex() < last
                             ? "A follower's log lacked entries that it had to keep or append."
                             : "A follower's log had entries that it had to delete or refuse.",
-                    "After " + event + ", S0's log ends with entry " + disk.lastLogIndex()
+                    "After " + describe(event) + ", S0's log ends with entry " + disk.lastLogIndex()
                             + "; it should end with entry " + last + ".");
         }
         for (long index = disk.firstLogIndex(); index <= last; index++) {
@@ -118,7 +118,7 @@ public final class CheckedFollower {
                 throw Violation.of(
                         "log",
                         "A follower's log had a different entry than its leader's requests require.",
-                        "After " + event + ", entry " + index + " of S0 is " + disk.entry(index) + "; it should be "
+                        "After " + describe(event) + ", entry " + index + " of S0 is " + disk.entry(index) + "; it should be "
                                 + log.get(index) + ".");
             }
         }
@@ -129,15 +129,22 @@ public final class CheckedFollower {
                     actual < committed
                             ? "A follower's commitIndex was lower than its snapshot or its leader's request shows."
                             : "A follower's commitIndex was higher than its snapshot or its leader's request shows.",
-                    "After " + event + ", S0's commitIndex is " + actual + "; it should be " + committed + ".");
+                    "After " + describe(event) + ", S0's commitIndex is " + actual + "; it should be " + committed + ".");
         }
         if (bench.cluster().applied(0) != committed) {
             throw Violation.of(
                     "apply",
                     "A follower's state machine did not have exactly the committed entries after 20 ms.",
-                    "After " + event + ", S0 has applied or restored "
+                    "After " + describe(event) + ", S0 has applied or restored "
                             + bench.cluster().applied(0) + " entries; it should be the " + committed
                             + " committed ones.");
         }
+    }
+
+    private static String describe(Object event) {
+        return event instanceof AppendEntries request && request.entries().size() > 10
+                ? "an AppendEntries of term " + request.term() + " with " + request.entries().size()
+                        + " entries after index " + request.prevLogIndex() + " and leaderCommit " + request.leaderCommit()
+                : event.toString();
     }
 }

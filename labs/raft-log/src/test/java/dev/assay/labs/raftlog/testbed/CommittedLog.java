@@ -35,6 +35,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
     /** The term in which a server was last seen to lead, or -1. */
     private final long[] ledTerm;
 
+    private int stateLength;
+
     CommittedLog(RaftCluster cluster) {
         this.cluster = cluster;
         this.commitIndex = new long[cluster.size()];
@@ -54,7 +56,24 @@ final class CommittedLog implements Monitor<RaftMessage> {
 
     /** The state of a state machine that was given all committed entries up to one. */
     String stateAfter(long index) {
-        return index + " commands, " + Long.toHexString(states.get((int) index));
+        long hash = states.get((int) index);
+        StringBuilder state = new StringBuilder(index + " commands, " + Long.toHexString(hash));
+        int length = Math.max(state.length(), stateLength);
+        while (state.length() < length) {
+            state.append(Long.toHexString(Mix.mix(hash, state.length())));
+        }
+        return state.substring(0, length);
+    }
+
+    void stateLength(int characters) {
+        stateLength = characters;
+    }
+
+    private static String quoted(String text) {
+        return text.length() <= 100
+                ? '"' + text + '"'
+                : '"' + text.substring(0, 40) + "..." + text.substring(text.length() - 20) + "\" (" + text.length()
+                        + " characters)";
     }
 
     @Override
@@ -148,8 +167,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
             throw Violation.of(
                     "M11",
                     "A server saved or restored a snapshot whose state is not the state after its last entry.",
-                    "S" + id + " has a snapshot of entry " + index + " with the state \"" + snapshot.state()
-                            + "\", but the state after that entry is \"" + stateAfter(index) + "\".");
+                    "S" + id + " has a snapshot of entry " + index + " with the state " + quoted(snapshot.state())
+                            + ", but the state after that entry is " + quoted(stateAfter(index)) + ".");
         }
     }
 

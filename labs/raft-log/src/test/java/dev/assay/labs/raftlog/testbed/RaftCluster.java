@@ -56,6 +56,7 @@ public final class RaftCluster {
     private final StateMachines machines;
     private final CommittedLog committed;
     private final LogMatching matching;
+    private final Exchanges exchanges;
     /** For each server, the index of the last call of compact since its boot. */
     private final long[] compacted;
 
@@ -94,6 +95,8 @@ public final class RaftCluster {
             world.watch(committed);
         }
         world.watch(machines);
+        this.exchanges = new Exchanges(this, schedule);
+        world.watch(exchanges);
     }
 
     /** A cluster in which it is not judged what is committed, for its majority is not always one of all servers. */
@@ -152,6 +155,12 @@ public final class RaftCluster {
     /** Whenever a state machine has been given so many more entries, it brings its state to its server. */
     public RaftCluster compactEvery(int entries) {
         machines.compactEvery(entries);
+        return this;
+    }
+
+    /** Pads the states that {@code compact} receives to at least this many characters. */
+    public RaftCluster stateLength(int characters) {
+        committed.stateLength(characters);
         return this;
     }
 
@@ -378,12 +387,21 @@ public final class RaftCluster {
         }
     }
 
-    private String progressOf(int... group) {
+    /** Describes how far the running servers of a group are, and which followers their leader waits for. */
+    public String progressOf(int... group) {
+        int leader = leaderAmong(group);
+        String waiting = leader == RaftNode.NONE
+                ? " None of them leads."
+                : IntStream.of(group)
+                        .filter(id -> !disks[id].covers(
+                                disks[leader].lastLogIndex(), disks[leader].termAt(disks[leader].lastLogIndex())))
+                        .mapToObj(id -> " " + exchanges.describe(leader, id))
+                        .collect(Collectors.joining());
         return IntStream.of(group)
                 .filter(id -> statuses[id] != null)
                 .mapToObj(id -> "S" + id + " has " + disks[id].lastLogIndex() + " entries, "
                         + statuses[id].commitIndex() + " committed and " + applied(id) + " applied.")
-                .collect(Collectors.joining(" "));
+                .collect(Collectors.joining(" ", "", waiting));
     }
 
     /** Whether the state machines of a group know an entry. */
@@ -404,6 +422,16 @@ public final class RaftCluster {
                 compact(id, index, state);
             }
         });
+    }
+
+    /** Offers running servers the states after their last two applied entries, since a server may lag one call behind. */
+    public void compactApplied(int... ids) {
+        for (int id : ids) {
+            long last = applied(id);
+            for (long index = Math.max(compacted[id] + 1, last - 1); index <= last; index++) {
+                compact(id, index, committed.stateAfter(index));
+            }
+        }
     }
 
     /** Gives a running server the state after an entry that it has applied. */

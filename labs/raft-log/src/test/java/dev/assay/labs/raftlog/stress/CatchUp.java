@@ -1,0 +1,208 @@
+package dev.assay.labs.raftlog.stress;
+
+import dev.assay.labs.raftlog.InstallSnapshot;
+import dev.assay.labs.raftlog.RaftMessage;
+import dev.assay.labs.raftlog.RaftSolution;
+import dev.assay.labs.raftlog.testbed.RaftCluster;
+import dev.assay.labs.raftlog.testbed.Situation;
+import dev.assay.simulator.Monitor;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.SentMessages.Sent;
+import dev.assay.simulator.SituationLog;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** One of three servers falls behind. Its catch-up is interrupted, and then the cluster cannot commit without it. */
+final class CatchUp implements Monitor<RaftMessage> {
+    private static final int MAX_MESSAGES = 10;
+    private static final int MAX_STATE_LENGTH = 20_480;
+
+    private enum Interruption {
+        FOLLOWER_RESTARTS,
+        FOLLOWER_CRASHES_IN_HANDLER,
+        MESSAGES_ARE_LOST,
+        MESSAGES_ARE_REPEATED,
+        LEADER_MOVES_ON,
+        LEADER_RESTARTS,
+        LEADER_IS_REELECTED,
+        LEADER_IS_REPLACED
+    }
+
+    private final RaftCluster cluster;
+    private final RandomStream random;
+    private final Operator operator;
+    private final boolean hasSnapshots;
+    private final int follower;
+    private final int third;
+    private int leader;
+    /** The requests and answers of the catch-up that have arrived. */
+    private int messages;
+
+    private int answers;
+    /** The length of the longest piece that did not end a snapshot, or 0. */
+    private int pieceLength;
+
+    /** Leaves the follower down and behind. With a {@code stateLength} of 0, no log is compacted. */
+    private CatchUp(RaftSolution solution, Schedule schedule, int stateLength) {
+        random = schedule.stream("catch-up");
+        hasSnapshots = stateLength > 0;
+        cluster = new RaftCluster(solution, 3, schedule).stateLength(stateLength);
+        operator = new Operator(cluster, random);
+        if (random.chance(500)) {
+            operator.commit(2);
+            compact(cluster.everybody());
+        }
+        follower = (operator.awaitLeader() + random.nextInt(3)) % 3;
+        int[] others = cluster.allBut(follower);
+        operator.connect(others).submit(follower, random.nextInt(8)); // A former leader keeps conflicting entries.
+        cluster.world().crash(follower);
+        operator.commit(3);
+        compact(others);
+        leader = operator.commit(random.nextInt(2)).awaitLeader();
+        third = cluster.allBut(leader, follower)[0];
+        cluster.world().watch(this);
+    }
+
+    /**
+     * Transfers ever longer snapshots until the solution splits one, and returns a length that takes three pieces. A fixed
+     * length would never split large pieces, or be too expensive for small ones.
+     */
+    static int findStateLength(RaftSolution solution, Schedule schedule) {
+        for (int length = 80; length <= MAX_STATE_LENGTH; length *= 16) {
+            CatchUp run = new CatchUp(solution, schedule.part("length", length), length);
+            run.finish();
+            if (run.pieceLength > 0) {
+                return 3 * run.pieceLength;
+            }
+        }
+        return 32;
+    }
+
+    /** Tries each interruption after each message of a catch-up, and two long outages. */
+    static void sweep(RaftSolution solution, Schedule schedule, int stateLength) {
+        SituationLog.everyCase(List.of(Interruption.values()), interruption -> {
+            boolean isBehind = true;
+            for (int count = 0; isBehind && count <= MAX_MESSAGES; count++) {
+                // The last piece is full in some runs, and shorter in others.
+                int length = Math.max(0, stateLength - count % 3);
+                CatchUp run = new CatchUp(solution, schedule.part(interruption.name(), count), length);
+                isBehind = run.begin(count) || count < 2;
+                run.interrupt(interruption);
+                run.finish();
+            }
+        });
+        SituationLog.everyCase(
+                List.of(false, true), isDown -> new CatchUp(solution, schedule, stateLength).longOutage(isDown));
+    }
+
+    /** Boots the follower, and lets so many messages arrive. Returns whether it is still behind. */
+    private boolean begin(int count) {
+        operator.connect(cluster.everybody());
+        cluster.world().runUntil(() -> messages >= count, 2_000);
+        return cluster.applied(follower) < cluster.committed();
+    }
+
+    private void interrupt(Interruption interruption) {
+        boolean needsSnapshot = cluster.applied(follower) < cluster.disk(leader).snapshot().index();
+        switch (interruption) {
+            case FOLLOWER_RESTARTS -> {
+                Situation.CRASH_BEFORE_SNAPSHOT.reachedIf(needsSnapshot);
+                cluster.world().crash(follower);
+            }
+            case FOLLOWER_CRASHES_IN_HANDLER -> {
+                cluster.world().crashInNextHandler(follower, random.nextInt(4));
+                cluster.world().runUntil(() -> !cluster.world().isAlive(follower), 2_000);
+            }
+            case MESSAGES_ARE_LOST -> {
+                cluster.network().isolate(follower);
+                cluster.runFor(Operator.ANSWER_MILLIS);
+            }
+            case MESSAGES_ARE_REPEATED -> operator.deliverLate(operator.oldMessages(), leader);
+            case LEADER_MOVES_ON -> {
+                Situation.NEWER_SNAPSHOT.reachedIf(needsSnapshot);
+                List<Sent<RaftMessage>> old = operator.oldMessages();
+                moveOn();
+                operator.connect(leader, follower).deliverLate(old, leader);
+            }
+            case LEADER_RESTARTS -> {
+                cluster.world().crash(leader);
+                elect(leader);
+            }
+            case LEADER_IS_REELECTED -> {
+                IntStream.of(cluster.everybody()).forEach(cluster.network()::isolate);
+                operator.submit(leader, 1); // With the longer log, only the leader can win.
+                cluster.world().runUntil(() -> term(follower) > term(leader), 2_000);
+                elect(leader);
+            }
+            case LEADER_IS_REPLACED -> {
+                if (random.chance(500)) {
+                    moveOn();
+                }
+                elect(third);
+            }
+        }
+    }
+
+    /** The leader commits and compacts without the follower, if possible before that one campaigns. */
+    private void moveOn() {
+        operator.connect(leader, third).submit(leader, 2);
+        cluster.world().runUntil(() -> cluster.applied(leader) == cluster.disk(leader).lastLogIndex(), 1_000);
+        compact(leader, third);
+    }
+
+    /** Messages of the old term arrive right after the election, and again after the follower's next answer. */
+    private void elect(int candidate) {
+        List<Sent<RaftMessage>> old = operator.oldMessages();
+        leader = candidate;
+        operator.connect(leader, follower).awaitLeader();
+        operator.deliverLate(old, leader);
+        int before = answers;
+        cluster.world().runUntil(() -> answers > before, 300);
+        operator.deliverLate(old, leader);
+    }
+
+    /** The follower is down, or its answers are lost. Neither makes it campaign, so the leader keeps its state. */
+    private void longOutage(boolean isDown) {
+        long term = term(leader);
+        if (!isDown) {
+            begin(1);
+            cluster.network().cut(follower, leader);
+        }
+        cluster.runFor(isDown ? 32_000 : 6_000);
+        operator.submit(leader, 20);
+        cluster.runFor(300);
+        Situation.LONG_OUTAGE.reachedIf(isDown && term(leader) == term);
+        finish();
+        if (isDown) {
+            operator.requireHealthy();
+        }
+    }
+
+    private void finish() {
+        long commands = cluster.disk(leader).lastLogIndex();
+        boolean isBehind = cluster.disk(follower).lastLogIndex() < commands;
+        operator.connect(leader, follower).awaitCatchUp();
+        Situation.IDLE_CATCH_UP.reachedIf(isBehind && cluster.disk(leader).lastLogIndex() == commands);
+        operator.commit(1);
+    }
+
+    private long term(int id) {
+        return cluster.disk(id).hardState().term();
+    }
+
+    private void compact(int... ids) {
+        if (hasSnapshots) {
+            cluster.compactApplied(ids);
+        }
+    }
+
+    @Override
+    public void delivered(int from, int to, RaftMessage message) {
+        messages += from == follower || to == follower ? 1 : 0;
+        answers += from == follower ? 1 : 0;
+        if (message instanceof InstallSnapshot piece && !piece.done() && piece.data() != null) {
+            pieceLength = Math.max(pieceLength, piece.data().length());
+        }
+    }
+}
