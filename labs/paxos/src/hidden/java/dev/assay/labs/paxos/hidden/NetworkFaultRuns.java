@@ -1,5 +1,6 @@
 package dev.assay.labs.paxos.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -158,6 +159,7 @@ final class NetworkFaultRuns {
             id = "B4",
             title = "A server that has missed 200 slots catches up, as a follower or as the leader",
             points = 4)
+    @AlsoRuns(stress = "PaxosStress#backlog", schedules = 1)
     void longAbsenceIsRepaired(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, 3, schedule);
@@ -202,6 +204,7 @@ final class NetworkFaultRuns {
             title = "The cluster recovers from lost messages in every phase",
             points = 3,
             keeps = "It loses each kind of message on purpose, under a leader that stays.")
+    @AlsoRuns(stress = "PaxosStress#depositions", schedules = 2)
     void lostMessagesAreRepeated(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, 3, schedule);

@@ -4,12 +4,15 @@ import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.paxos.PaxosSolution;
+import dev.assay.labs.paxos.testbed.Absences;
 import dev.assay.labs.paxos.testbed.Churn;
+import dev.assay.labs.paxos.testbed.Depositions;
 import dev.assay.labs.paxos.testbed.PaxosCluster;
 import dev.assay.labs.paxos.testbed.SteadyState;
 import dev.assay.labs.paxos.testbed.Steering;
 import dev.assay.labs.paxos.testbed.Takeovers;
 import dev.assay.labs.paxos.testbed.Workloads;
+import dev.assay.simulator.BareMajority;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -105,6 +108,53 @@ final class PaxosStress {
             leaders.propose(repeated).propose().propose(repeated);
             leaders.campaign(ids.getLast(), witness).reachOnly(witness).propose();
             unanswered.awaitRecovery("the faults ended");
+        });
+    }
+
+    @Test
+    @Check(id = "X6", title = "Two leaders or candidates are overtaken by a server that then fails", schedules = 2)
+    void depositions(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> Depositions.sweep(solution, schedule));
+    }
+
+    @Test
+    @Check(id = "X7", title = "Two servers miss hundreds of slots, and are then needed for a majority")
+    void backlog(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule ->
+                new Absences(new PaxosCluster(solution, 5, schedule), schedule).runBacklog(schedule.size("slots", 270)));
+    }
+
+    @Test
+    @Check(id = "X8", title = "After a few faults, only a bare majority is left", schedules = 8)
+    void bareMajority(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("majority");
+            PaxosCluster cluster = new PaxosCluster(solution, Draw.oneOf(random, 3, 3, 3, 4, 5), schedule);
+            if (random.chance(300)) {
+                new Churn(cluster, schedule).run(4 + random.nextInt(8));
+            } else {
+                new Takeovers(cluster, schedule).run(2 + random.nextInt(3));
+            }
+            cluster.awaitBareMajority(BareMajority.draw(random, cluster.size()));
+            recover(cluster);
+
+            PaxosCluster interrupted = new PaxosCluster(solution, 3, schedule.part("absence"));
+            new Absences(interrupted, schedule).runShort();
+            interrupted.awaitGarbageCollection("the faults ended");
+        });
+    }
+
+    @Test
+    @Check(id = "X9", title = "A cluster recovers from interrupted catch-ups and from long outages")
+    void outages(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Absences.sweepCatchUp(solution, schedule);
+            PaxosCluster cluster = new PaxosCluster(solution, 3, schedule);
+            new Absences(cluster, schedule).runLong();
+            cluster.awaitGarbageCollection("the faults ended");
+            SteadyState steady = new SteadyState(cluster, "the faults ended");
+            steady.requireFewMessages(2);
+            steady.requireQuickDecisions(50);
         });
     }
 }

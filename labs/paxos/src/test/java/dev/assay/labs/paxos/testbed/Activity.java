@@ -11,7 +11,18 @@ final class Activity implements Monitor<Record> {
     private final Map<Ballot, BitSet> promisedBy = new HashMap<>();
     private final Map<String, Integer> voteCounts = new HashMap<>();
     private final Map<String, BitSet> appliedBy = new HashMap<>();
+    private final long[] deliveries;
     private long messages;
+
+    Activity(int size) {
+        deliveries = new long[size];
+    }
+
+    @Override
+    public void delivered(int from, int to, Record message) {
+        deliveries[from]++;
+        deliveries[to]++;
+    }
 
     @Override
     public void sent(int from, int to, Record message) {
@@ -27,6 +38,11 @@ final class Activity implements Monitor<Record> {
         } else if (effect instanceof DiskWrite.Apply apply) {
             appliedBy.computeIfAbsent(apply.command(), command -> new BitSet()).set(id);
         }
+    }
+
+    /** How many messages from or to a server have arrived. */
+    long deliveries(int id) {
+        return deliveries[id];
     }
 
     long messages() {

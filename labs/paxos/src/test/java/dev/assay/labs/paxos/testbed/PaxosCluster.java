@@ -4,6 +4,8 @@ import dev.assay.labs.paxos.Ballot;
 import dev.assay.labs.paxos.PaxosContext;
 import dev.assay.labs.paxos.PaxosNode;
 import dev.assay.labs.paxos.PaxosSolution;
+import dev.assay.labs.paxos.Vote;
+import dev.assay.simulator.BareMajority;
 import dev.assay.simulator.Cluster;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.LinkOptions;
@@ -41,13 +43,14 @@ public final class PaxosCluster {
     private final Cluster<Record, PaxosNode, PaxosContext> world;
     private final Disk[] disks;
     private final SafetyRules rules;
-    private final Activity activity = new Activity();
+    private final Activity activity;
     private final List<String> issued = new ArrayList<>();
 
     /** Boots a cluster of 1 to 7 servers with empty disks, on a reliable network with delays of 1 to 10 ms. */
     public PaxosCluster(PaxosSolution solution, int size, Schedule schedule) {
         disks = IntStream.range(0, size).mapToObj(id -> new Disk()).toArray(Disk[]::new);
         rules = new SafetyRules(size);
+        activity = new Activity(size);
         world = new Cluster<>(new Cluster.Setup<>(
                 size,
                 id -> solution.server(),
@@ -210,14 +213,13 @@ public final class PaxosCluster {
                                         limitMillis,
                                         after,
                                         (hasVote ? "A" : "No") + " connected server has a vote for it.",
-                                        describe(group)))
+                                        describeStall(group)))
                 .withHint(hasVote ? NOT_CHOSEN_HINT : NOT_PROPOSED_HINT);
     }
 
     /** Requires that the members of a connected majority apply what any of them has applied, without a new command. */
     public void awaitCatchUp(String after, int... group) {
-        long target =
-                IntStream.of(group).mapToLong(id -> disks[id].applied()).max().orElseThrow();
+        long target = appliedByAny(group);
         long limit = timeLimitMillis(group);
         awaitLearning(after, group, id -> disks[id].applied() >= target, limit, limit);
     }
@@ -231,7 +233,7 @@ public final class PaxosCluster {
                             after,
                             "."),
                     "S%d must apply what another server has applied, but has not caught up within %,d ms after %s. %s"
-                            .formatted(firstExcept(group, hasLearned), limitMillis, after, describe(group)));
+                            .formatted(firstExcept(group, hasLearned), limitMillis, after, describeStall(group)));
         }
     }
 
@@ -259,12 +261,48 @@ public final class PaxosCluster {
         LinkOptions faulty = network().options();
         network().options(LinkOptions.LAN);
         world.calm();
-        world.runFor(Math.ceilDiv(faulty.delayMaxMicros() + faulty.duplicateLagMaxMicros(), 1_000)
-                + faulty.straggleMillis());
+        world.runFor(longestDelayMillis(faulty));
         awaitCatchUp(after, everybody());
         newCommand();
         awaitAgreement(
                 after, issued.subList(Math.max(0, issued.size() - AWAITED_COMMANDS), issued.size()), everybody());
+    }
+
+    /**
+     * Crashes all servers outside a majority, and ends the faults within it. The members must then catch up, apply recent
+     * commands that no server has applied, and apply a new one. Each step could repair a stall of the one before.
+     */
+    public void awaitBareMajority(BareMajority majority) {
+        String after = "only a bare majority was left";
+        int[] group = majority.members().stream().mapToInt(Integer::intValue).toArray();
+        IntStream.range(0, size()).filter(id -> !majority.members().contains(id)).forEach(world::crash);
+        Situation.TWO_LEADERS.reachedIf(IntStream.of(group).filter(this::leads).count() > 1);
+        majority.establish(world, longestDelayMillis(network().options()));
+        int owner = highestPromise(group).server();
+        Situation.ORPHANED_BALLOT.reachedIf(owner >= 0 && !majority.members().contains(owner));
+        Situation.IDLE_CATCH_UP.reachedIf(appliedByAll(group) < appliedByAny(group));
+        Situation.LOST_DECISION.reachedIf(appliedByAny(group) < appliedByAny(everybody()));
+        awaitCatchUp(after, group);
+        List<String> waiting = issued.reversed().stream()
+                .filter(command -> activity.votes(command) > 0 && !activity.isApplied(command))
+                .limit(AWAITED_COMMANDS)
+                .toList();
+        Situation.RETRIED_COMMAND.reachedIf(!waiting.isEmpty());
+        awaitAgreement(after, waiting, group);
+        awaitAgreement(after, group);
+    }
+
+    /** Whether a server runs and believes that it leads. No rule depends on the answer. */
+    boolean leads(int id) {
+        return world.isAlive(id) && world.ask(id, PaxosNode::isLeader);
+    }
+
+    private static long longestDelayMillis(LinkOptions links) {
+        return Math.ceilDiv(links.delayMaxMicros() + links.duplicateLagMaxMicros(), 1_000) + links.straggleMillis();
+    }
+
+    private long appliedByAny(int[] group) {
+        return IntStream.of(group).mapToLong(id -> disks[id].applied()).max().orElseThrow();
     }
 
     private long timeLimitMillis(int[] group) {
@@ -292,5 +330,18 @@ public final class PaxosCluster {
                                 .formatted(id, disks[id].promised(), disks[id].applied()))
                         .toList()
                 + ".";
+    }
+
+    private String describeStall(int[] group) {
+        return describe(group)
+                + String.join("", IntStream.of(group).filter(world::isAlive).mapToObj(this::waiting).toList());
+    }
+
+    private String waiting(int id) {
+        long slot = disks[id].applied() + 1;
+        Vote vote = disks[id].votes(slot).get(slot);
+        return " S" + id + (leads(id) ? " leads and" : "") + " waits for slot " + slot
+                + (vote == null ? "" : ", where it voted in ballot " + vote.ballot())
+                + (world.runningTimers(id).isEmpty() ? ", but has no timer." : ".");
     }
 }

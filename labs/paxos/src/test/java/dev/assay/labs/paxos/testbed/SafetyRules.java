@@ -78,6 +78,7 @@ final class SafetyRules implements Monitor<Record> {
                     describe(id, vote) + ", but no client has submitted that command.");
         }
         if (vote.slot() <= appliedByAll) {
+            Situation.LATE_VOTE.reached();
             return;
         }
         NavigableMap<Ballot, Tally> ballots = tallies.computeIfAbsent(vote.slot(), slot -> new TreeMap<>());
@@ -130,6 +131,7 @@ final class SafetyRules implements Monitor<Record> {
         if (earlier.command().equals(vote.command())) {
             return;
         }
+        Situation.COMPETING_VOTES.reached();
         BitSet possible = (BitSet) earlier.voters().clone();
         for (int server = 0; server < promised.length; server++) {
             if (promised[server].compareTo(lower) <= 0) {

@@ -16,9 +16,14 @@ public final class SteadyState {
 
     /** Brings a new cluster into the steady state. */
     public SteadyState(PaxosCluster cluster) {
+        this(cluster, "the servers booted");
+    }
+
+    /** The same for any connected cluster; {@code after} is a string literal that says what happened last. */
+    public SteadyState(PaxosCluster cluster, String after) {
         this.cluster = cluster;
         cluster.network().options(LinkOptions.delay(10_000, 10_000));
-        cluster.awaitAgreement("the servers booted");
+        cluster.awaitAgreement(after);
         cluster.world().runFor(PaxosCluster.TIME_LIMIT_MILLIS);
         ballot = cluster.highestPromise(cluster.everybody());
     }

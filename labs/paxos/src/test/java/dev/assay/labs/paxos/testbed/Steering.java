@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  */
 public final class Steering {
     /** Slightly longer than the slowest link of {@link dev.assay.simulator.LinkOptions#LAN}. */
-    private static final long HOP_MILLIS = 11;
+    static final long HOP_MILLIS = 11;
 
     private static final long CAMPAIGN_MILLIS = 1_200;
     private static final int CAMPAIGN_ATTEMPTS = 3;

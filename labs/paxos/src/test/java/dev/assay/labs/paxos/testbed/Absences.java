@@ -1,0 +1,153 @@
+package dev.assay.labs.paxos.testbed;
+
+import dev.assay.labs.paxos.PaxosSolution;
+import dev.assay.simulator.BareMajority;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.SituationLog;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** A server is out of reach while clients keep working. Soon after its return, the cluster cannot continue without it. */
+public final class Absences {
+    private enum Fault {
+        CANNOT_RECEIVE,
+        CANNOT_SEND,
+        CUT_OFF,
+        DOWN
+    }
+
+    private enum Interruption {
+        MESSAGES_ARE_LOST,
+        FOLLOWER_RESTARTS,
+        LEADER_RESTARTS,
+        LEADER_FAILS
+    }
+
+    private final PaxosCluster cluster;
+    private final RandomStream random;
+
+    /** Prepares outages in a connected cluster of at least three servers. */
+    public Absences(PaxosCluster cluster, Schedule schedule) {
+        this.cluster = cluster;
+        random = schedule.stream("absences");
+        cluster.awaitAgreement("the servers booted");
+    }
+
+    /** The leader and a follower each suffer every kind of outage, for long enough to exhaust retries and backoffs. */
+    public void runLong() {
+        SituationLog.everyCase(List.of(Fault.values()), fault -> {
+            outage(cluster.presumedLeader(), fault, fault == Fault.CANNOT_RECEIVE ? 32_000 : 6_000, 1);
+            outage(follower(), fault, fault == Fault.DOWN ? 32_000 : 6_000, 1);
+        });
+        int[] followers = cluster.allBut(cluster.presumedLeader());
+        cluster.world().crash(cluster.presumedLeader());
+        IntStream.of(followers).forEach(cluster.network()::isolate);
+        submitOnce(1);
+        cluster.world().runFor(60_000); // Every campaign fails.
+        cluster.awaitBareMajority(new BareMajority(cluster.size(), IntStream.of(followers).boxed().toList()));
+        cluster.awaitRecovery("the faults ended");
+    }
+
+    /** Tries each interruption after each of the first messages of a catch-up, in new clusters of three servers. */
+    public static void sweepCatchUp(PaxosSolution solution, Schedule schedule) {
+        SituationLog.everyCase(List.of(Interruption.values()), interruption -> {
+            for (int messages = 1; messages <= 4; messages++) {
+                Schedule part = schedule.part(interruption.name(), messages);
+                new Absences(new PaxosCluster(solution, 3, part), part).interruptCatchUp(interruption, messages);
+            }
+        });
+    }
+
+    private void interruptCatchUp(Interruption interruption, int messages) {
+        int leader = cluster.presumedLeader();
+        int absent = follower();
+        cluster.world().crash(absent);
+        cluster.awaitAgreement("a follower crashed", cluster.newCommands(3), cluster.allBut(absent));
+        cluster.world().runFor(Steering.HOP_MILLIS);
+        returnBriefly(absent, messages);
+        switch (interruption) {
+            case FOLLOWER_RESTARTS -> cluster.restart(absent);
+            case LEADER_RESTARTS -> cluster.restart(leader);
+            case MESSAGES_ARE_LOST, LEADER_FAILS -> {}
+        }
+        int partner = interruption == Interruption.LEADER_FAILS ? 3 - leader - absent : leader;
+        cluster.awaitBareMajority(new BareMajority(3, List.of(absent, partner)));
+        cluster.world().calm();
+        cluster.awaitCatchUp("the faults ended", cluster.everybody());
+        cluster.awaitGarbageCollection("the faults ended");
+    }
+
+    /** One short outage of any kind. */
+    public void runShort() {
+        Fault fault = Draw.oneOf(random, Fault.values());
+        outage(random.nextInt(cluster.size()), fault, Draw.scaled(random, 30, 1_000), Draw.scaled(random, 1, 10));
+    }
+
+    private void outage(int absent, Fault fault, long millis, int commands) {
+        for (int other : cluster.allBut(absent)) {
+            switch (fault) {
+                case CANNOT_RECEIVE -> cluster.network().cut(other, absent);
+                case CANNOT_SEND -> cluster.network().cut(absent, other);
+                case CUT_OFF -> cluster.network().isolate(absent);
+                case DOWN -> cluster.world().crash(absent);
+            }
+        }
+        submitOnce(commands);
+        cluster.world().runFor(millis);
+        Disk disk = cluster.disk(absent);
+        Situation.LONG_OUTAGE.reachedIf(
+                millis > 30_000 && cluster.leads(absent) && !disk.votes(disk.applied() + 1).isEmpty());
+        submitOnce(commands);
+        cluster.world().runFor(2 * Steering.HOP_MILLIS);
+        List<Integer> members = Draw.shuffled(random, IntStream.of(cluster.allBut(absent)).boxed().toList());
+        if (millis > PaxosCluster.TIME_LIMIT_MILLIS) {
+            // The leader stays, because a new one would have forgotten the outage.
+            members.sort(Comparator.comparing(id -> id != cluster.presumedLeader()));
+        } else {
+            returnBriefly(absent, random.nextInt(4));
+        }
+        members.addFirst(absent);
+        cluster.awaitBareMajority(new BareMajority(cluster.size(), members.subList(0, cluster.size() / 2 + 1)));
+        cluster.awaitRecovery("the faults ended");
+    }
+
+    /** The server begins to catch up, and then the messages in flight are lost. */
+    private void returnBriefly(int absent, int messages) {
+        cluster.world().calm();
+        long target = cluster.activity().deliveries(absent) + messages;
+        cluster.world().runUntil(() -> cluster.activity().deliveries(absent) >= target, 1_000);
+        cluster.network().isolate(absent);
+        cluster.world().runFor(Steering.HOP_MILLIS);
+    }
+
+    /** Two of five servers miss many slots and a long command. One returns as a follower, and one as a candidate. */
+    public void runBacklog(int slots) {
+        int leader = cluster.presumedLeader();
+        int[] others = cluster.allBut(leader);
+        int[] working = {leader, others[0], others[1]};
+        cluster.partition(working);
+        cluster.world().holdTimers(others[2]);
+        cluster.world().holdTimers(others[3]);
+        cluster.awaitAgreement("two followers were cut off", List.of("long".repeat(5_000)), working);
+        Workloads.awaitSlots(cluster, "two followers were cut off", slots, working);
+        cluster.partition(others[3]);
+        cluster.world().runFor(300);
+        cluster.world().releaseTimers(others[2]);
+        cluster.awaitCatchUp("a follower missed many slots", cluster.allBut(others[3]));
+        new Steering(cluster).campaign(others[3], others[1], others[2]);
+        cluster.awaitBareMajority(new BareMajority(5, List.of(others[1], others[2], others[3])));
+    }
+
+    private int follower() {
+        return cluster.allBut(cluster.presumedLeader())[random.nextInt(cluster.size() - 1)];
+    }
+
+    private void submitOnce(int commands) {
+        for (String command : cluster.newCommands(commands)) {
+            IntStream.of(cluster.everybody()).forEach(id -> cluster.submit(id, command));
+        }
+    }
+}
