@@ -199,7 +199,7 @@ final class CatchUp implements Monitor<RaftMessage> {
 
     @Override
     public void delivered(int from, int to, RaftMessage message) {
-        messages += from == follower || to == follower ? 1 : 0;
+        messages += (from == follower || to == follower) ? 1 : 0;
         answers += from == follower ? 1 : 0;
         if (message instanceof InstallSnapshot piece && !piece.done() && piece.data() != null) {
             pieceLength = Math.max(pieceLength, piece.data().length());
