@@ -65,7 +65,7 @@ final class GroupChecks {
                     + " everything.",
             hintFor = {"group"})
     @AlsoRuns(stress = "ShardsStress#group", schedules = 15, submitted = "group")
-    @AlsoRuns(stress = "ShardsStress#largeShard", schedules = 1, submitted = "group")
+    @AlsoRuns(stress = "ShardsStress#snapshots", schedules = 1, submitted = "group")
     void snapshotsKeepEverything(ShardsSolution solution) {
         for (int interval = 1; interval <= 5; interval++) {
             new GroupScripts(solution, interval).readsAndWrites();

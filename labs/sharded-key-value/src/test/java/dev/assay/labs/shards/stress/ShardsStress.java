@@ -96,9 +96,13 @@ final class ShardsStress {
     }
 
     @Test
-    @Check(id = "X6", title = "A large shard passes through a group that is restored from snapshots")
-    void largeShard(ShardsSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> LargeShard.run(solution, schedule));
+    @Check(id = "X6", title = "Snapshots restore replicas that have fallen behind, and large shards")
+    void snapshots(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RestorePairs.run(solution);
+            GroupMemory.requireFreedByDelete(solution, true);
+            LargeShard.run(solution, schedule);
+        });
     }
 
     @Test

@@ -78,6 +78,7 @@ public final class ClerkLives {
             cases.add((life, writes) -> life.outlast(writes, silence.fault(), silence, event));
         }
         cases.add(ClerkLives::outlastFreeze);
+        cases.add((life, _) -> life.repeatWrite());
         run(schedule, deployment, cases);
     }
 
@@ -118,7 +119,19 @@ public final class ClerkLives {
 
     private void outlastFreeze(boolean writes) {
         interrupt(writes, Event.NOTHING, new Fault.LostReply(), List.of(Event.FREEZE));
-        system.world().runFor(70_000);
+        system.world().runFor(60_000);
+        Fault.Pause days = new Fault.Pause(200_000_000);
+        client.failAt(0, days);
+        system.world().runFor(days.millis() + 5_000);
+        client.cancelFaults();
+    }
+
+    /** The same write comes too early, at the right version, and too late. */
+    private void repeatWrite() {
+        client.run("put", clerk -> clerk.put(key, "", 3));
+        rival.run("get and put", this::increment);
+        client.run("put", clerk -> clerk.put(key, "", 3));
+        client.run("put", clerk -> clerk.put(key, "", 3));
     }
 
     /** Begins the operation, and lets time pass until it has made its first attempt. */

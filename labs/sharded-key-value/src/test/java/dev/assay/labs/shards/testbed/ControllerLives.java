@@ -50,7 +50,7 @@ public final class ControllerLives {
             returns.add(life -> life.recoverFromCrash(step));
         }
         for (Job job : Job.values()) {
-            for (int missed : List.of(0, 1, 2)) {
+            for (int missed : job == Job.CHANGE || job == Job.RECOVER ? List.of(0, 1, 2) : List.of(0, 1)) {
                 returns.forEach(comeback -> cases.add(life -> life.comeBack(job, missed, comeback)));
             }
         }
@@ -84,6 +84,9 @@ public final class ControllerLives {
         List<Consumer<ControllerLives>> cases = new ArrayList<>();
         for (int missed : List.of(7, schedule.size("changes", 130))) {
             cases.add(life -> life.comeBack(Job.CHANGE, missed, same -> same.recoverFromCrash("install")));
+        }
+        for (Job job : List.of(Job.CHANGE, Job.RECOVER)) {
+            IntStream.range(1, 4).forEach(call -> cases.add(life -> life.oversleep(job, call)));
         }
         for (int keys : List.of(40, schedule.size("keys", 1_100))) {
             cases.add(life -> life.moveKeys(keys));
@@ -174,9 +177,30 @@ public final class ControllerLives {
         return request;
     }
 
+    /** Pauses c1 while it reads or writes the plan. Others make many changes, and leave the last one unfinished. */
+    private void oversleep(Job job, int call) {
+        Request<?> request = begin(job);
+        Fault.Pause pause = new Fault.Pause(3_600_000);
+        subject.failAt(call, pause).awaitFaults(request);
+        other.run("recover and change", controller -> {
+            controller.recover();
+            while (system.published().number() < 17 && controller.change(next())) {
+                system.writeEveryShard();
+            }
+        });
+        crashBefore("install");
+        system.world().runFor(pause.millis());
+        system.await(request);
+        recover(subject);
+        move(subject);
+    }
+
     private void moveKeys(int count) {
         system.initialize();
-        system.groups().write(IntStream.range(0, count).mapToObj(i -> ShardKeys.in(shard, "k" + i)).toList());
+        system.groups().write(IntStream.range(0, count).mapToObj(i -> ShardKeys.in(shard, "k" + i)).toList(), _ -> "v");
+        for (String text : List.of("", " a=1, b:2;|\n")) {
+            system.groups().write(List.of(ShardKeys.in(shard, text)), _ -> text);
+        }
         subject.run("change", controller -> Changes.makeCheaply(system, subject, controller, next()));
         recoverFromCrash("install");
     }

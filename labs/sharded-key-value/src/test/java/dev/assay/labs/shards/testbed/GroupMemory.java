@@ -14,6 +14,7 @@ import dev.assay.labs.shards.GroupOperation.Put;
 import dev.assay.labs.shards.ShardsSolution;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.PlainData;
+import dev.assay.simulator.service.Replicas;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -26,6 +27,11 @@ public final class GroupMemory {
 
     /** Installs, writes, freezes and deletes a large shard, and requires that its memory is free afterwards. */
     public static void requireFreedByDelete(ShardsSolution solution) {
+        requireFreedByDelete(solution, false);
+    }
+
+    /** The same, optionally with a restore from a snapshot while the shard is frozen. */
+    public static void requireFreedByDelete(ShardsSolution solution, boolean restores) {
         StateMachine<GroupOperation, GroupAnswer> machine = solution.group();
         machine.apply(new Install(0, 1, Map.of()));
         long empty = Footprint.slots(machine).orElse(0);
@@ -41,6 +47,9 @@ public final class GroupMemory {
                 "group",
                 new Frozen(data).equals(PlainData.copy(machine.apply(new Freeze(1, 2)))),
                 "A Freeze did not return the keys, values and versions that were written to the shard.");
+        if (restores) {
+            Replicas.restore(machine, machine);
+        }
         machine.apply(new Delete(1, 2));
         long left = Footprint.slots(machine).orElse(0) - empty;
         if (left > MAX_SLOTS_LEFT) {
@@ -52,7 +61,7 @@ public final class GroupMemory {
         }
     }
 
-    /** Reads and overwrites one key 3,000 times, and requires that the group's memory does not grow with that number. */
+    /** Uses one key and moves another shard 3,000 times, and requires that the group's memory does not grow. */
     public static void requireNoHistory(ShardsSolution solution) {
         StateMachine<GroupOperation, GroupAnswer> machine = solution.group();
         machine.apply(new Install(0, 1, Map.of()));
@@ -63,13 +72,16 @@ public final class GroupMemory {
             machine.apply(new GroupOperation.Get(key));
             machine.apply(new Put(key, "v" + version, version));
             machine.apply(new Put(key, "refused", version));
+            machine.apply(new Install(1, 2L * version, Map.of()));
+            machine.apply(new Freeze(1, 2L * version + 1));
+            machine.apply(new Delete(1, 2L * version + 1));
         }
         long growth = Footprint.slots(machine).orElse(0) - before;
         if (growth > MAX_SLOTS_LEFT) {
             throw Violation.of(
                             "memory",
-                            "A group's memory grew with the number of operations on one key.",
-                            "A group's memory grew by " + growth + " words while one key was read and written 3,000 times.")
+                            "A group's memory grew with the number of operations.",
+                            "A group's memory grew by " + growth + " words while one key was used and an empty shard was moved 3,000 times.")
                     .withHint("Keep only the latest value and version of each key, and no operations or answers.");
         }
     }

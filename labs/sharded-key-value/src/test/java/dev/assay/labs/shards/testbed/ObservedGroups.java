@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -175,13 +176,14 @@ final class ObservedGroups {
     }
 
     void writeEveryShard() {
-        write(PROBES);
+        write(PROBES, version -> "v" + version);
     }
 
-    void write(List<String> keys) {
+    /** Writes to each key the value that the function gives for its new version. */
+    void write(List<String> keys, LongFunction<String> value) {
         for (String key : keys) {
             long version = written.containsKey(key) ? written.get(key).version() : 0;
-            Put put = new Put(key, "v" + (version + 1), version);
+            Put put = new Put(key, value.apply(version + 1), version);
             Require.matches(
                     "put",
                     "The group that owns a shard in the latest configuration did not answer Applied to a Put over the"

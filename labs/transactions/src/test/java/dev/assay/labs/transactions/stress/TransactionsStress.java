@@ -197,7 +197,11 @@ final class TransactionsStress {
     @Test
     @Check(id = "X12", title = "Shards move back and forth between the calls of a transaction")
     void repeatedMoves(TransactionsSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> new LastingFaults(schedule, solution).repeatedMoves());
+        schedules.forEach(schedule -> {
+            LastingFaults faults = new LastingFaults(schedule, solution);
+            faults.repeatedMoves();
+            faults.retirements();
+        });
     }
 
     @Test
@@ -205,6 +209,7 @@ final class TransactionsStress {
     void large(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             LargeWorkloads.manyKeys(schedule, solution);
+            LargeWorkloads.manyCrashes(schedule, solution);
             LargeWorkloads.manyClients(schedule, solution);
         });
     }

@@ -1,6 +1,7 @@
 package dev.assay.labs.transactions.testbed;
 
 import static dev.assay.labs.transactions.testbed.Programs.get;
+import static dev.assay.labs.transactions.testbed.Programs.keyIn;
 import static dev.assay.labs.transactions.testbed.Programs.put;
 import static dev.assay.labs.transactions.testbed.Programs.update;
 
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 /** Scenarios with many clients or keys, which find tables that forget and batches that are cut short. */
 public final class LargeWorkloads {
     private static final int CROWD_BATCH = 50;
+    private static final long CROWD_NUMBER = 10_000;
     /** The contract does not limit the work for each client, so a solution that does much gets a smaller crowd. */
     private static final long MAX_CROWD_STEPS = 40_000_000;
 
@@ -38,23 +40,48 @@ public final class LargeWorkloads {
 
     private static void retryLate(TransactionSystem system, int shard, int crowdSize) {
         ShardedGroups groups = system.groups();
-        String[] keys = keys(shard, "key", 1);
-        int calls = system.client("teller").begin(put("red", keys)).await().calls();
-        int requests = groups.requestCount();
+        int calls = system.client("teller").begin(update("red", keys(shard, "key", 1))).await().calls();
         List<String> victims = new ArrayList<>();
-        for (int call = Math.max(0, calls - 6); call < calls; call++) {
-            String name = "victim" + call;
-            victims.add(name);
-            system.client(name).begin(update("red", keys(shard, name + ".", 1))).failAt(call, new Fault.CrashAfter()).await();
+        // Their names and numbers lie on both sides of the crowd's, because a table may forget from either end.
+        for (int call = Math.max(0, calls - 6); call <= calls; call++) {
+            victims.add(crash(system, shard, "absent" + call, 0, call));
+            victims.add(crash(system, shard, "victim" + call, 2 * CROWD_NUMBER, call));
         }
-        system.history().checkSeparately(() -> runCrowd(system, keys(shard, "busy", 1), crowdSize));
-        moveAwayAndBack(system);
+        int requests = groups.requestCount();
+        system.world().runFor(LastingFaults.DAYS_MILLIS);
+        system.history().checkSeparately(() -> {
+            TransactionClient wide = system.client("wide");
+            wide.begin(update("red", keys(shard, "wide", 35))).failAt(2, new Fault.CrashAfter()).await();
+            runCrowd(system, keys(shard, "busy", 1), crowdSize);
+            wide.retry().awaitDespiteStalls();
+        });
+        moveAndRestore(system);
         for (String name : victims) {
             system.client("rival").run(update("blue", keys(shard, name + ".", 1)));
             system.client(name).retryIfWaiting();
         }
-        system.client("rival").run(update("blue", keys));
         groups.repeat(0, requests);
+    }
+
+    private static String crash(TransactionSystem system, int shard, String name, long gap, int call) {
+        system.client(name).skipNumbers(gap);
+        system.client(name).begin(update("red", keys(shard, name + ".", 1))).failAt(call, new Fault.CrashAfter()).await();
+        return name;
+    }
+
+    /** A rival meets many abandoned transactions: in a chain through all shards, side by side, or reading one key. */
+    public static void manyCrashes(Schedule schedule, TransactionsSolution solution) {
+        Stream<Program> chain = IntStream.range(1, Shards.COUNT).mapToObj(i -> update("red", keyIn(i - 1, 0), keyIn(i, 0)));
+        Stream<Program> row = Programs.keysIn(0, "key").limit(10).map(key -> update("red", key));
+        for (List<Program> programs : List.of(chain.toList(), row.toList(), Collections.nCopies(6, get("a", "b")))) {
+            String[] keys = programs.stream().flatMap(one -> one.reads().stream()).distinct().toArray(String[]::new);
+            Explorer.everyCase(schedule, List.of(1, 2, 3), call -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
+                for (int i = 0; i < programs.size(); i++) {
+                    system.client("victim" + i).begin(programs.get(i)).failAt(call, new Fault.CrashAfter()).await();
+                }
+                system.client("rival").begin(update("blue", keys)).awaitDespiteStalls();
+            }));
+        }
     }
 
     private static void runCrowd(TransactionSystem system, String[] keys, int size) {
@@ -62,8 +89,10 @@ public final class LargeWorkloads {
         int served = 0;
         for (long steps = 0; served < size && steps < MAX_CROWD_STEPS; served += CROWD_BATCH) {
             Stream<String> names = IntStream.range(served, served + CROWD_BATCH).mapToObj(i -> "client" + i);
-            steps += Work.of(() -> names.forEach(name ->
-                            system.client(name).continueAt(coordinator, update(name, keys)).await()))
+            steps += Work.of(() -> names.forEach(name -> {
+                        system.client(name).skipNumbers(CROWD_NUMBER);
+                        system.client(name).continueAt(coordinator, update(name, keys)).await();
+                    }))
                     .steps();
         }
         Situation.RETRY_AFTER_CROWD.reachedIf(served >= 1_000);
@@ -75,24 +104,28 @@ public final class LargeWorkloads {
         String[] some = keys(shard, "key", schedule.size("keys in a crash", 12));
         Map<String, String> values = new TreeMap<>();
         Stream.of(some).forEach(key -> values.put(key, values.size() % 2 == 0 ? "" : key + ",=:;| "));
-        new CallSweep(schedule, Deployment.of(solution), 0, 4).run((system, call) -> {
-            system.client("teller").run(put("first", some));
-            Execution crashed = system.client("teller").begin(new Program.MultiPut(values));
-            crashed.failAt(call, new Fault.CrashAfter()).await();
-            system.client("rival").begin(get(some)).awaitDespiteStalls();
-            return crashed;
-        });
+        for (Program program : List.of(new Program.MultiPut(values), update("red", some))) {
+            new CallSweep(schedule, Deployment.of(solution), 0, 4).run((system, call) -> {
+                system.client("teller").run(put("first", some));
+                Execution crashed = system.client("teller").begin(program).failAt(call, new Fault.CrashAfter()).await();
+                moveAndRestore(system);
+                system.client("rival").begin(update("blue", some)).awaitDespiteStalls();
+                system.client("teller").retryIfWaiting();
+                return crashed;
+            });
+        }
         // At 200 ms for each key, these transactions still end within 60 s.
         String[] many = Programs.keysIn(shard, "key").limit(schedule.size("keys", 130)).toArray(String[]::new);
         TransactionSystem.run(schedule, Deployment.of(solution), system -> {
             system.client("teller").run(update("red", many));
             system.client("teller").run(put("x".repeat(schedule.size("characters", 5_000)), many[0]));
-            moveAwayAndBack(system);
+            moveAndRestore(system);
         });
     }
 
-    private static void moveAwayAndBack(TransactionSystem system) {
+    private static void moveAndRestore(TransactionSystem system) {
         system.groups().moveTo(Collections.nCopies(Shards.COUNT, 4));
+        system.groups().restoreLeaders();
         system.groups().moveTo(system.deployment().owners());
     }
 

@@ -22,6 +22,8 @@ import java.util.function.Predicate;
  * after that, because a coordinator that has given up may do harm only when its client moves on.
  */
 public final class LastingFaults {
+    static final long DAYS_MILLIS = 200_000_000;
+
     private static final Fault CRASH = new Fault.CrashAfter();
     private static final Outage REFUSALS = new Outage(Outage.Scope.LINK, new Fault.Refused(), 15_000);
     private static final Outage SILENCE = new Outage(Outage.Scope.LINK, new Fault.LostRequest(), 70_000);
@@ -67,12 +69,9 @@ public final class LastingFaults {
     /** A coordinator crashes at each call. The next one, a rival's or the teller's, cannot reach one of the groups. */
     public void outagesInRecovery() {
         for (int away = 0; away < keys.length; away++) {
-            String group = ShardedGroups.name(deployment.owners().get(Shards.of(keys[away])));
-            Predicate<PortCall> isToGroup = call -> call.port().equals(group);
+            Predicate<PortCall> isToGroup = isToOwnerOf(keys[away]);
             Program rival = update("blue", keys[1 - away]);
-            for (Outage outage : List.of(REFUSALS, SILENCE)) {
-                afterCrash(system -> system.client("rival").begin(rival).outageAt(isToGroup, outage));
-            }
+            afterCrash(system -> system.client("rival").begin(rival).outageAt(isToGroup, SILENCE));
             afterCrash(system -> {
                 if (teller(system).isWaiting()) {
                     teller(system).retry().outageAt(isToGroup, REFUSALS);
@@ -81,8 +80,14 @@ public final class LastingFaults {
         }
     }
 
-    /** A coordinator is cut off at each call, so a rival takes it for crashed. */
+    /** A coordinator is cut off or paused for days at each call, so a rival takes it for crashed. */
     public void apparentCrashes() {
+        sweep(sweep, (system, call) -> {
+            Execution execution = begin(system).failAt(call, new Fault.Pause(DAYS_MILLIS)).awaitFault();
+            system.world().runFor(DAYS_MILLIS - 60_000);
+            system.client("rival").run(update("blue", keys[1]));
+            return execution.failAt(execution.calls(), new Fault.LostRequest());
+        });
         sweep(sweep, (system, call) -> {
             Execution execution = begin(system).outageAt(call, CUT_OFF).awaitFault();
             system.client("rival").run(update("blue", keys[1]));
@@ -124,24 +129,50 @@ public final class LastingFaults {
         });
     }
 
-    /** From each call on, the shards move back and forth between any two calls. Former owners answer or are off. */
+    /** From each call on, the shards move back and forth between any two calls. */
     public void repeatedMoves() {
-        List<Integer> away = deployment.owners().stream().map(owner -> owner + 1_000).toList();
-        for (int moves : List.of(1, 2, 24)) {
-            for (Fault retired : List.of(Faults.NONE, new Fault.Refused())) {
-                sweep(sweep, (system, call) -> {
-                    system.setNetwork(made -> system.groups().isToRetiredGroup(made) ? retired : Faults.NONE);
-                    Execution execution = begin(system);
-                    for (int move = 0; move < moves && !execution.hasEnded(); move++) {
-                        execution.failAt(call + move, new Fault.Pause(100)).awaitFault();
-                        system.groups().moveTo(move % 2 == 0 ? away : deployment.owners());
-                    }
-                    execution.await();
-                    system.groups().moveTo(deployment.owners());
-                    return execution;
-                });
+        for (int moves : List.of(2, 24)) {
+            sweep(sweep, (system, call) -> {
+                Execution execution = begin(system);
+                for (int move = 0; move < moves && !execution.hasEnded(); move++) {
+                    execution.failAt(call + move, new Fault.Pause(100)).awaitFault();
+                    system.groups().moveTo(move % 2 == 0 ? newOwners() : deployment.owners());
+                }
+                return execution;
+            });
+        }
+    }
+
+    /** A group stops answering and then loses its shards: at each call, and while a rival cleans up after a crash. */
+    public void retirements() {
+        for (Fault fault : List.of(new Fault.Refused(), new Fault.LostRequest())) {
+            Outage outage = new Outage(Outage.Scope.TARGET, fault, 4_000);
+            sweep(sweep, (system, call) -> retire(system, begin(system).outageAt(call, outage), fault));
+            for (int away = 0; away < keys.length; away++) {
+                Predicate<PortCall> isToGroup = isToOwnerOf(keys[away]);
+                Program rival = update("blue", keys[1 - away]);
+                afterCrash(system -> retire(system, system.client("rival").begin(rival).outageAt(isToGroup, outage), fault));
             }
         }
+    }
+
+    /** When the outage ends, new groups take over. The old ones answer no call until the execution has ended. */
+    private Execution retire(TransactionSystem system, Execution execution, Fault fault) {
+        execution.awaitOutage();
+        system.groups().moveTo(newOwners());
+        system.setNetwork(call -> system.groups().isToRetiredGroup(call) ? fault : Faults.NONE);
+        execution.await();
+        system.groups().moveTo(deployment.owners());
+        return execution;
+    }
+
+    private List<Integer> newOwners() {
+        return deployment.owners().stream().map(owner -> owner + 1_000).toList();
+    }
+
+    private Predicate<PortCall> isToOwnerOf(String key) {
+        String group = ShardedGroups.name(deployment.owners().get(Shards.of(key)));
+        return call -> call.port().equals(group);
     }
 
     private void sweep(CallSweep calls, CallSweep.Scenario scenario) {

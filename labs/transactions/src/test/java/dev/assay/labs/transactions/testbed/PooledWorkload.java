@@ -25,7 +25,7 @@ public final class PooledWorkload {
         List<String> keys = names(random, "key");
         List<String> clients = names(random, "client");
         Deployment deployment =
-                Deployment.of(solution).withRandomOwners(random).withSnapshots(Draw.oneOf(random, 0, 0, 5));
+                Deployment.of(solution).withRandomOwners(random).withSnapshots(Draw.oneOf(random, 0, 0, 0, 3, 5, 8));
         TransactionSystem.run(schedule, deployment, system -> {
             ActorPool<CoordinatorProcess> pool = new ActorPool<>(
                     2, number -> new CoordinatorProcess(system, "shared-" + (number + 1)), CoordinatorProcess::isAvailable);

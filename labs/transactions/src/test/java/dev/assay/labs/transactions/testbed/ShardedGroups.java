@@ -89,6 +89,15 @@ public final class ShardedGroups {
         }
     }
 
+    /** Restores the leader of each group from its own snapshot. */
+    void restoreLeaders() {
+        groups.forEach((id, replicas) -> world.outside("operator", () -> "restores " + name(id), () -> guarded(() -> {
+            trace(id, () -> "restore");
+            Replicas.restore(replicas.leader(), replicas.leader());
+            return id;
+        })));
+    }
+
     private void adopt(int shard, Optional<Record> state) {
         guarded(() -> groups.computeIfAbsent(owners.get(shard), this::create).applyWithoutComparing(replica -> {
             replica.adopt(shard, PlainData.copy(state));
