@@ -69,6 +69,10 @@ public final class ControllerLives {
                         .limit(job == Job.INITIALIZE ? 1 : MAX_CALLS)
                         .forEach(calls::add);
             });
+            if (job == Job.CHANGE) {
+                Outage minutes = new Outage(Outage.Scope.LINK, new Fault.LostRequest(), 450_000);
+                calls.stream().limit(1).forEach(call -> cases.add(life -> life.outlast(job, call.index(), minutes)));
+            }
             for (PortCall call : calls) {
                 OUTAGES.forEach(outage -> cases.add(life -> life.outlast(job, call.index(), outage)));
                 if (job != Job.INITIALIZE) {
