@@ -20,6 +20,7 @@ import dev.assay.simulator.service.Explorer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +34,16 @@ final class CrowdStress {
 
     private static final int BATCH = 50;
 
+    /** More than 16 bits can count. */
+    private static final int MANY = 66_000;
+
+    private static final String LONG_NAME = "with a long text";
+
+    /** The value of a key, or the text of a client's commands. */
+    private static String textOf(String name) {
+        return name.equals(LONG_NAME) ? "x".repeat(MANY) : name;
+    }
+
     @Test
     @Check(
             id = "X8",
@@ -40,22 +51,30 @@ final class CrowdStress {
             hint = "Keep every key with its exact value and version. Keys and values can be any strings.",
             hintFor = {"put", "get"})
     void keys(KeyValueSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> Explorer.everyCase(schedule, CROWDS, crowd -> {
-            KeyValueServer server = solution.server();
-            Inputs.MORE_TEXTS.forEach(key -> write(server, key, 0));
-            MemoryGrowth.requireBounded(
-                    server, 300, "The server's memory grew with the number of reads.", _ -> read(server, "a", 1));
-            List<String> others = grow(schedule, crowd, key -> write(server, key, 0));
-            Situation.CROWDED_STORE.reachedIf(others.size() > 2_000);
-            for (String key : revisited(others)) {
-                read(server, key, 1);
-                write(server, key, 1);
-            }
-        }));
+        schedules.forEach(schedule -> {
+            Explorer.everyCase(schedule, CROWDS, crowd -> {
+                KeyValueServer server = solution.server();
+                Inputs.MORE_TEXTS.forEach(key -> write(server, key, 0));
+                MemoryGrowth.requireBounded(
+                        server, 300, "The server's memory grew with the number of reads.", _ -> read(server, "a", 1));
+                List<String> others = grow(schedule, crowd, key -> write(server, key, 0));
+                Situation.CROWDED_STORE.reachedIf(others.size() > 2_000);
+                for (String key : revisited(others)) {
+                    read(server, key, 1);
+                    write(server, key, 1);
+                }
+            });
+            Explorer.tryOne(schedule, () -> {
+                KeyValueServer server = solution.server();
+                write(server, LONG_NAME, 0);
+                read(server, "", repeat(schedule.size("writes", MANY), version -> write(server, "", version)));
+                read(server, LONG_NAME, 1);
+            });
+        });
     }
 
     private static void write(KeyValueServer server, String key, long version) {
-        if (!server.put(key, key, version)) {
+        if (!server.put(key, textOf(key), version)) {
             throw Violation.of(
                     "put",
                     "The server refused a write that named the key's current version.",
@@ -68,7 +87,7 @@ final class CrowdStress {
                 "get",
                 "After writes to other keys, the server's get() did not return a key's value and version.",
                 "get(" + Values.text(key) + ") after writes to other keys",
-                new Versioned<>(version, key),
+                new Versioned<>(version, textOf(key)),
                 server.get(key));
     }
 
@@ -79,36 +98,52 @@ final class CrowdStress {
             hint = "Keep the latest number and the exact answer of every client. A retry can come at any time.",
             hintFor = {"once", "answer"})
     void clients(KeyValueSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> Explorer.everyCase(schedule, CROWDS, crowd -> {
-            EchoServer server = new EchoServer(solution);
-            Inputs.MORE_TEXTS.forEach(client -> server.send(client, 1, true));
-            MemoryGrowth.requireBounded(
-                    server.server,
-                    300,
-                    "The server's memory grew with the number of repeated commands.",
-                    _ -> server.send("a", 1, false));
-            List<String> others = grow(schedule, crowd, client -> server.send(client, 1, true));
-            Situation.CROWDED_TABLE.reachedIf(others.size() > 2_000);
-            for (String client : revisited(others)) {
-                server.send(client, 1, false);
-                server.send(client, 2, true);
-            }
-        }));
+        schedules.forEach(schedule -> {
+            Explorer.everyCase(schedule, CROWDS, crowd -> {
+                EchoServer server = new EchoServer(solution);
+                Inputs.MORE_TEXTS.forEach(client -> server.send(client, 1, true));
+                MemoryGrowth.requireBounded(
+                        server.server,
+                        300,
+                        "The server's memory grew with the number of repeated commands.",
+                        _ -> server.send("a", 1, false));
+                List<String> others = grow(schedule, crowd, client -> server.send(client, 1, true));
+                Situation.CROWDED_TABLE.reachedIf(others.size() > 2_000);
+                for (String client : revisited(others)) {
+                    server.send(client, 1, false);
+                    server.send(client, 2, true);
+                }
+            });
+            Explorer.tryOne(schedule, () -> {
+                EchoServer server = new EchoServer(solution);
+                server.send(LONG_NAME, 1, true);
+                repeat(schedule.size("commands", MANY), number -> server.send("a", number, true));
+                server.send(LONG_NAME, 1, false);
+            });
+        });
     }
 
     /** Adds up to {@code count} new names to a server, and returns them. */
     private static List<String> grow(Schedule schedule, int count, Consumer<String> add) {
-        int size = schedule.size("crowd of " + count, count);
         List<String> names = new ArrayList<>();
-        long steps = 0;
-        while (names.size() < size && steps < MAX_CROWD_STEPS) {
-            List<String> batch = IntStream.range(names.size(), Math.min(size, names.size() + BATCH))
-                    .mapToObj(number -> "n" + number)
-                    .toList();
-            steps += Work.of(() -> batch.forEach(add)).steps();
-            names.addAll(batch);
-        }
+        repeat(schedule.size("crowd of " + count, count), number -> {
+            names.add("n" + number);
+            add.accept(names.getLast());
+        });
         return names;
+    }
+
+    /** Makes up to {@code count} calls, numbered from 0, and returns how many fitted into the instruction limit. */
+    private static int repeat(int count, IntConsumer call) {
+        int done = 0;
+        long steps = 0;
+        while (done < count && steps < MAX_CROWD_STEPS) {
+            int end = Math.min(count, done + BATCH);
+            IntStream batch = IntStream.range(done, end);
+            steps += Work.of(() -> batch.forEach(call)).steps();
+            done = end;
+        }
+        return done;
     }
 
     /** The earliest names, and all of a small crowd or a sample of a large one. */
@@ -134,9 +169,9 @@ final class CrowdStress {
 
         void send(String client, long number, boolean isNew) {
             int before = executions;
-            String answer = server.execute(new Command(client, number, client));
+            String answer = server.execute(new Command(client, number, textOf(client)));
             int expected = isNew ? 1 : 0;
-            if (executions - before == expected && client.equals(answer)) {
+            if (executions - before == expected && textOf(client).equals(answer)) {
                 return;
             }
             String what = (isNew ? "the new" : "the repeated") + " command " + number + " of client "
@@ -151,7 +186,7 @@ final class CrowdStress {
                     "answer",
                     "With many clients, execute() did not return the application's answer to a client's latest command.",
                     "The answer to " + what,
-                    client,
+                    textOf(client),
                     answer);
         }
     }

@@ -116,7 +116,8 @@ final class LockRace {
             races++;
             Situation.MANY_LOST_RACES.reachedIf(races > 100);
             compete(b, List.of(0));
-            return new Fault.Pause(40);
+            // A lost write ends in MAYBE. The last race has none, because a timeout would delay the client.
+            return (count - races) % 3 == 2 ? new Fault.LostRequest() : new Fault.Pause(40);
         };
         a.client().begin("competes for the lock", client -> {
             holder.take(a.lock(), client);
@@ -132,8 +133,21 @@ final class LockRace {
         system.await(DEADLINE_MILLIS);
     }
 
-    /** Client a waits, is paused, and waits again. The holder releases the lock right after one of its polls. */
-    void waitForHolder(long waitMillis, long pauseMillis) {
+    /** Client a takes and releases the lock so many times, without rivals or faults. */
+    void useAlone(int times) {
+        a.client().begin("uses the lock many times", client -> {
+            for (int done = 0; done < times; done++) {
+                holder.hold(a.lock(), client, 1);
+            }
+        });
+        system.await(DEADLINE_MILLIS + times * MAX_TAKE_MILLIS);
+    }
+
+    /**
+     * Client a polls so many times, is paused, and polls as often again. The holder releases the lock right after a poll.
+     * No gap between two polls may be so long that the client would have missed a release.
+     */
+    void waitForHolder(int polls, long pauseMillis) {
         b.client().begin("takes the lock", client -> holder.take(b.lock(), client));
         system.await(DEADLINE_MILLIS);
         a.client().begin("waits for the lock", _ -> {
@@ -141,20 +155,29 @@ final class LockRace {
             requirePromptTake();
             release(a);
         });
-        world.runFor(waitMillis);
-        awaitPoll(new Fault.Pause(pauseMillis));
-        world.runFor(pauseMillis + waitMillis);
-        awaitPoll(Faults.NONE);
+        awaitPolls(polls, Faults.NONE);
+        awaitPolls(1, new Fault.Pause(pauseMillis));
+        world.runFor(pauseMillis);
+        awaitPolls(polls, Faults.NONE);
         Situation.OLD_HOLDER.reachedIf(pauseMillis >= LockStress.DAY_MILLIS);
         world.runFor(2);
         b.client().begin("releases the lock", _ -> release(b));
         system.await(DEADLINE_MILLIS);
     }
 
-    private void awaitPoll(Fault fault) {
+    private void awaitPolls(int count, Fault fault) {
         AtomicInteger polls = new AtomicInteger();
         faults = _ -> polls.getAndIncrement() == 0 ? fault : Faults.NONE;
-        world.runUntilPure(() -> polls.get() > 0, DEADLINE_MILLIS);
+        while (polls.get() < count && !a.client().machine().isIdle()) {
+            int before = polls.get();
+            world.runUntilPure(() -> polls.get() > before, MAX_TAKE_MILLIS);
+            Require.that(
+                    "patience",
+                    polls.get() > before || a.client().machine().isIdle(),
+                    "A waiting client did not look at the lock for more than a second.",
+                    "acquire must take a free lock within a second, but after " + a.client().machine().calls()
+                            + " calls, client a did not call the store for " + MAX_TAKE_MILLIS + " ms.");
+        }
     }
 
     private void release(User user) {

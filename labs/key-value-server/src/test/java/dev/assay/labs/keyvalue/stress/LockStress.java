@@ -49,16 +49,26 @@ final class LockStress {
                     .forEach(holds -> all.add(new Interference(fault, holds)));
         }
         List<Consumer<LockRace>> scenarios = new ArrayList<>();
-        all.forEach(atAcquire -> all.forEach(atRelease -> scenarios.add(race -> race.contest(atAcquire, atRelease))));
+        for (Interference atAcquire : all) {
+            for (Interference atRelease : all) {
+                // Rivals come during both calls only if they behave alike, which still pairs all faults.
+                List<Integer> first = atAcquire.rivalHoldsMillis();
+                List<Integer> second = atRelease.rivalHoldsMillis();
+                if (first.isEmpty() || second.isEmpty() || first.equals(second)) {
+                    scenarios.add(race -> race.contest(atAcquire, atRelease));
+                }
+            }
+        }
         Stream.of(1, 3, 10).forEach(count -> scenarios.add(race -> race.loseRaces(count)));
         scenarios.add(race -> {
             race.loseRaces(130);
             all.forEach(each -> race.contest(each, each));
         });
         scenarios.add(race -> {
-            race.waitForHolder(300, 1);
-            race.waitForHolder(8_000, 1);
-            race.waitForHolder(2_000, DAY_MILLIS);
+            race.waitForHolder(5, 1);
+            race.waitForHolder(40, DAY_MILLIS);
+            race.useAlone(260);
+            race.waitForHolder(1_050, 1);
         });
         return scenarios;
     }

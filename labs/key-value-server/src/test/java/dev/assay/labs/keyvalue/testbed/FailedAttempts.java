@@ -17,12 +17,13 @@ public final class FailedAttempts implements Faults {
 
     private final Deque<Fault> coming = new ArrayDeque<>();
 
-    /** Every failure by itself, and followed by one or by 35 failures of each kind. */
+    /** Every failure by itself, and followed by one or by 35 failures of each kind. Also a first timeout that comes late. */
     public static List<List<Fault>> combinations() {
         List<List<Fault>> all = new ArrayList<>();
         KINDS.forEach(first -> all.add(List.of(first)));
         KINDS.forEach(first -> KINDS.forEach(second -> all.add(List.of(first, second))));
         Outage.FAULTS.forEach(first -> Outage.FAULTS.forEach(rest -> all.add(streak(first, rest, 35))));
+        all.add(streak(new Fault.LostReply(), new Fault.Refused(), 130).reversed());
         return all;
     }
 

@@ -26,7 +26,7 @@ final class RandomFaultChecks {
             schedules = 60,
             keeps = "Finds mistakes in protocols that the scenarios do not anticipate.")
     @AlsoRuns(stress = "PrimaryBackupStress#servers", schedules = 30)
-    @AlsoRuns(stress = "PrimaryBackupStress#quickViews", schedules = 80)
+    @AlsoRuns(stress = "PrimaryBackupStress#quickViews", schedules = 50)
     void churnOfThreeServers(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> Churn.runLong(solution, schedule));
     }

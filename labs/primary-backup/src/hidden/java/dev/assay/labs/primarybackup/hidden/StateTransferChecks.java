@@ -85,6 +85,7 @@ final class StateTransferChecks {
             title = "A server with an operation that was never completed becomes the backup",
             points = 5,
             schedules = 2)
+    @AlsoRuns(stress = "PrimaryBackupStress#rejoins", schedules = 1)
     void leftoversOfAnEarlierView(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int variant = 0; variant < 8; variant++) {

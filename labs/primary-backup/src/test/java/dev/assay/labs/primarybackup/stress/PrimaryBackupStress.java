@@ -11,6 +11,7 @@ import dev.assay.labs.primarybackup.testbed.ClientBench;
 import dev.assay.labs.primarybackup.testbed.FullSystem;
 import dev.assay.labs.primarybackup.testbed.LongHistories;
 import dev.assay.labs.primarybackup.testbed.LongOutages;
+import dev.assay.labs.primarybackup.testbed.Rejoins;
 import dev.assay.labs.primarybackup.testbed.ServerBench;
 import dev.assay.labs.primarybackup.testbed.SteadyCost;
 import dev.assay.labs.primarybackup.testbed.Takeovers;
@@ -127,5 +128,11 @@ final class PrimaryBackupStress {
     @Check(id = "X13", title = "One client meets long outages and many views")
     void longLivedClient(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new ClientBench(solution, schedule).runLongLife());
+    }
+
+    @Test
+    @Check(id = "X14", title = "A server with an old state becomes the backup of an empty or small store")
+    void rejoins(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> Rejoins.run(solution, schedule));
     }
 }

@@ -217,7 +217,7 @@ public final class ClientBench {
         changePrimary(false).requireRememberedView(20);
     }
 
-    /** Takes one client through a long outage of each kind, a long idle time, and every order of four events. */
+    /** Takes one client through a long outage of each kind, a long idle time, every order of four events, and 1,000 operations. */
     public void runLongLife() {
         RandomStream random = schedule.stream("long life");
         changePrimary(false).begin().awaitResult();
@@ -243,6 +243,7 @@ public final class ClientBench {
                 requireRememberedView(10);
             }
         }
+        requireRememberedView(schedule.size("operations", 800));
     }
 
     private void serve(int server, Request request) {

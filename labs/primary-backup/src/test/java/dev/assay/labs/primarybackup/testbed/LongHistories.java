@@ -20,7 +20,11 @@ public final class LongHistories {
     /** A primary that resends its whole queue at each retry must stay below the limit on messages. */
     private static final int MAX_WAITING_CLIENTS = 36;
 
-    private record Size(int clients, int operations, int views) {}
+    private record Size(int clients, int operations, int views, int padding) {
+        Size(int clients, int operations, int views) {
+            this(clients, operations, views, 0);
+        }
+    }
 
     /** A run with more than 60 clients has no trace, so those come last. */
     private static final List<Size> SIZES = List.of(
@@ -28,12 +32,13 @@ public final class LongHistories {
             new Size(20, 70, 6),
             new Size(40, MAX_TRANSFERRED, 4),
             new Size(4, 4, 135),
+            new Size(5, 5, 1, 20_000),
             new Size(MAX_TRANSFERRED, MAX_TRANSFERRED, 1),
             new Size(1_100, 1_100, 0));
 
     private LongHistories() {}
 
-    /** Runs one history of each size, up to 1,100 clients or 135 views. */
+    /** Runs one history of each size, up to 1,100 clients, 135 views or a text of 20,000 characters. */
     public static void run(PrimaryBackupSolution solution, Schedule schedule) {
         SituationLog.everyCase(SIZES, size -> {
             if (schedule.includes("clients", size.clients())) {
@@ -62,7 +67,10 @@ public final class LongHistories {
             ScriptedClient client = bench.client(index < size.clients() ? index : 0);
             bench.complete(client.append(index % 3 == 0 ? KEY : KEY + index / 8));
         }
-        bench.loseRepliesTo(bench.client(2)).tryAt(1, bench.client(2).append(KEY)).appendTimes(1);
+        bench.history().padNextText(size.padding());
+        bench.loseRepliesTo(bench.client(2)).tryAt(1, bench.client(2).append(KEY));
+        bench.history().padNextText(size.padding());
+        bench.appendTimes(1);
         bench.network().options(LinkOptions.LAN);
         for (int view = 0; view < size.views(); view++) {
             changeView(bench, random, size.views() - view <= 6);

@@ -40,7 +40,12 @@ public final class Takeovers {
         ScriptedClient first = bench.client(1);
         ScriptedClient reader = bench.client(Draw.oneOf(random, 2, 2, 1));
         bench.network().options(Deployment.FAST_LINKS);
-        bench.withPrimaryAndBackup().appendTimes(1).complete(reader.get(KEY));
+        bench.withPrimaryAndBackup();
+        // Sometimes S1 has never executed an operation, or none on this key.
+        if (random.chance(850)) {
+            String key = random.chance(850) ? KEY : "m";
+            bench.complete(writer.append(key)).complete(reader.get(key));
+        }
         bench.network().cut(2, 1);
         (firstIsRead ? first.get(KEY) : first.append(Draw.oneOf(random, KEY, "m"))).sendTo(1);
         int beforeTakeover = bench.runFor(pauseMillis).messageCount(1);

@@ -35,6 +35,12 @@ final class ValueHistory {
     private final Map<String, Key> keys = new TreeMap<>();
     private int appends;
     private boolean repeatsText;
+    private String padding = "";
+
+    /** The text of the next append begins with so many zeros. */
+    void padNextText(int length) {
+        padding = "0".repeat(length);
+    }
 
     /** From now on, all appends have the same text. */
     void repeatText() {
@@ -44,7 +50,8 @@ final class ValueHistory {
     /** Begins an append. Its text is the next of {@code 1;}, {@code 2;} and so on. */
     Call append(int client, String name) {
         Key key = key(name);
-        String text = Integer.toString(repeatsText ? 0 : ++appends) + END_OF_TEXT;
+        String text = padding + (repeatsText ? 0 : ++appends) + END_OF_TEXT;
+        padding = "";
         Situation.EQUAL_APPENDS.reachedIf(key.unseen.merge(text, 1, Integer::sum) > 1);
         return new Call(client, new Operation.Append(name, text), key.longest);
     }
