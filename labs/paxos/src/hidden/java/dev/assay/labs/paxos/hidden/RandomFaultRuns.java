@@ -52,7 +52,7 @@ final class RandomFaultRuns {
             points = 4,
             keeps = "It is the only test with delays of seconds and with other orders of events than that of time.")
     @Explore(timed = 8, walk = 4, pct = 4)
-    @AlsoRuns(stress = "PaxosStress#bareMajority", schedules = 15)
+    @AlsoRuns(stress = "PaxosStress#bareMajority", schedules = 9)
     @AlsoRuns(stress = "PaxosStress#outages", schedules = 1)
     void swarmOfFaults(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

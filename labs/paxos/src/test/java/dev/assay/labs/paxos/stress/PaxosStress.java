@@ -120,8 +120,13 @@ final class PaxosStress {
     @Test
     @Check(id = "X7", title = "Two servers miss hundreds of slots, and are then needed for a majority")
     void backlog(PaxosSolution solution, Schedules schedules) {
-        schedules.forEach(schedule ->
-                new Absences(new PaxosCluster(solution, 5, schedule), schedule).runBacklog(schedule.size("slots", 270)));
+        schedules.forEach(schedule -> {
+            int slots = schedule.size("slots", 520);
+            new Absences(new PaxosCluster(solution, 5, schedule), schedule).runBacklog(slots);
+            for (boolean isReplaced : List.of(false, true)) {
+                new Absences(new PaxosCluster(solution, 3, schedule), schedule).runOpenSlots(slots / 2, isReplaced);
+            }
+        });
     }
 
     @Test
@@ -149,6 +154,7 @@ final class PaxosStress {
     void outages(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Absences.sweepCatchUp(solution, schedule);
+            new Absences(new PaxosCluster(solution, 3, schedule), schedule).runBusy();
             PaxosCluster cluster = new PaxosCluster(solution, 3, schedule);
             new Absences(cluster, schedule).runLong();
             cluster.awaitGarbageCollection("the faults ended");

@@ -39,14 +39,14 @@ public final class Absences {
     /** The leader and a follower each suffer every kind of outage, for long enough to exhaust retries and backoffs. */
     public void runLong() {
         SituationLog.everyCase(List.of(Fault.values()), fault -> {
-            outage(cluster.presumedLeader(), fault, fault == Fault.CANNOT_RECEIVE ? 32_000 : 6_000, 1);
-            outage(follower(), fault, fault == Fault.DOWN ? 32_000 : 6_000, 1);
+            outage(cluster.presumedLeader(), fault, fault == Fault.CANNOT_RECEIVE ? 31_000 : 5_500, 1);
+            outage(follower(), fault, fault == Fault.DOWN ? 31_000 : 5_500, 1);
         });
         int[] followers = cluster.allBut(cluster.presumedLeader());
         cluster.world().crash(cluster.presumedLeader());
         IntStream.of(followers).forEach(cluster.network()::isolate);
         submitOnce(1);
-        cluster.world().runFor(60_000); // Every campaign fails.
+        cluster.world().runFor(100_000); // Every campaign fails, so the rounds become large.
         cluster.awaitBareMajority(new BareMajority(cluster.size(), IntStream.of(followers).boxed().toList()));
         cluster.awaitRecovery("the faults ended");
     }
@@ -78,6 +78,44 @@ public final class Absences {
         cluster.world().calm();
         cluster.awaitCatchUp("the faults ended", cluster.everybody());
         cluster.awaitGarbageCollection("the faults ended");
+    }
+
+    /** Batching, resending, catching up, discarding and campaigning must not wait for a pause between commands. */
+    public void runBusy() {
+        cluster.underLoad(4, () -> cluster.awaitAgreement("commands began to arrive without a pause"));
+        // This pace is slower than the 25 ms that the contract allows for each slot.
+        cluster.underLoad(40, () -> {
+            String after = "a fault, while commands kept arriving";
+            for (int absent : List.of(follower(), cluster.presumedLeader())) {
+                cluster.partition(absent);
+                cluster.world().runFor(120);
+                cluster.network().heal();
+                cluster.awaitAgreement(after);
+            }
+            cluster.awaitGarbageCollection(after);
+            int leader = cluster.presumedLeader();
+            cluster.world().crash(leader);
+            cluster.world().runFor(Steering.HOP_MILLIS);
+            cluster.awaitAgreement(after, cluster.allBut(leader));
+        });
+    }
+
+    /** The leader of three hears no answers to many commands, some of them unusual. It or a successor must finish them. */
+    public void runOpenSlots(int slots, boolean isReplaced) {
+        int leader = cluster.presumedLeader();
+        int witness = follower();
+        int absent = 3 - leader - witness;
+        Steering.runOnlyTimersOf(cluster, leader);
+        cluster.partition(absent);
+        cluster.network().cut(witness, leader);
+        cluster.submit(leader, "long".repeat(5_000));
+        Workloads.awkwardCommands().forEach(command -> cluster.submit(leader, command));
+        cluster.newCommands(slots).forEach(command -> cluster.submit(leader, command));
+        cluster.world().runFor(5 * Steering.HOP_MILLIS);
+        if (isReplaced) {
+            new Steering(cluster).campaign(absent, witness).reachOnly(witness).propose();
+        }
+        cluster.awaitBareMajority(new BareMajority(3, List.of(witness, isReplaced ? absent : leader)));
     }
 
     /** One short outage of any kind. */
@@ -137,7 +175,8 @@ public final class Absences {
         cluster.world().runFor(300);
         cluster.world().releaseTimers(others[2]);
         cluster.awaitCatchUp("a follower missed many slots", cluster.allBut(others[3]));
-        new Steering(cluster).campaign(others[3], others[1], others[2]);
+        // The command arrives before catching up can make up for an incomplete recovery.
+        new Steering(cluster).campaign(others[3], others[1], others[2]).reachOnly(others[1], others[2]).propose();
         cluster.awaitBareMajority(new BareMajority(5, List.of(others[1], others[2], others[3])));
     }
 

@@ -14,6 +14,7 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -150,6 +151,22 @@ public final class PaxosCluster {
                 server.submit(command);
                 return null;
             });
+        }
+    }
+
+    /** Runs a step while other clients offer every server a new command at a steady pace, without waiting for it. */
+    void underLoad(long pauseMillis, Runnable step) {
+        AtomicBoolean isOver = new AtomicBoolean();
+        keepSubmitting(pauseMillis, isOver);
+        step.run();
+        isOver.set(true);
+    }
+
+    private void keepSubmitting(long pauseMillis, AtomicBoolean isOver) {
+        if (!isOver.get()) {
+            String command = newCommand();
+            IntStream.of(everybody()).forEach(id -> submit(id, command));
+            world.after(pauseMillis, () -> keepSubmitting(pauseMillis, isOver));
         }
     }
 

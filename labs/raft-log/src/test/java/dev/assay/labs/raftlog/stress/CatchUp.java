@@ -1,7 +1,9 @@
 package dev.assay.labs.raftlog.stress;
 
+import dev.assay.labs.raftlog.HardState;
 import dev.assay.labs.raftlog.InstallSnapshot;
 import dev.assay.labs.raftlog.RaftMessage;
+import dev.assay.labs.raftlog.RaftNode;
 import dev.assay.labs.raftlog.RaftSolution;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
 import dev.assay.labs.raftlog.testbed.Situation;
@@ -12,6 +14,7 @@ import dev.assay.simulator.SentMessages.Sent;
 import dev.assay.simulator.SituationLog;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** One of three servers falls behind. Its catch-up is interrupted, and then the cluster cannot commit without it. */
 final class CatchUp implements Monitor<RaftMessage> {
@@ -45,9 +48,17 @@ final class CatchUp implements Monitor<RaftMessage> {
 
     /** Leaves the follower down and behind. With a {@code stateLength} of 0, no log is compacted. */
     private CatchUp(RaftSolution solution, Schedule schedule, int stateLength) {
+        this(solution, schedule, stateLength, 0);
+    }
+
+    /** The same in a cluster that has already been through this many terms, with one entry each. */
+    private CatchUp(RaftSolution solution, Schedule schedule, int stateLength, int age) {
         random = schedule.stream("catch-up");
         hasSnapshots = stateLength > 0;
         cluster = new RaftCluster(solution, 3, schedule).stateLength(stateLength);
+        for (int id : cluster.everybody()) {
+            cluster.disk(id, new HardState(age, RaftNode.NONE), LongStream.rangeClosed(1, age).toArray());
+        }
         operator = new Operator(cluster, random);
         if (random.chance(500)) {
             operator.commit(2);
@@ -93,7 +104,8 @@ final class CatchUp implements Monitor<RaftMessage> {
             }
         });
         SituationLog.everyCase(
-                List.of(false, true), isDown -> new CatchUp(solution, schedule, stateLength).longOutage(isDown));
+                List.of(false, true),
+                isDown -> new CatchUp(solution, schedule, stateLength, isDown ? 130 : 0).longOutage(isDown));
     }
 
     /** Boots the follower, and lets so many messages arrive. Returns whether it is still behind. */
@@ -165,12 +177,14 @@ final class CatchUp implements Monitor<RaftMessage> {
     /** The follower is down, or its answers are lost. Neither makes it campaign, so the leader keeps its state. */
     private void longOutage(boolean isDown) {
         long term = term(leader);
-        if (!isDown) {
+        if (isDown) {
+            operator.submitUntil(leader, 40, () -> false, 1_400); // A busy leader must keep resending too.
+        } else {
             begin(1);
             cluster.network().cut(follower, leader);
         }
-        cluster.runFor(isDown ? 32_000 : 6_000);
-        operator.submit(leader, 20);
+        cluster.runFor(isDown ? 31_000 : 3_500);
+        operator.submit(leader, isDown ? 2 : 20);
         cluster.runFor(300);
         Situation.LONG_OUTAGE.reachedIf(isDown && term(leader) == term);
         finish();

@@ -1,5 +1,6 @@
 package dev.assay.labs.raftlog.stress;
 
+import dev.assay.exam.Require;
 import dev.assay.labs.raftlog.AppendEntries;
 import dev.assay.labs.raftlog.InstallSnapshot;
 import dev.assay.labs.raftlog.RaftMessage;
@@ -18,6 +19,7 @@ import dev.assay.simulator.Violation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -77,6 +79,15 @@ final class Operator implements Monitor<RaftMessage> {
         for (int i = 0; i < count && cluster.leads(id); i++) {
             latest = cluster.submit(id, cluster.command());
         }
+    }
+
+    /** Submits commands at a steady pace until the condition holds. Returns false if the time runs out first. */
+    boolean submitUntil(int id, long pauseMillis, BooleanSupplier condition, long withinMillis) {
+        for (long millis = 0; millis < withinMillis && !condition.getAsBoolean(); millis += pauseMillis) {
+            submit(id, 1);
+            cluster.runFor(pauseMillis);
+        }
+        return condition.getAsBoolean();
     }
 
     /** Requires that all members apply new commands. */
@@ -161,7 +172,14 @@ final class Operator implements Monitor<RaftMessage> {
     void requireHealthy() {
         connect(cluster.everybody()).commit(1);
         cluster.runFor(2_000);
-        ReplicationStress.commitInPeace(cluster, commit(1).awaitLeader(), cluster.command(), 1);
+        int leader = commit(1).awaitLeader();
+        long next = cluster.disk(leader).lastLogIndex() + 1;
+        Require.that(
+                "progress",
+                submitUntil(leader, 4, () -> cluster.isApplied(next, members), 1_000),
+                "A command submitted to a healthy cluster had not reached every state machine after one second,"
+                        + " while more commands kept arriving.");
+        awaitCatchUp();
         new Traffic(cluster.runFor(1_000)).requireQuiet();
     }
 }

@@ -164,7 +164,7 @@ final class ReplicationStress {
         });
     }
 
-    static void commitInPeace(RaftCluster cluster, int leader, String command, int times) {
+    private static void commitInPeace(RaftCluster cluster, int leader, String command, int times) {
         for (int i = 0; i < times; i++) {
             cluster.submit(leader, command);
         }

@@ -26,6 +26,7 @@ import java.util.List;
  */
 public final class Bench {
     private final RaftCluster cluster;
+    private final Schedule schedule;
     private final SingleServer<RaftMessage> server;
     private final List<String> applied = new ArrayList<>();
 
@@ -37,6 +38,7 @@ public final class Bench {
     /** The same, with a snapshot before the entries. */
     public Bench(
             RaftSolution solution, int size, Schedule schedule, HardState kept, Snapshot snapshot, long... logTerms) {
+        this.schedule = schedule;
         cluster = new RaftCluster(solution, size, schedule, false)
                 .links(LinkOptions.delay(0, 0))
                 .disk(0, kept, snapshot, logTerms);
@@ -70,6 +72,10 @@ public final class Bench {
     /** The cluster whose other servers are puppets. */
     public RaftCluster cluster() {
         return cluster;
+    }
+
+    Schedule schedule() {
+        return schedule;
     }
 
     /** What S0 has sent. */

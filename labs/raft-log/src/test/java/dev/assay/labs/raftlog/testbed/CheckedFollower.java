@@ -36,7 +36,7 @@ public final class CheckedFollower {
         long committed = disk.snapshot().index();
         Map<Long, LogEntry> log = log();
         long last = disk.lastLogIndex();
-        bench.boot().runFor(APPLIED_WITHIN_MILLIS);
+        keeping(last, "its boot", () -> bench.boot().runFor(APPLIED_WITHIN_MILLIS));
         requireState("its boot", log, last, committed);
     }
 
@@ -45,19 +45,21 @@ public final class CheckedFollower {
         Map<Long, LogEntry> log = log();
         long last = disk.lastLogIndex();
         long committed = bench.status().commitIndex();
+        long kept = last;
         if (request.term() >= bench.status().term() && disk.covers(request.prevLogIndex(), request.prevLogTerm())) {
             long index = request.prevLogIndex();
             for (LogEntry entry : request.entries()) {
                 index++;
                 if (!disk.covers(index, entry.term())) {
                     last = index;
+                    kept = Math.min(kept, index - 1);
                 }
                 log.put(index, entry);
             }
             committed = Math.max(committed, Math.min(request.leaderCommit(), index));
         }
         long before = bench.status().commitIndex();
-        bench.ask(leader, request, AppendEntriesReply.class);
+        keeping(kept, request, () -> bench.ask(leader, request, AppendEntriesReply.class));
         bench.runFor(APPLIED_WITHIN_MILLIS);
         requireState(request, log, last, committed);
         List<String> commands = LongStream.rangeClosed(before + 1, committed)
@@ -81,7 +83,8 @@ public final class CheckedFollower {
             committed = request.lastIncludedIndex();
             last = disk.covers(committed, request.lastIncludedTerm()) ? last : committed;
         }
-        bench.ask(leader, request, InstallSnapshotReply.class);
+        long kept = disk.covers(request.lastIncludedIndex(), request.lastIncludedTerm()) ? last : 0;
+        keeping(kept, request, () -> bench.ask(leader, request, InstallSnapshotReply.class));
         bench.runFor(APPLIED_WITHIN_MILLIS);
         requireState(request, log, last, committed);
     }
@@ -91,8 +94,23 @@ public final class CheckedFollower {
         Map<Long, LogEntry> log = log();
         long last = disk.lastLogIndex();
         long committed = bench.status().commitIndex();
-        bench.cluster().compact(0, index, state);
+        keeping(last, "compact(" + index + ")", () -> bench.cluster().compact(0, index, state));
         requireState("compact(" + index + ")", log, last, committed);
+    }
+
+    /** Runs a step that must not truncate the entries up to an index, even if a later write brings them back. */
+    private void keeping(long kept, Object event, Runnable step) {
+        disk.takeFirstTruncated();
+        step.run();
+        long deleted = disk.takeFirstTruncated();
+        // A log that stays too short is reported by requireState.
+        if (deleted <= kept && disk.lastLogIndex() >= kept && bench.schedule().isRevised("no rewriting")) {
+            throw Violation.of(
+                    "log",
+                    "A follower deleted entries that were not in conflict. A crash before its next write would lose them.",
+                    "While handling " + describe(event) + ", S0 called truncateFrom(" + deleted
+                            + "), although that entry was not in conflict. A crash before the next write would lose it.");
+        }
     }
 
     private Map<Long, LogEntry> log() {

@@ -12,6 +12,7 @@ public final class Disk {
     private Snapshot snapshot = Snapshot.NONE;
     private final List<LogEntry> log = new ArrayList<>();
     private int writes;
+    private long firstTruncated = Long.MAX_VALUE;
 
     /** What is on the disk before the first boot; the entries follow the snapshot. */
     void preset(HardState state, Snapshot kept, List<LogEntry> entries) {
@@ -31,7 +32,15 @@ public final class Disk {
         writes++;
     }
 
+    /** The lowest index passed to {@link #truncateFrom} since the last call, or {@link Long#MAX_VALUE}. */
+    long takeFirstTruncated() {
+        long index = firstTruncated;
+        firstTruncated = Long.MAX_VALUE;
+        return index;
+    }
+
     void truncateFrom(long index) {
+        firstTruncated = Math.min(firstTruncated, index);
         log.subList((int) (index - firstLogIndex()), log.size()).clear();
         writes++;
     }
