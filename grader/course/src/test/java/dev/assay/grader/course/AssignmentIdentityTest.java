@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.read.MoodleWorksheet;
+import dev.assay.grader.course.write.FilledWorksheet;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -116,10 +119,56 @@ class AssignmentIdentityTest {
         assertTrue(course.term().marks("next").stream().allMatch(course.term()::isWithheld));
 
         course.decide(new Decision.WithdrawRun(course.book.ledger().runs("next").getLast().number()));
+        course.update();
+        expect("next ALL_WITHDRAWN");
+        assertEquals(List.of("a", "next"), course.term().labs());
         Files.move(folder.resolve("second"), folder.resolve("wrong"));
         upload("second/ada_1_81", 90);
         upload("second/bo_2_82", 60);
         course.update();
         expect();
+    }
+
+    private Path worksheet(String download, int points) throws Exception {
+        course.project(download + "/Ada Quill_7_assignsubmission_file", points);
+        return course.write("sheet.csv", """
+                Identifier,Full name,Email address,Status,Grade,Maximum grade,Last modified (submission)
+                Participant 7,Ada Quill,ada@example.org,Submitted for grading,,100.00,8 October 2020 12:00
+                Participant 8,Bo Lind,bo@example.org,No submission,55.00,100.00,-
+                Participant 9,Cy Moss,cy@example.org,No submission,,100.00,-
+                """);
+    }
+
+    @Test
+    void aReusedWorksheetIsAProblemEvenWithOtherUploads() throws Exception {
+        course = new FakeCourse(folder);
+        worksheet("first", 90);
+        worksheet("second", 70);
+        String sheet = ", 'worksheet': 'sheet.csv'";
+        update(first("a", sheet), SECOND.replace("}", sheet + "}"));
+        expect("next REUSED_DOWNLOAD");
+    }
+
+    @Test
+    void aWorksheetGetsTheZeroOnlyInAnEmptyCell() throws Exception {
+        course = new FakeCourse(folder);
+        MoodleWorksheet sheet = MoodleWorksheet.read(worksheet("first", 90));
+        update(first("a", ", 'worksheet': 'sheet.csv', 'missing': 'zero'"));
+        byte[] filled = FilledWorksheet.of(sheet, course.term().releasedMarks("a"), course.book.ledger().classList(), Fixtures.noExports()).file();
+        assertEquals(List.of("Grade", "90", "55.00", "0"),
+                new String(filled, StandardCharsets.UTF_8).lines().map(line -> line.split(",", -1)[4]).toList());
+    }
+
+    @Test
+    void aWithdrawnDownloadGivesNoZeroWhileTheCourseNamesIt() throws Exception {
+        start("file");
+        course.importList("class.csv", "student\ncanvas:1\ncanvas:2\n");
+        upload("second/ada_1_81", 80);
+        String entry = first("a", ", 'missing': 'zero'");
+        update(entry.replace("'first'", "['first', 'second']"));
+        course.decide(new Decision.WithdrawRun(course.book.ledger().runs("a").getFirst().number()));
+        assertEquals("{1=80, 2=-}", course.grades("a"));
+        update(entry.replace("'first'", "'second'"));
+        assertEquals("{1=80, 2=0}", course.grades("a"));
     }
 }

@@ -165,4 +165,38 @@ class SyllabusTest {
                 List.of("section,part_A", "Tue,12.5", "Thu,12.5", "Tue,"),
                 MarkTable.CSV.of(term.marks(), terms).lines().map(line -> line.replaceFirst(".*,(?=.*,)", "")).toList());
     }
+
+    @Test
+    void aCopiedFileGivesNoZeroUntilTheInstructorAcceptsIt() throws Exception {
+        String zero = "'missing': 'zero'";
+        for (String saved : List.of("2020-10-05T00:00:00Z", "2020-10-20T00:00:00Z")) {
+            Files.setLastModifiedTime(course.folder.resolve("roster.csv"), FileTime.from(Instant.parse(saved)));
+            assertEquals("100 100 -", update(zero, ""));
+        }
+        var note = course.term().problems().getFirst();
+        assertTrue(course.warnings().contains(note.id() + "] kv: no 0 for missing work yet"), course::warnings);
+        course.decide(note.acceptance());
+        assertEquals("100 100 0", update(zero, ""));
+        assertEquals("100 100 -", update(zero + ", 'students': {'cy': {'extraDays': {'kv': 1}}}", ""));
+        update(zero + ", 'students': {'cy': {'due': {'kv': '2099-01-01 12:00'}}}", "");
+        assertEquals(List.of(), course.term().problems());
+    }
+
+    @Test
+    void aMistypedIdGetsNoZeroInAnotherAssignment() throws Exception {
+        course.write("next.csv", "student,path\ncyy,ada\n");
+        assertEquals("100 100 0 -", update("'missing': 'zero'", "}, 'next': {'lab': 'kv', 'submissions': 'next.csv'"));
+    }
+
+    @Test
+    void oneEntryKeepsTheFormerDeadlinesOfAllAssignments() throws Exception {
+        String two = THURSDAY + "}, 'next': {'lab': 'kv', 'due': '2020-10-07 12:00', 'submissions': 'roster.csv'" + THURSDAY;
+        update(LATE, two);
+        sections("Thu", "Thu", "Thu");
+        update(LATE + ", 'students': {'ada': {'extraCredit': {'kv': 1}}}", two);
+        assertTrue(course.warnings().contains("existing entry: \"due\""), course::warnings);
+        update(LATE, two);
+        assertEquals("80 100 -", update(LATE + ", 'students': {" + printed("\"ada\"") + "}", two));
+        assertEquals("{ada=90, bo=100, cy=-}", course.grades("next"));
+    }
 }

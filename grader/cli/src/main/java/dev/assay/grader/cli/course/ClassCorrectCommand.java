@@ -121,9 +121,11 @@ final class ClassCorrectCommand extends LabCommand {
             before.values().forEach(one -> wanted.put(one, points(one)));
             wanted.forEach((one, points) -> terminal.say("`assay class undo %d` reverts this"
                     .formatted(grades.correct(labId, one, Optional.ofNullable(testId), points, reason.strip()))));
+            Optional<CourseFile.LabSettings> entry = grades.ledger().course().flatMap(course -> course.lab(labId));
+            int scale = entry.filter(_ -> !worth.isComputed && worth.points.contains("/")).orElse(CourseFile.LabSettings.DEFAULT).testPoints();
             withSources(grades, meant, ids).forEach((id, after) -> terminal.out().println("%s, %s: %s -> %s points".formatted(
-                    id, labId, points(before.get(id).points()), points(after.points()))));
-            grades.ledger().course().flatMap(course -> course.lab(labId)).ifPresent(lab -> warnOfScale(meant, lab));
+                    id, labId, points(Points.scaled(before.get(id).points(), scale)), points(Points.scaled(after.points(), scale)))));
+            entry.ifPresent(lab -> warnOfScale(meant, lab));
             mentionOthers(grades, meant, own(grades), ids);
             effect.print(new ReportedGrade.Key(labId, student));
         }
@@ -202,6 +204,11 @@ final class ClassCorrectCommand extends LabCommand {
 
     /** Says what the points become in an assignment with another scale. */
     private void warnOfScale(Attempt attempt, CourseFile.LabSettings lab) {
+        if (!worth.isComputed && testId == null && worth.points.contains("/") && lab.testPoints() != lab.maxPoints()
+                && !worth.points.endsWith("/" + points(lab.testPoints()))) {
+            terminal.say("warning: %s is a share of the tests' %s points; to set the final grade, write grade in the course file"
+                    .formatted(worth.points, points(lab.testPoints())));
+        }
         if (worth.isComputed || lab.testPoints() == attempt.score().max()) {
             return;
         }

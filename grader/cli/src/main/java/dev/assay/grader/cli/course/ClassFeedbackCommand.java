@@ -129,7 +129,7 @@ final class ClassFeedbackCommand extends LabCommand {
                     out.resolve(ClassFeedback.MOODLE), Wording.count(feedback.moodle(), "student")));
         }
         if (!feedback.unreturned().isEmpty()) {
-            store.say("%s has no submission from these students, so their feedback is not in the upload zip: %s"
+            store.say("no submission from %s counts for these students, so their feedback is not in the upload zip: %s"
                     .formatted(
                     submissions, names(feedback.unreturned())));
         }

@@ -157,7 +157,7 @@ final class ClassQuestionsCommand extends LabCommand {
                     out.resolve(ClassFeedback.MOODLE), Wording.count(packages.moodle(), "student")));
         }
         if (!packages.unreturned().isEmpty()) {
-            store.say("%s has no submission from these students, so their sheets are not in the upload zip: %s"
+            store.say("no submission from %s counts for these students, so their sheets are not in the upload zip: %s"
                     .formatted(submissions,
                             packages.unreturned().stream().map(Student::label).collect(Collectors.joining(", "))));
         }

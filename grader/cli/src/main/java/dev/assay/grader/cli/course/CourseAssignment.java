@@ -3,6 +3,8 @@ package dev.assay.grader.cli.course;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.score.Scorecard;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine;
@@ -21,5 +23,10 @@ record CourseAssignment(CourseFile course, String labId) {
         } catch (UnusableDataException unusable) {
             throw new ParameterException(command, unusable.getMessage(), unusable);
         }
+    }
+
+    /** The scorecard as the assignment's feedback shows it. */
+    Scorecard shown(String name, LabManifest lab, Scorecard card) {
+        return course.lab(name).map(entry -> entry.shown(name, lab, card)).orElse(card);
     }
 }

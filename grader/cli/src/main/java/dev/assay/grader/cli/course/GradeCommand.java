@@ -94,8 +94,8 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
             names = "--course",
             order = 70,
             paramLabel = "FILE",
-            description = "Grade with the steps, overrides, course key and packs of this course file. The score is out of"
-                    + " 100 points, and is not recorded.")
+            description = "Grade with the steps, overrides, course key and packs of this course file. Nothing is recorded."
+                    + " The terminal, HTML and Markdown show the assignment's points; other formats and --fail-under use 100.")
     private Path courseFile;
 
     @Parameters(index = "1", paramLabel = "PATH", description = "The submission: a folder, an archive, or git:DIR@REF.")
@@ -284,8 +284,10 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
                         afterDueDate ? Optional.of(full(whole, lab, sources, all)) : Optional.empty();
                 ReportContent content = new ReportContent(
                         card, sources, traces, audience, sourceRoot(lab), classroom50, later, lab.manifest().tests());
-                List<Path> written = write(folder, content);
-                terminal.out().print(TerminalCard.render(card, style().of(path, out.toString()), sources));
+                ReportContent shown = courseFile == null ? content : new ReportContent(
+                        assignment().shown(labId, lab.manifest(), card), sources, traces, audience, content.sourceRoot(), classroom50, later, content.labTests());
+                List<Path> written = write(folder, content, shown);
+                terminal.out().print(TerminalCard.render(shown.card(), style().of(path, out.toString()), sources));
                 terminal.out().flush();
                 if (card.dependsOnMachine()) {
                     terminal.say((card.lab().canVary()
@@ -377,13 +379,13 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
     }
 
     /** Writes score.json and what else was asked for; what an earlier run has left in other formats goes. */
-    private List<Path> write(OutputFolder folder, ReportContent content) throws IOException {
+    private List<Path> write(OutputFolder folder, ReportContent content, ReportContent shown) throws IOException {
         Set<ReportFormat> wanted = EnumSet.of(ReportFormat.JSON);
         wanted.addAll(formats);
         forget(folder, wanted);
         List<Path> written = new ArrayList<>();
         for (ReportFormat format : wanted) {
-            byte[] bytes = format.bytes(content);
+            byte[] bytes = format.bytes(format == ReportFormat.HTML || format == ReportFormat.MARKDOWN ? shown : content);
             if (format == ReportFormat.GRADESCOPE && dailyLimit != null) {
                 bytes = new GradescopeLimit(dailyLimit, submissionMetadata).apply(bytes, terminal::say);
             }

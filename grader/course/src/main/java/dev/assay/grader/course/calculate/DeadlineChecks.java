@@ -16,13 +16,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the other deadlines that a student could have, and reports those under which a grade would differ. */
 record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems problems) {
-    private record Doubt(ProblemType type, String labId, ZonedDateTime other, String detail, Evidence evidence) {}
+    private record Doubt(ProblemType type, String labId, ZonedDateTime other, String detail, Evidence evidence) {
+        boolean needsEntry() {
+            return type == ProblemType.CHANGED_SECTION || type == ProblemType.UNCLEAR_EXTENSION;
+        }
+    }
 
     void check(List<String> labs, Map<String, List<Mark>> byStudent) {
         if (sections.course.isEmpty()) {
@@ -54,8 +59,9 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
             }
             doubts.removeIf(one -> one.other().isEqual(regular(person, one.labId()))
                     || problems.isAccepted(one.type(), one.labId(), person.id(), one.evidence()));
-            for (Doubt doubt : doubts.stream().filter(one -> matters(one, doubts, marks)).toList()) {
-                problems.add(doubt.type(), doubt.labId(), person.student(), doubt.detail(), doubt.evidence());
+            List<Doubt> open = doubts.stream().filter(one -> matters(one, doubts, marks)).toList();
+            for (Doubt doubt : open) {
+                problems.add(doubt.type(), doubt.labId(), person.student(), doubt.detail() + (doubt.needsEntry() ? entry(person, doubt, open) : ""), doubt.evidence());
                 if (doubt.type() == ProblemType.UNCLEAR_SECTION && policy.sections().isEmpty()) {
                     lastUnclear.put(doubt.labId(), Map.entry(person.id(), doubt.evidence()));
                 }
@@ -105,7 +111,7 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
                 .forEach(date -> doubts.add(new Doubt(ProblemType.UNCLEAR_SECTION, lab, date, detail, Evidence.of(cells))));
         ZonedDateTime regular = regular(person, lab);
         sections.possibleExtension(lab, person).filter(regular::isBefore).ifPresent(date -> doubts.add(
-                new Doubt(ProblemType.UNCLEAR_EXTENSION, lab, date, entry(person, lab, date), Evidence.of(date.toInstant()))));
+                new Doubt(ProblemType.UNCLEAR_EXTENSION, lab, date, "", Evidence.of(date.toInstant()))));
         // The lab's deadline at the time when the section got its present one.
         ZonedDateTime due = policy.due().get(lab);
         versions(lab, Instant.MAX)
@@ -139,10 +145,7 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         }
         Set<String> names = sections.names(settled);
         ZonedDateTime date = lastKnowing(lab, names).of(names);
-        int extraDays = policy.of(person.id()).extraDays().getOrDefault(lab, 0);
-        String detail = "from %s to %s; %s%s".formatted(
-                String.join("; ", settled), now.isEmpty() ? "none" : String.join("; ", now),
-                entry(person, lab, date.plusDays(extraDays)), extraDays > 0 ? " in place of extraDays" : "");
+        String detail = "from %s to %s; ".formatted(String.join("; ", settled), now.isEmpty() ? "none" : String.join("; ", now));
         return Optional.of(new Doubt(ProblemType.CHANGED_SECTION, lab, date, detail, Evidence.of(settled, now, lastChange)));
     }
 
@@ -212,8 +215,23 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         return policy.regularDue(person.id(), lab).orElseThrow();
     }
 
-    private static String entry(Person person, String lab, ZonedDateTime due) {
-        return "%s: {\"due\": {%s: \"%s\"}}".formatted(quoted(person.id()), quoted(lab), due.toOffsetDateTime());
+    /** A student can have only one entry, so it covers all assignments and is printed once. */
+    private String entry(Person person, Doubt doubt, List<Doubt> open) {
+        List<Doubt> all = open.stream().filter(Doubt::needsEntry).toList();
+        if (!doubt.equals(all.getFirst())) {
+            return "included in the entry shown for " + all.getFirst().labId();
+        }
+        Map<String, Integer> extraDays = policy.of(person.id()).extraDays();
+        Map<String, ZonedDateTime> dates = new TreeMap<>();
+        all.forEach(one -> dates.merge(one.labId(),
+                one.other().plusDays(one.type() == ProblemType.CHANGED_SECTION ? extraDays.getOrDefault(one.labId(), 0) : 0),
+                BinaryOperator.maxBy(Comparator.naturalOrder())));
+        String due = dates.keySet().stream().map(lab -> "%s: \"%s\"".formatted(quoted(lab), dates.get(lab).toOffsetDateTime()))
+                .collect(Collectors.joining(", ", "\"due\": {", "}"));
+        boolean hasEntry = sections.course.orElseThrow().students().keySet().stream()
+                .anyMatch(name -> ledger.classList().findOne(name, "").equals(Optional.of(person)));
+        return (hasEntry ? "merge into the student's existing entry: " + due : "%s: {%s}".formatted(quoted(person.id()), due))
+                + (dates.keySet().stream().anyMatch(extraDays::containsKey) ? " in place of these assignments' extraDays" : "");
     }
 
     private static String quoted(String text) {

@@ -61,7 +61,7 @@ public record Problem(ProblemType type, String labId, List<Case> cases, Set<Stri
                 .filter(text -> !text.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return Wording.oneLine((isBlocking()
+        return Wording.oneLine((isBlocking() || type.isAcceptable()
                         ? "[%s %s] ".formatted(type.kind.name().toLowerCase(Locale.ROOT), id())
                         : "")
                 + prefix()

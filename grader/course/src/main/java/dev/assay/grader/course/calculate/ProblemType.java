@@ -297,6 +297,10 @@ public enum ProblemType {
             Reach.OWNER,
             "the same uploads or worksheet count in two assignments; replace the wrong file and withdraw what was read from"
                     + " it, or accept the problem if it is meant for both"),
+    ALL_WITHDRAWN(Kind.INCOMPLETE, Reach.LAB_POINTS,
+            "everything that was read is withdrawn; replace the file and run `assay class update`, or use `assay class undo`"),
+    NO_ZERO_YET("no 0 for missing work yet, because the submissions are from before the deadline or withdrawn; download them"
+            + " again (or use --github), and if nothing is new, run `assay class update --accept ID --reason Complete` with this id"),
     ASSUMED_RUBRIC(
             "the rubric is not declared, so Assay assumes this formula; check the proposed items, and paste them into the lab in the course file"),
     UNTOUCHED_TEMPLATE("no submission, because the repository still has the template's sources"),
@@ -380,6 +384,7 @@ public enum ProblemType {
                     UNREAD_RUBRIC,
                     UNDECLARED_RUBRIC,
                     OTHER_SETTINGS -> false;
+            case NO_ZERO_YET -> true;
             default -> kind != Kind.NOTE;
         };
     }

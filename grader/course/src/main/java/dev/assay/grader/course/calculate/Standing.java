@@ -52,4 +52,8 @@ public record Standing(
                 whyNothing,
                 readUntil);
     }
+
+    Standing withReadUntil(Optional<Instant> time) {
+        return new Standing(deadline, isLocalClock, lab, manualPoints, setGrade, facts, attempts, isWaiting, whyNothing, time);
+    }
 }

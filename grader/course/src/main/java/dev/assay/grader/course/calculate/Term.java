@@ -69,6 +69,13 @@ public final class Term {
         Map<String, ManualPoints> manual = new HashMap<>();
         Set<String> graded = labsWithPoints();
         rules.labsWithSetGrades().forEach(graded::add);
+        for (String lab : listed.keySet()) {
+            for (Run run : ledger.withdrawnSources(lab)) {
+                if (run.hasCourseSubmissions() && graded.add(lab)) {
+                    found.add(ProblemType.ALL_WITHDRAWN, lab, "", run.source().name(), Evidence.of(run.number()));
+                }
+            }
+        }
         for (String lab : graded) {
             if (!listed.containsKey(lab)
                     && (ledger.runs(lab).stream().anyMatch(Run::hasCourseSubmissions)
@@ -80,12 +87,13 @@ public final class Term {
                 manual.put(lab, new ManualPoints(ledger, lab, found));
             }
         }
-        for (Mark mark : Calculation.marks(
+        for (Mark calculated : Calculation.marks(
                 policy,
                 policyFile,
                 manual.keySet(),
                 ledger.students(),
                 (lab, student) -> standing(lab, student, manual.get(lab), rules))) {
+            Mark mark = withAcceptedZero(calculated, policyFile, found);
             byLab.computeIfAbsent(mark.labId(), _ -> new ArrayList<>()).add(mark);
             byStudent
                     .computeIfAbsent(mark.student().id(), _ -> new ArrayList<>())
@@ -110,6 +118,23 @@ public final class Term {
         });
         new DeadlineChecks(ledger, sections, policy, found).check(labs(), byStudent);
         problems = found.all();
+    }
+
+    /** Only the instructor can say that submissions from before a deadline were still complete after it. */
+    private Mark withAcceptedZero(Mark mark, String policyFile, Problems found) {
+        Standing standing = mark.basis().standing();
+        if (mark.points().isPresent() || standing.readUntil().isEmpty()) {
+            return mark;
+        }
+        String lab = mark.labId();
+        Standing complete = standing.withReadUntil(ledger.setting(lab, Setting.FILES_CHECKED).map(Instant::parse));
+        Mark zero = Calculation.marks(policy, policyFile, List.of(lab), List.of(mark.student()), (_, _) -> complete).getFirst();
+        if (!zero.isMissing()) {
+            return mark;
+        }
+        Evidence evidence = Evidence.of(mark.basis().deadline(), standing.readUntil());
+        found.add(ProblemType.NO_ZERO_YET, lab, mark.student(), "", evidence);
+        return found.isAccepted(ProblemType.NO_ZERO_YET, lab, mark.student().id(), evidence) ? zero : mark;
     }
 
     /** Withholds every assignment that could be this one under a new name. One acceptance settles it for all. */
@@ -341,7 +366,7 @@ public final class Term {
         Set<String> shown = new HashSet<>(
                 List.of(ledger.setting("", Setting.SHOWN_NOTES).orElse("").split(" ", -1)));
         return problems.stream()
-                .map(problem -> problem.isBlocking()
+                .map(problem -> problem.isBlocking() || problem.type().isAcceptable()
                                 || (problem.type() == ProblemType.ASSUMED_RUBRIC
                                         && problems.stream()
                                                 .anyMatch(other -> other.type() == ProblemType.DOUBTFUL_ITEM

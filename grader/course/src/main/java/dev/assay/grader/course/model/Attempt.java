@@ -73,7 +73,7 @@ public record Attempt(
         return score().isGraded() || correctedSum().isPresent();
     }
 
-    /** The points of each part of its scorecard after the corrections of tests, if a full score is worth {@code scale}. */
+    /** The points of each part of its scorecard after the corrections of tests, if a full score is worth {@code scale}; empty if the total is corrected. */
     public Map<String, Integer> pointsByPart(Scorecard card, int scale) {
         Map<String, Integer> parts = new LinkedHashMap<>();
         card.parts().stream().filter(part -> part.max() > 0).forEach(part -> parts.put(part.id(), part.score()));
@@ -81,7 +81,7 @@ public record Attempt(
                 .filter(one -> one.testId().equals(Optional.of(test.id())))
                 .forEach(one -> parts.computeIfPresent(test.part(), (_, points) -> points + difference(one))));
         parts.replaceAll((_, points) -> Points.scaled(points, scale));
-        return parts;
+        return correctedSum().isPresent() ? Map.of() : parts;
     }
 
     private Optional<Integer> correctedSum() {

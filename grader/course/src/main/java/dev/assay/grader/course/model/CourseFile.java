@@ -4,6 +4,7 @@ import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Overrides;
+import dev.assay.grader.score.Scorecard;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -123,6 +124,16 @@ public record CourseFile(
                 List.of(),
                 Optional.empty(),
                 false);
+
+        /** The title of the assignment with this name. */
+        public String titleOf(String name, LabManifest manifest) {
+            return title.orElse(name.equals(manifest.id()) ? manifest.title() : "%s (%s)".formatted(manifest.title(), name));
+        }
+
+        /** A scorecard with that title, on the scale of the tests' points if they have any. */
+        public Scorecard shown(String name, LabManifest manifest, Scorecard card) {
+            return card.asAssignment(titleOf(name, manifest), testPoints > 0 ? testPoints : card.max());
+        }
 
         /** Whether the entry changes its lab's steps, points or handout. */
         public boolean changesLab() {

@@ -30,6 +30,9 @@ public record Setting(String labId, String name) {
     /** When the oldest of a lab's downloads and rosters was saved, as an ISO instant; see {@link Policy#zeroIfMissing}. */
     public static final String FILES_SAVED = "files saved";
 
+    /** When an update last found all of them read, as an ISO instant. */
+    public static final String FILES_CHECKED = "files checked";
+
     /** The digests of all versions of a lab's template, as {@link #words}. */
     public static final String GITHUB_TEMPLATES = "github templates";
 

@@ -69,24 +69,35 @@ public final class LabSubmissions {
      *
      * @return false if this machine failed to read a submission, which the next update then reads again
      */
-    public boolean read(Imports receiver) throws IOException {
-        Optional<Instant> saved = course.policy().zeroIfMissing().contains(labId) ? savedAt() : Optional.empty();
-        if (compare(Optional.of(receiver)) && !hasMachineFailed) {
-            saved.ifPresent(time -> book.history().record(labId, Setting.FILES_SAVED, time.toString()));
+    public boolean read(Imports receiver) throws IOException, UnusableDataException {
+        Instant now = Instant.now();
+        if (compare(Optional.of(receiver)) && !hasMachineFailed && course.policy().zeroIfMissing().contains(labId)) {
+            book.history().record(labId, Setting.FILES_CHECKED, now.toString());
+            savedAt(now).ifPresent(time -> book.history().record(labId, Setting.FILES_SAVED, time.toString()));
         }
         return !hasMachineFailed;
     }
 
-    /** Reading an old download again does not show that work is missing. A folder is as old as its newest entry. */
-    private Optional<Instant> savedAt() throws IOException {
+    /** Contents keep their first time, because copying makes old files look new. A folder is as old as its newest entry. */
+    private Optional<Instant> savedAt(Instant now) throws IOException, UnusableDataException {
+        List<Run> all = book.ledger().deliveringRuns(labId);
         List<Instant> times = new ArrayList<>();
         for (Path path : lab.submissions()) {
             if (!exists(path) || (downloads.contains(path) && ContentDigest.isEmpty(path))) {
                 return Optional.empty();
             }
+            String digest = ContentDigest.of(path);
+            String key = Setting.FILES_SAVED + " " + digest;
+            // The contents may have been read before the course gave zeros.
+            Instant read = Stream.concat(
+                            all.stream().filter(run -> run.source().digests().files().equals(digest)),
+                            all.reversed().stream().filter(run -> run.source().name().equals(folder.name(path))))
+                    .findFirst().flatMap(Run::startedAt).orElse(now);
             try (Stream<Path> files = Files.walk(TableFile.of(path).file().toRealPath(), 1)) {
                 long newest = files.mapToLong(file -> file.toFile().lastModified()).max().orElseThrow();
-                times.add(Instant.ofEpochMilli(Math.min(newest, System.currentTimeMillis())));
+                times.add(book.history().setting(labId, key).map(Instant::parse)
+                        .orElse(Instant.ofEpochMilli(Math.min(newest, read.toEpochMilli()))));
+                book.history().record(labId, key, times.getLast().toString());
             }
         }
         return times.stream().min(Comparator.naturalOrder());

@@ -82,7 +82,7 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
             ClassFeedback.openDeadlines(marks, Instant.now()).ifPresent(say);
         }
         if (!feedback.unreturned().isEmpty()) {
-            say.accept("not in the upload zip, because the platform has no submission from them: "
+            say.accept("not in the upload zip, because their work is not from the platform, or is missing or withdrawn: "
                     + feedback.unreturned().stream().map(Student::label).collect(Collectors.joining(", ")));
         }
         return true;
@@ -91,6 +91,7 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
     /** Removes the feedback of renamed assignments, and of removed ones once that is accepted. Other files stay. */
     void removeStale(Term term) throws IOException {
         Set<String> names = new TreeSet<>(book.ledger().renames().keySet());
+        names.addAll(course.labs().keySet());
         if (term.problems().stream().noneMatch(problem -> problem.type() == ProblemType.RENAMED_ASSIGNMENT)) {
             names.addAll(book.ledger().labs());
         }

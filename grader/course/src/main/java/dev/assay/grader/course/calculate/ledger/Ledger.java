@@ -224,19 +224,27 @@ public final class Ledger {
         return snapshot.runs().stream().filter(run -> run.labId().equals(labId) && run.submissions() > 0).toList();
     }
 
-    /** The time up to which all of a person's submissions have been read; empty if that is unknown, or if they have left. */
+    /** The time up to which all of a person's submissions have been read; 1970 if unknown, and empty if they can get no 0. */
     public Optional<Instant> readUntil(String labId, Person person) {
         if (course().filter(course -> course.policy().zeroIfMissing().contains(labId)).isEmpty()
                 || hasLeftList(person)
-                || fact(labId, person, Fact.Kind.STATUS).filter(one -> !one.equals(PlatformStatus.DRAFT.name())).isPresent()
-                || deliveringRuns(labId).reversed().stream().limit(1).anyMatch(run -> withdrawn.contains(run.number()))) {
+                || (!person.isListed() && classList.people().stream().anyMatch(Person::isListed))
+                || fact(labId, person, Fact.Kind.STATUS).filter(one -> !one.equals(PlatformStatus.DRAFT.name())).isPresent()) {
             return Optional.empty();
         }
         CourseFile.LabSettings lab = course().orElseThrow().labs().get(labId);
         return Stream.of(Setting.FILES_SAVED, Setting.GITHUB_READ)
                 .filter(name -> name.equals(Setting.GITHUB_READ) ? lab.github().isPresent() : !lab.submissions().isEmpty())
-                .map(name -> setting(labId, name).map(Instant::parse).orElse(Instant.EPOCH))
+                .map(name -> setting(labId, name).filter(_ -> withdrawnSources(labId).isEmpty()).map(Instant::parse).orElse(Instant.EPOCH))
                 .min(Comparator.naturalOrder());
+    }
+
+    /** The withdrawn runs among a listed assignment's last run and the last run of each file that it names. */
+    public List<Run> withdrawnSources(String labId) {
+        List<Run> runs = deliveringRuns(labId).reversed();
+        Stream<Run> ofFiles = course().orElseThrow().labs().get(labId).submissions().stream()
+                .flatMap(path -> runs.stream().filter(run -> run.hasCourseSubmissions() && path.normalize().endsWith(run.source().name())).limit(1));
+        return Stream.concat(runs.stream().limit(1), ofFiles).filter(run -> withdrawn.contains(run.number())).distinct().toList();
     }
 
     /** Whether an attempt's score is from before the last change of settings. An upgrade alone is no such change. */

@@ -45,7 +45,7 @@ final class FeedbackWriter {
 
     private StudentFeedback withoutReport(Mark mark) {
         GradeExplanation explanation = GradeExplanation.of(mark);
-        String text = FeedbackText.ofGrade(title(mark), explanation.sentences(), explanation.grade());
+        String text = FeedbackText.ofGrade(mark.lab().titleOf(mark.labId(), lab), explanation.sentences(), explanation.grade());
         return new StudentFeedback(mark.student(), text, new Bundle().add(StudentFeedback.TEXT, text));
     }
 
@@ -58,8 +58,7 @@ final class FeedbackWriter {
         return mark.reportedAttempt().map(Attempt::grade).map(filed -> {
             Scorecard told = audience.of(ScoreJson.read(store.scoreJson(filed)), lab);
             SortedMap<String, TraceFile> traces = audience.of(told, store.recordings().of(filed.key()));
-            Scorecard card = withRecordingsOf(told, traces.keySet())
-                    .asAssignment(title(mark), mark.lab().testPoints() > 0 ? mark.lab().testPoints() : told.max());
+            Scorecard card = mark.lab().shown(mark.labId(), lab, withRecordingsOf(told, traces.keySet()));
             List<SourceFile> sources =
                     store.submission(filed.key().submission()).map(SubmittedSources::files).orElse(List.of());
             GradeExplanation explanation = isPersonal ? GradeExplanation.of(mark) : GradeExplanation.NONE;
@@ -71,11 +70,6 @@ final class FeedbackWriter {
                     path -> files.add(path, TraceJson.bytes(traces.get(test.id())))));
             return new StudentFeedback(mark.student(), text, files);
         });
-    }
-
-    private String title(Mark mark) {
-        return mark.lab().title()
-                .orElse(mark.labId().equals(lab.id()) ? lab.title() : "%s (%s)".formatted(lab.title(), mark.labId()));
     }
 
     /** Names no recording that is not there: grades of an older store have none. */

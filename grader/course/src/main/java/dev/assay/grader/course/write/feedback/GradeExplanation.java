@@ -31,7 +31,8 @@ record GradeExplanation(List<String> sentences, Optional<FinalGrade> grade) {
         }
         List<String> sentences = new ArrayList<>();
         mark.points().ifPresent(points ->
-                sentences.add("Your final grade is %s of %s points.".formatted(Points.words(points), Points.words(max))));
+                sentences.add("Your final grade is %s of %s points%s.".formatted(Points.words(points), Points.words(max),
+                        mark.isMissing() ? ", unless your instructor has entered another in the gradebook" : "")));
         for (Step step : mark.steps()) {
             if (isLate && step.topic().equals(Step.DEADLINE)) {
                 sentences.add("Your deadline was %s.".formatted(step.value()));
