@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /**
  * Counts the schedules of the current test that reach each {@link DangerousSituation}. It is for Assay's test process;
- * labs do not call it. Like the instruction counter, it is static because one test runs at a time.
+ * labs call only {@link #everyCase}. Like the instruction counter, it is static because one test runs at a time.
  */
 public final class SituationLog {
     /**
