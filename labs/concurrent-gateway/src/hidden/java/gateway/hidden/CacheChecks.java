@@ -114,6 +114,7 @@ final class CacheChecks {
         assertEquals("slow1", cache.get("slow"), "Result of get after a waiter was interrupted");
         assertEquals("slow1", loading.result(), "Result of the loading get after a waiter was interrupted");
         Scenario.oneIn(4, () -> new SharedLoads(origin).inCache());
+        Scenario.oneIn(8, () -> new SharedLoads(origin).withInterruptedLoader());
     }
 
     @AfterEach

@@ -2,6 +2,7 @@ package gateway.hidden;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import gateway.LoadingCache;
 import gateway.RateLimiter;
@@ -21,6 +22,7 @@ final class LongHistories {
         ofLimiter(1, 1, 3);
         ofLimiter(5, 7, 20);
         ofLimiter(100_000, 1_000, 150);
+        ofLimiter(1_000, 86_400_000, 5);
         ofLimiter(Integer.MAX_VALUE, 3, 4);
         ofLimiter(1_000, 3_600_000, 520);
     }
@@ -35,6 +37,7 @@ final class LongHistories {
                 long before = clock.getAndAdd(random.nextLong((refillMillis << random.nextInt(4)) + 1));
                 long gained = clock.get() / refillMillis - before / refillMillis;
                 Arrays.setAll(tokens, client -> Math.min(capacity, tokens[client] + gained));
+                assertTrue(limiter.tryAcquire("new " + step, capacity), "tryAcquire of a new client's whole bucket");
             }
             int client = step < clients ? step : random.nextInt(clients);
             // Each two clients have the same hash code.

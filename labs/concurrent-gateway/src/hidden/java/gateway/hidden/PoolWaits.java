@@ -32,7 +32,7 @@ final class PoolWaits {
         pool.execute(queued);
         List<Call<Boolean>> producers = new ArrayList<>();
         for (int id : List.of(0, 1)) {
-            producers.add(Call.start(() -> completes(() -> pool.execute(() -> ran.add(id)))));
+            producers.add(Call.start(() -> Scenario.completes(() -> pool.execute(() -> ran.add(id)))));
             pause(1);
         }
         Call<Boolean> victim = producers.get(random.nextInt(3) / 2);
@@ -116,21 +116,12 @@ final class PoolWaits {
     void interruptedClose() throws Exception {
         WorkerPool pool = workers.busyPool(1);
         pool.execute(task(0));
-        Call<Boolean> first = Call.start(() -> completes(pool::close));
+        Call<Boolean> first = Call.start(() -> Scenario.completes(pool::close));
         pause(100);
         first.interrupt();
         pool.close();
         workers.assertAllEnded();
         first.result();
         assertEquals(List.of(0), ran, "Tasks that have run when close returns, after another close was interrupted");
-    }
-
-    private static boolean completes(Call.Action action) throws Exception {
-        try {
-            action.run();
-            return true;
-        } catch (InterruptedException e) {
-            return false;
-        }
     }
 }

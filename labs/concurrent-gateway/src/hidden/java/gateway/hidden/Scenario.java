@@ -99,6 +99,16 @@ final class Scenario {
         return random.nextInt(4) == 0 ? 11_000 : 1_000;
     }
 
+    /** Whether a call returns rather than being interrupted. */
+    static boolean completes(Call.Action action) throws Exception {
+        try {
+            action.run();
+            return true;
+        } catch (InterruptedException e) {
+            return false;
+        }
+    }
+
     Callbacks callbacks() {
         return callbacks;
     }

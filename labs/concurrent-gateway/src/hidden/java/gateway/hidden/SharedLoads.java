@@ -57,6 +57,27 @@ final class SharedLoads {
         assertEquals("shared1", cache.get("shared"), "Result of get after a load during which other keys were used");
     }
 
+    /** The loading thread is interrupted, and its loader finishes anyway. Another key has the same text and hash code. */
+    void withInterruptedLoader() throws Exception {
+        LoadingCache<Number, String> cache = new LoadingCache<>(2, key -> {
+            origin.callbacks().pause(400);
+            if (key instanceof Long) {
+                return "long";
+            }
+            if (origin.apply("int").equals("int1")) {
+                Thread.currentThread().interrupt();
+            }
+            return "int";
+        });
+        Call<Boolean> loading = Call.start(() -> Scenario.completes(() -> cache.get(1_000)));
+        pause(100);
+        assertEquals(
+                List.of("int", "long"),
+                Call.together(() -> cache.get(1_000), () -> cache.get(1_000L)),
+                "Results of get for two keys that print alike, while a loading thread is interrupted");
+        loading.result();
+    }
+
     /** The request that leaves may be loading, waiting for the load, or queued. */
     void inGateway(Workers workers) throws Exception {
         LoadingCache<String, String> cache = cache(600);
