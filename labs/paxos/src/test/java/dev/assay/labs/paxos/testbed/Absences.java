@@ -40,7 +40,7 @@ public final class Absences {
     public void runLong() {
         SituationLog.everyCase(List.of(Fault.values()), fault -> {
             outage(cluster.presumedLeader(), fault, fault == Fault.CANNOT_RECEIVE ? 31_000 : 5_500, 1);
-            outage(follower(), fault, fault == Fault.DOWN ? 31_000 : 5_500, 1);
+            outage(follower(), fault, fault == Fault.DOWN ? 125_000 : 5_500, 1);
         });
         int[] followers = cluster.allBut(cluster.presumedLeader());
         cluster.world().crash(cluster.presumedLeader());

@@ -90,7 +90,7 @@ final class CatchUp implements Monitor<RaftMessage> {
         return 32;
     }
 
-    /** Tries each interruption after each message of a catch-up, and two long outages. */
+    /** Tries each interruption after each message of a catch-up, and three long outages. */
     static void sweep(RaftSolution solution, Schedule schedule, int stateLength) {
         SituationLog.everyCase(List.of(Interruption.values()), interruption -> {
             boolean isBehind = true;
@@ -106,6 +106,7 @@ final class CatchUp implements Monitor<RaftMessage> {
         SituationLog.everyCase(
                 List.of(false, true),
                 isDown -> new CatchUp(solution, schedule, stateLength, isDown ? 130 : 0).longOutage(isDown));
+        new CatchUp(solution, schedule.part("long term"), stateLength).reelectAfterLongTerm();
     }
 
     /** Boots the follower, and lets so many messages arrive. Returns whether it is still behind. */
@@ -191,6 +192,14 @@ final class CatchUp implements Monitor<RaftMessage> {
         if (isDown) {
             operator.requireHealthy();
         }
+    }
+
+    /** The term outlasts the wait for progress, so a counter or backoff that survives it stalls the next term. */
+    private void reelectAfterLongTerm() {
+        cluster.runFor(RaftCluster.PROGRESS_WITHIN_MILLIS + 10_000);
+        begin(0);
+        interrupt(Interruption.LEADER_IS_REELECTED);
+        finish();
     }
 
     private void finish() {

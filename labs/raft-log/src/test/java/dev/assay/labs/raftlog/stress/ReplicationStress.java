@@ -8,6 +8,7 @@ import dev.assay.exam.Schedules;
 import dev.assay.exam.WorkloadPart;
 import dev.assay.exam.play.ClientMoves;
 import dev.assay.labs.raftlog.HardState;
+import dev.assay.labs.raftlog.InstallSnapshot;
 import dev.assay.labs.raftlog.RaftNode;
 import dev.assay.labs.raftlog.RaftSolution;
 import dev.assay.labs.raftlog.testbed.Bench;
@@ -247,7 +248,29 @@ final class ReplicationStress {
     @Test
     @Check(id = "X9", title = "The transfer of a snapshot is interrupted after each message")
     void snapshotTransfer(RaftSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> CatchUp.sweep(solution, schedule, CatchUp.findStateLength(solution, schedule)));
+        schedules.forEach(schedule -> {
+            CatchUp.sweep(solution, schedule, CatchUp.findStateLength(solution, schedule));
+            installOverEveryLog(solution, schedule);
+        });
+    }
+
+    /** A snapshot meets logs that end before, at and after its last entry, in an older, the same and a newer term. */
+    private static void installOverEveryLog(RaftSolution solution, Schedule schedule) {
+        for (int length = 2; length <= 4; length++) {
+            for (long term = 2; term <= 4; term++) {
+                long[] log = new long[length];
+                Arrays.fill(log, term);
+                log[0] = 1;
+                Bench bench = new Bench(solution, 5, schedule, new HardState(4, RaftNode.NONE), log);
+                CheckedFollower follower = new CheckedFollower(bench);
+                follower.send(1, new InstallSnapshot(5, 3, 3, 0, "state after 3", true));
+                Require.that(
+                        "log",
+                        bench.disk().termAt(3) == 3,
+                        "A follower kept an entry that conflicts with its leader's snapshot.");
+                follower.send(1, Bench.append(5, 3, 3, 4, 5));
+            }
+        }
     }
 
     @Test
