@@ -21,7 +21,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Test;
 
 /** Enumerates large jobs, long waits and pairs of faults. Every job fits in five minutes and 20,000 calls. */
@@ -31,6 +33,8 @@ final class WorkerStress {
     private static final long CALM_MILLIS = 200_000;
     /** Ends an outage early for a worker that retries without sleeping. */
     private static final int MAX_FAILURES = 520;
+    /** Long enough for any coordinator to give a task to a second worker. */
+    private static final long HOLD_MILLIS = 15_000;
 
     private static final Workload SMALL = Workload.wordCount(1, Workload.words(2));
 
@@ -127,7 +131,24 @@ final class WorkerStress {
                     List.of(new Fault.CrashAfter(), new Fault.Pause(CALM_MILLIS)),
                     world -> vary(solution, world, 3, "a"));
             explorer.everyPair(120, stop, stop, world -> vary(solution, world, 1, "a", "b"));
+            Explorer.everyCase(schedule, List.of("read", "compute", "append", "rename"),
+                    step -> inLockstep(solution, MapReduceSystem.setup(solution, schedule), step));
         });
+    }
+
+    /** Holds all attempts at one step until their task is overdue, and releases them in the same millisecond. */
+    private static void inLockstep(MapReduceSolution solution, World.Setup setup, String heldStep) {
+        AtomicReference<World> world = new AtomicReference<>();
+        ToLongFunction<String> delayMillis = step -> {
+            long now = world.get().nowMillis();
+            return step.startsWith(heldStep) && now < 2 * HOLD_MILLIS ? HOLD_MILLIS - now % HOLD_MILLIS : 0;
+        };
+        world.set(new World(setup.withFaults(call -> {
+            long millis = delayMillis.applyAsLong(call.operation());
+            return millis > 0 ? new Fault.Pause(millis) : Faults.NONE;
+        })));
+        ToLongFunction<String> computing = _ -> delayMillis.applyAsLong("compute");
+        system(solution, world.get(), SMALL.withMillis(computing, computing)).start("a", "b").awaitResult();
     }
 
     private static void vary(MapReduceSolution solution, World world, int partitions, String... workers) {

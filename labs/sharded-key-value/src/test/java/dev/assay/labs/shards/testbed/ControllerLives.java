@@ -54,6 +54,13 @@ public final class ControllerLives {
                 returns.forEach(comeback -> cases.add(life -> life.comeBack(job, missed, comeback)));
             }
         }
+        // No shard moves, two groups swap shards, all shards rotate, or a new group takes everything.
+        for (List<Integer> owners : List.of(ShardedSystem.FIRST.owners(),
+                List.of(1, 2, 1, 2, 3, 3), List.of(2, 2, 3, 3, 1, 1), List.of(4, 4, 4, 4, 4, 4))) {
+            for (String step : List.of("install", "put config")) {
+                cases.add(life -> life.recoverChangeTo(owners, step));
+            }
+        }
         run(schedule, deployment, cases);
     }
 
@@ -147,6 +154,14 @@ public final class ControllerLives {
     private void recoverFromCrash(String step) {
         crashBefore(step);
         recover(subject);
+    }
+
+    private void recoverChangeTo(List<Integer> owners, String step) {
+        system.initialize();
+        other.failAt(step, new Fault.CrashBefore())
+                .run("change", controller -> controller.change(new Configuration(2, owners)));
+        recover(subject);
+        move(subject);
     }
 
     private void outlast(Job job, int call, Outage outage) {
