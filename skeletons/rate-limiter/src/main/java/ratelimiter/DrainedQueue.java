@@ -18,8 +18,8 @@ final class DrainedQueue implements LeakingBucket {
     @Override
     public Admission offer(long nowMs) {
         Ranges.time(nowMs);
-        // TODO Count the requests that are still waiting. Return Dropped if the queue is full, and otherwise
-        // Scheduled with the time at which this request leaves.
+        // TODO Compute from the last departure how many requests are still waiting. Return Dropped if the
+        // queue is full, and otherwise Scheduled with the time at which this request leaves.
         throw new UnsupportedOperationException("DrainedQueue.offer");
     }
 }

@@ -65,7 +65,8 @@ final class CacheScenarios {
     private String load(String key) {
         Work load = ownLoad.get();
         if (load == null || !load.name().startsWith(key)) {
-            throw scenario.callbacks().violation("The loader ran for " + key + " in a thread that had not called get for it.");
+            throw scenario.callbacks()
+                    .violation("The loader ran for " + key + " in a thread that had not called get for it.");
         }
         return load.load();
     }

@@ -62,7 +62,8 @@ final class PoolWaits {
         for (int round = 0; round < 2; round++) {
             pool.execute(() -> workers.callbacks().pause(300));
             pause(100);
-            List<Runnable> tasks = IntStream.range(0, capacity).mapToObj(this::task).toList();
+            List<Runnable> tasks =
+                    IntStream.range(0, capacity).mapToObj(this::task).toList();
             tasks.forEach(task -> assertTrue(pool.tryExecute(task), "tryExecute with room in a long queue"));
             int canceled = random.nextInt(capacity);
             int repeated = (canceled + 1) % capacity;

@@ -19,7 +19,8 @@ public final class Orders {
      */
     public static <T> List<List<T>> of(List<T> events) {
         if (events.size() > MAX_EVENTS) {
-            throw new IllegalArgumentException(events.size() + " events have too many orders; use at most " + MAX_EVENTS);
+            throw new IllegalArgumentException(
+                    events.size() + " events have too many orders; use at most " + MAX_EVENTS);
         }
         if (events.isEmpty()) {
             return List.of(List.of());

@@ -65,10 +65,12 @@ public final class Stall {
         }
         String own = state.apply(id);
         List<String> timers = cluster.runningTimers(id);
-        return (own.isEmpty() ? "" : "(" + own + ") ") + messages.sentBy(id)
+        return (own.isEmpty() ? "" : "(" + own + ") ")
+                + messages.sentBy(id)
                 + (timers.isEmpty()
                         ? ". It has no timer, so it waits for a message"
-                        : ". Its timers: " + some(timers.stream().map("%.40s"::formatted).toList(), ", "));
+                        : ". Its timers: "
+                                + some(timers.stream().map("%.40s"::formatted).toList(), ", "));
     }
 
     private static String some(List<String> items, String separator) {

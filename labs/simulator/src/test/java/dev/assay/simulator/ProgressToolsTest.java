@@ -52,7 +52,12 @@ final class ProgressToolsTest {
 
     @Test
     void everyMajorityIsDrawnAndNoMinorityIsAccepted() {
-        assertEquals(10, Stream.generate(() -> BareMajority.draw(random, 5)).limit(200).distinct().count());
+        assertEquals(
+                10,
+                Stream.generate(() -> BareMajority.draw(random, 5))
+                        .limit(200)
+                        .distinct()
+                        .count());
         assertThrows(IllegalArgumentException.class, () -> new BareMajority(4, List.of(0, 1, 1)));
     }
 
@@ -62,17 +67,24 @@ final class ProgressToolsTest {
         mail.cluster.deliver(5, 0, "retry");
         mail.cluster.deliver(5, 2, "retry");
         mail.cluster.runFor(2_000);
-        assertEquals(List.of(0, 2), sent.oldOfEachType(random).stream().map(SentMessages.Sent::from).sorted().toList());
+        assertEquals(
+                List.of(0, 2),
+                sent.oldOfEachType(random).stream()
+                        .map(SentMessages.Sent::from)
+                        .sorted()
+                        .toList());
     }
 
     @Test
     void everyOrderIsTriedAndAFailureNamesIt() {
         assertEquals(24, Set.copyOf(Orders.of(List.of(1, 2, 3, 4))).size());
-        Violation failure = assertThrows(Violation.class, () -> Orders.every(List.of("read", "reply"), order -> {
-            if (order.getLast().equals("read")) {
-                throw Violation.of("stale", "A stale read.");
-            }
-        }));
+        Violation failure = assertThrows(
+                Violation.class,
+                () -> Orders.every(List.of("read", "reply"), order -> {
+                    if (order.getLast().equals("read")) {
+                        throw Violation.of("stale", "A stale read.");
+                    }
+                }));
         assertEquals("A stale read. (order of events: reply, then read)", failure.sentence());
     }
 

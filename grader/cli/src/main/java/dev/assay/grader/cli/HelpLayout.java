@@ -25,7 +25,9 @@ final class HelpLayout {
                 UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
                 help -> help.commandSpec().parent() == null
                         ? commandList(help, groups.visible(), 10)
-                        : help.commandSpec().userObject() instanceof ClassCommand ? classCommands(help) : help.commandList());
+                        : help.commandSpec().userObject() instanceof ClassCommand
+                                ? classCommands(help)
+                                : help.commandList());
         root.setHelpSectionMap(sections);
         root.getCommandSpec().usageMessage().commandListHeading("");
         Optional.ofNullable(root.getSubcommands().get("class"))
@@ -57,7 +59,9 @@ final class HelpLayout {
         Map<String, List<CommandSpec>> groups = new LinkedHashMap<>();
         ClassCommand.GROUPS.forEach(group -> groups.put(
                 group.getKey(),
-                group.getValue().stream().map(name -> help.commandSpec().subcommands().get(name).getCommandSpec()).toList()));
+                group.getValue().stream()
+                        .map(name -> help.commandSpec().subcommands().get(name).getCommandSpec())
+                        .toList()));
         return commandList(help, groups, 13);
     }
 

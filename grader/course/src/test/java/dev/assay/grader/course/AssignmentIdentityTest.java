@@ -60,7 +60,9 @@ class AssignmentIdentityTest {
     }
 
     private void expect(String... problems) {
-        assertEquals(List.of(problems), blocking().stream().map(one -> one.labId() + " " + one.type()).toList());
+        assertEquals(
+                List.of(problems),
+                blocking().stream().map(one -> one.labId() + " " + one.type()).toList());
     }
 
     @ParameterizedTest
@@ -72,7 +74,8 @@ class AssignmentIdentityTest {
         update(first("a", rubric));
         expect("a ABOVE_MAXIMUM");
         course.decide(blocking().getFirst().acceptance());
-        course.book.correct("a", course.book.ledger().attempts("a").getLast(), Optional.empty(), Optional.of(70_00), "Appeal.");
+        course.book.correct(
+                "a", course.book.ledger().attempts("a").getLast(), Optional.empty(), Optional.of(70_00), "Appeal.");
         upload("first/ada_1_71", 10);
         course.update();
         String grades = course.grades("a");
@@ -118,7 +121,8 @@ class AssignmentIdentityTest {
         expect("next REUSED_DOWNLOAD");
         assertTrue(course.term().marks("next").stream().allMatch(course.term()::isWithheld));
 
-        course.decide(new Decision.WithdrawRun(course.book.ledger().runs("next").getLast().number()));
+        course.decide(new Decision.WithdrawRun(
+                course.book.ledger().runs("next").getLast().number()));
         course.update();
         expect("next ALL_WITHDRAWN");
         assertEquals(List.of("a", "next"), course.term().labs());
@@ -154,9 +158,18 @@ class AssignmentIdentityTest {
         course = new FakeCourse(folder);
         MoodleWorksheet sheet = MoodleWorksheet.read(worksheet("first", 90));
         update(first("a", ", 'worksheet': 'sheet.csv', 'missing': 'zero'"));
-        byte[] filled = FilledWorksheet.of(sheet, course.term().releasedMarks("a"), course.book.ledger().classList(), Fixtures.noExports()).file();
-        assertEquals(List.of("Grade", "90", "55.00", "0"),
-                new String(filled, StandardCharsets.UTF_8).lines().map(line -> line.split(",", -1)[4]).toList());
+        byte[] filled = FilledWorksheet.of(
+                        sheet,
+                        course.term().releasedMarks("a"),
+                        course.book.ledger().classList(),
+                        Fixtures.noExports())
+                .file();
+        assertEquals(
+                List.of("Grade", "90", "55.00", "0"),
+                new String(filled, StandardCharsets.UTF_8)
+                        .lines()
+                        .map(line -> line.split(",", -1)[4])
+                        .toList());
     }
 
     @Test
@@ -166,7 +179,8 @@ class AssignmentIdentityTest {
         upload("second/ada_1_81", 80);
         String entry = first("a", ", 'missing': 'zero'");
         update(entry.replace("'first'", "['first', 'second']"));
-        course.decide(new Decision.WithdrawRun(course.book.ledger().runs("a").getFirst().number()));
+        course.decide(new Decision.WithdrawRun(
+                course.book.ledger().runs("a").getFirst().number()));
         assertEquals("{1=80, 2=-}", course.grades("a"));
         update(entry.replace("'first'", "'second'"));
         assertEquals("{1=80, 2=0}", course.grades("a"));

@@ -102,8 +102,15 @@ public final class FakeCourse implements AutoCloseable {
     /** Ten percent a day, for at most five days. */
     public static Policy policy(Policy.Attempts attempts, String due) {
         return new Policy(
-                attempts, 0, new LateRule(Duration.ZERO, 0, 10, 100, 5, false), Map.of(), Set.of(), Map.of(),
-                Map.of(LAB, ZonedDateTime.parse(due)), Map.of(), Set.of());
+                attempts,
+                0,
+                new LateRule(Duration.ZERO, 0, 10, 100, 5, false),
+                Map.of(),
+                Set.of(),
+                Map.of(),
+                Map.of(LAB, ZonedDateTime.parse(due)),
+                Map.of(),
+                Set.of());
     }
 
     public Path write(String path, String text) throws IOException {

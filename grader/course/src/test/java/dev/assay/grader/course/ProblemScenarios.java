@@ -431,11 +431,13 @@ record ProblemScenarios(FakeCourse course) {
             case ALL_WITHDRAWN ->
                 () -> {
                     download("ada", 100);
-                    course.decide(new Decision.WithdrawRun(course.book.ledger().runs("kv").getLast().number()));
+                    course.decide(new Decision.WithdrawRun(
+                            course.book.ledger().runs("kv").getLast().number()));
                 };
             case NO_ZERO_YET ->
                 () -> {
-                    Files.setLastModifiedTime(course.write("roster.csv", "student,path\nada,full\n"), FileTime.fromMillis(0));
+                    Files.setLastModifiedTime(
+                            course.write("roster.csv", "student,path\nada,full\n"), FileTime.fromMillis(0));
                     update(ROSTER + ", 'missing': 'zero'", "");
                 };
             case REUSED_DOWNLOAD ->

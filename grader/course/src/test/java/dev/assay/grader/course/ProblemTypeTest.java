@@ -83,9 +83,11 @@ class ProblemTypeTest {
     void aProblemAndItsAcceptanceSurviveARename(ProblemType type) throws Exception {
         scenarios.cause(type);
         List<Problem> before = problems(type);
-        course.write("course.json", Files.readString(folder.resolve("course.json"))
-                .replace("\"kv\"", "\"one\"")
-                .replaceFirst("\"one\": \\{", "$0\"lab\": \"kv\", \"formerly\": \"kv\", "));
+        course.write(
+                "course.json",
+                Files.readString(folder.resolve("course.json"))
+                        .replace("\"kv\"", "\"one\"")
+                        .replaceFirst("\"one\": \\{", "$0\"lab\": \"kv\", \"formerly\": \"kv\", "));
         course.update();
         assertEquals(List.of("one"), problems(type).stream().map(Problem::labId).toList());
         before.forEach(problem -> course.decide(problem.acceptance()));

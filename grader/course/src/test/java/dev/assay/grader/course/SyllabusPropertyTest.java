@@ -85,14 +85,22 @@ class SyllabusPropertyTest {
             case 1 -> renames[lab]++;
             case 2 -> {
                 work[lab][s] = new Work(work[lab][s].day(), random.nextInt(1, 101), work[lab][s].section());
-                Attempt attempt = course.book.ledger().counted(name(lab), "s" + s).getFirst();
-                course.book.correct(name(lab), attempt, Optional.empty(), Optional.of(100 * work[lab][s].score()), "Appeal.");
+                Attempt attempt =
+                        course.book.ledger().counted(name(lab), "s" + s).getFirst();
+                course.book.correct(
+                        name(lab), attempt, Optional.empty(), Optional.of(100 * work[lab][s].score()), "Appeal.");
             }
-            case 3 -> course.term().problems().stream().filter(one -> one.labId().equals(name(lab))).forEach(problem -> {
-                course.decide(problem.acceptance());
-                Arrays.setAll(work[lab], i -> problem.students().contains("s" + i)
-                        ? new Work(work[lab][i].day(), work[lab][i].score(), section[i]) : work[lab][i]);
-            });
+            case 3 ->
+                course.term().problems().stream()
+                        .filter(one -> one.labId().equals(name(lab)))
+                        .forEach(problem -> {
+                            course.decide(problem.acceptance());
+                            Arrays.setAll(
+                                    work[lab],
+                                    i -> problem.students().contains("s" + i)
+                                            ? new Work(work[lab][i].day(), work[lab][i].score(), section[i])
+                                            : work[lab][i]);
+                        });
             default -> section[s] = random.nextInt(OFFSETS.length);
         }
     }
@@ -102,11 +110,19 @@ class SyllabusPropertyTest {
     }
 
     private void update() throws Exception {
-        course.write("class.csv", "student,section\n" + joined(STUDENTS, "\n", s -> "s" + s + ",Lecture and S" + section[s]));
+        course.write(
+                "class.csv",
+                "student,section\n" + joined(STUDENTS, "\n", s -> "s" + s + ",Lecture and S" + section[s]));
         String sections = joined(OFFSETS.length, ",", i -> "'S%d': {'days': %d}".formatted(i, OFFSETS[i]));
-        String labs = joined(LABS, ",", lab ->
-                "'%s': {'lab': 'kv', 'due': '2020-10-%02d 12:00', 'submissions': '%d.csv', 'formerly': [%s]}"
-                        .formatted(name(lab), due[lab], lab, joined(renames[lab], ",", i -> "'lab" + lab + "-" + i + "'")));
+        String labs = joined(
+                LABS,
+                ",",
+                lab -> "'%s': {'lab': 'kv', 'due': '2020-10-%02d 12:00', 'submissions': '%d.csv', 'formerly': [%s]}"
+                        .formatted(
+                                name(lab),
+                                due[lab],
+                                lab,
+                                joined(renames[lab], ",", i -> "'lab" + lab + "-" + i + "'")));
         course.write("course.json", """
                 {'schema': 'assay/course/v1', 'timeZone': 'UTC', 'classList': 'class.csv', 'labs': {%s},
                  'sections': {'Lecture': {'ignore': true}, %s}, 'late': {'percentPerDay': 10, 'mostPercent': %d},
@@ -129,12 +145,17 @@ class SyllabusPropertyTest {
                 int penalty = Math.clamp(10L * (late - freeDays), 0, MAX_PERCENT);
                 freeDays -= penalty == MAX_PERCENT ? 0 : Math.min(late, freeDays);
                 hasMoved |= one.section() != section[s];
-                String export = MarkTable.JSON.of(term.releasedMarks(name(lab)), new MarkTable.Terms(Instant.EPOCH, BigDecimal.ONE, Set.of()));
-                JsonObject row = JsonParser.parseString(export).getAsJsonArray().get(s).getAsJsonObject();
+                String export = MarkTable.JSON.of(
+                        term.releasedMarks(name(lab)), new MarkTable.Terms(Instant.EPOCH, BigDecimal.ONE, Set.of()));
+                JsonObject row =
+                        JsonParser.parseString(export).getAsJsonArray().get(s).getAsJsonObject();
                 if (row.get("withheld").getAsBoolean()) {
                     assertTrue(hasMoved, course::warnings);
                 } else {
-                    assertEquals(one.score() * (100 - penalty) / 100.0, row.get("points").getAsDouble(), row::toString);
+                    assertEquals(
+                            one.score() * (100 - penalty) / 100.0,
+                            row.get("points").getAsDouble(),
+                            row::toString);
                 }
             }
         }

@@ -60,7 +60,9 @@ class SyllabusTest {
                 """.formatted(fields, ofLab).replace('\'', '"'));
         course.update();
         return course.term().releasedMarks("kv").stream()
-                .map(mark -> mark.basis().isWithheld() ? "?" : mark.points().map(StoredScore::points).orElse("-"))
+                .map(mark -> mark.basis().isWithheld()
+                        ? "?"
+                        : mark.points().map(StoredScore::points).orElse("-"))
                 .collect(Collectors.joining(" "));
     }
 
@@ -133,7 +135,8 @@ class SyllabusTest {
 
     @Test
     void missingWorkIsZeroOnlyIfTheSubmissionsAreFromAfterTheOwnDeadline() throws Exception {
-        Files.setLastModifiedTime(course.folder.resolve("roster.csv"), FileTime.from(Instant.parse("2020-10-09T00:00:00Z")));
+        Files.setLastModifiedTime(
+                course.folder.resolve("roster.csv"), FileTime.from(Instant.parse("2020-10-09T00:00:00Z")));
         String zero = "'missing': 'zero', 'students': {'cy': {%s}}";
         assertEquals("100 100 0", update(zero.formatted("'extraDays': {'kv': 2}"), ""));
         assertEquals("100 100 -", update(zero.formatted("'extraDays': {'kv': 3}"), ""));
@@ -150,20 +153,36 @@ class SyllabusTest {
         update("'missing': 'zero'", "");
         Path gradebook = course.write("canvas.csv", "Student,ID,SIS User ID,KV (1)\nB,2,bo,55\nC,3,cy,\n");
         List<Mark> marks = course.term().releasedMarks("kv");
-        byte[] filled = CanvasColumn.in(gradebook, Map.of("KV", marks), one -> course.person(one.id()).identifiers(), List.of(), Fixtures.noExports()).file();
+        byte[] filled = CanvasColumn.in(
+                        gradebook,
+                        Map.of("KV", marks),
+                        one -> course.person(one.id()).identifiers(),
+                        List.of(),
+                        Fixtures.noExports())
+                .file();
         assertTrue(new String(filled, StandardCharsets.UTF_8).endsWith("bo,55\nC,3,cy,0\n"));
-        assertFalse(MarkTable.LTI.of(marks, new MarkTable.Terms(Instant.EPOCH, BigDecimal.TEN, Set.of())).contains("\"bo\""));
+        assertFalse(MarkTable.LTI
+                .of(marks, new MarkTable.Terms(Instant.EPOCH, BigDecimal.TEN, Set.of()))
+                .contains("\"bo\""));
     }
 
     @Test
     void exportsCanHaveSectionsAndParts() throws Exception {
         update(LATE, THURSDAY);
         Term term = course.term();
-        var terms = new MarkTable.Terms(Instant.EPOCH, BigDecimal.TEN, Set.of(), Optional.of(term::section),
+        var terms = new MarkTable.Terms(
+                Instant.EPOCH,
+                BigDecimal.TEN,
+                Set.of(),
+                Optional.of(term::section),
                 Optional.of(mark -> mark.attempt().isPresent() ? Map.of("A", 1_250) : Map.of()));
         assertEquals(
                 List.of("section,part_A", "Tue,12.5", "Thu,12.5", "Tue,"),
-                MarkTable.CSV.of(term.marks(), terms).lines().map(line -> line.replaceFirst(".*,(?=.*,)", "")).toList());
+                MarkTable.CSV
+                        .of(term.marks(), terms)
+                        .lines()
+                        .map(line -> line.replaceFirst(".*,(?=.*,)", ""))
+                        .toList());
     }
 
     @Test
@@ -190,7 +209,8 @@ class SyllabusTest {
 
     @Test
     void oneEntryKeepsTheFormerDeadlinesOfAllAssignments() throws Exception {
-        String two = THURSDAY + "}, 'next': {'lab': 'kv', 'due': '2020-10-07 12:00', 'submissions': 'roster.csv'" + THURSDAY;
+        String two =
+                THURSDAY + "}, 'next': {'lab': 'kv', 'due': '2020-10-07 12:00', 'submissions': 'roster.csv'" + THURSDAY;
         update(LATE, two);
         sections("Thu", "Thu", "Thu");
         update(LATE + ", 'students': {'ada': {'extraCredit': {'kv': 1}}}", two);

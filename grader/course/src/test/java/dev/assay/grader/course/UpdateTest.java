@@ -373,7 +373,12 @@ class UpdateTest {
         course.project("in/Ada Quill_7_assignsubmission_file", 100);
         worksheet(9, comment.formatted("Old."));
         update(", 'worksheet': 'sheet.csv', 'maxPoints': 50", "");
-        course.book.correct(FakeCourse.LAB, course.book.ledger().attempts(FakeCourse.LAB).getLast(), Optional.empty(), Optional.of(80_00), "Oral.");
+        course.book.correct(
+                FakeCourse.LAB,
+                course.book.ledger().attempts(FakeCourse.LAB).getLast(),
+                Optional.empty(),
+                Optional.of(80_00),
+                "Oral.");
         String filled = new String(fill().file(), StandardCharsets.UTF_8);
         assertTrue(
                 filled.contains(",80,") && filled.contains(comment.formatted("Corrected from 50 to 40 points: Oral.")),

@@ -39,7 +39,10 @@ public record AssignedHandout(String markdown, Map<String, byte[]> images) {
                 .map(file -> new InstructorNotes(file, images).markdown())
                 .orElse("");
         String whole = source.isEmpty() ? "# " + lab.manifest().title() + "\n" : source;
-        List<String> done = continuation.filter(one -> !one.newSteps().isEmpty()).map(Continuation::doneSteps).orElse(List.of());
+        List<String> done = continuation
+                .filter(one -> !one.newSteps().isEmpty())
+                .map(Continuation::doneSteps)
+                .orElse(List.of());
         String selected = lab.overrides().isPresent() || testPoints != LabManifest.MAX_POINTS || !done.isEmpty()
                 ? HandoutSelection.apply(lab, whole, testPoints, done)
                 : whole;
@@ -54,7 +57,8 @@ public record AssignedHandout(String markdown, Map<String, byte[]> images) {
 
     private String retitled(String title) {
         MarkdownSource source = new MarkdownSource(markdown);
-        source.blocks().stream().limit(1)
+        source.blocks().stream()
+                .limit(1)
                 .filter(block -> block instanceof Heading heading && heading.getLevel() == 1)
                 .forEach(source::remove);
         return "# " + escaped(title) + "\n" + source.edited();

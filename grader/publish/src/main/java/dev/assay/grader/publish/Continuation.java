@@ -17,9 +17,15 @@ import java.util.stream.Stream;
 public record Continuation(String previousTitle, List<String> doneSteps, List<Step> newSteps) {
     /** Compares a lab as it is assigned now with its earlier assignments. Empty if it only repeats them. */
     public static Optional<Continuation> of(LabManifest lab, List<LabManifest> earlier, String previousTitle) {
-        List<String> done = earlier.stream().flatMap(one -> one.guidance().steps().stream()).map(Step::id).toList();
-        List<Step> added = lab.guidance().steps().stream().filter(step -> !done.contains(step.id())).toList();
-        List<String> graded = earlier.stream().flatMap(Continuation::gradedParts).toList();
+        List<String> done = earlier.stream()
+                .flatMap(one -> one.guidance().steps().stream())
+                .map(Step::id)
+                .toList();
+        List<Step> added = lab.guidance().steps().stream()
+                .filter(step -> !done.contains(step.id()))
+                .toList();
+        List<String> graded =
+                earlier.stream().flatMap(Continuation::gradedParts).toList();
         return added.isEmpty() && gradedParts(lab).allMatch(graded::contains)
                 ? Optional.empty()
                 : Optional.of(new Continuation(previousTitle, done, added));

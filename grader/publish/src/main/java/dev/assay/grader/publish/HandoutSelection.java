@@ -43,7 +43,8 @@ final class HandoutSelection {
         this.lab = lab;
         this.omitted = lab.manifest().guidance().omitted();
         this.source = new MarkdownSource(handout);
-        this.hours = Hours.sum(handout, Stream.concat(omitted.stream(), done.stream()).toList());
+        this.hours = Hours.sum(
+                handout, Stream.concat(omitted.stream(), done.stream()).toList());
         this.scaled = Overrides.scaled(lab.manifest(), testPoints);
         this.done = done;
     }
@@ -93,10 +94,15 @@ final class HandoutSelection {
 
     /** The overview's text and picture also show the components of omitted steps as the student's work. */
     private String scopeNote() {
-        List<String> ids =
-                lab.manifest().guidance().steps().stream().map(Step::id).filter(id -> !done.contains(id)).toList();
+        List<String> ids = lab.manifest().guidance().steps().stream()
+                .map(Step::id)
+                .filter(id -> !done.contains(id))
+                .toList();
         return "**This overview describes the whole lab. Your assignment %s %s %s.**"
-                .formatted(done.isEmpty() ? "has only" : "adds", ids.size() == 1 ? "step" : "steps", String.join(", ", ids));
+                .formatted(
+                        done.isEmpty() ? "has only" : "adds",
+                        ids.size() == 1 ? "step" : "steps",
+                        String.join(", ", ids));
     }
 
     private boolean isUnmet(Node marker) {

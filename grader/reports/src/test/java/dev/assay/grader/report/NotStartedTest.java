@@ -113,7 +113,8 @@ class NotStartedTest {
         Scorecard card = card(failed("P1", THREW, GATE), failed("A1", THREW, RULES));
         String advice = "Next, write Rules.match (sample/Rules.java:7).";
         assertEquals(Optional.of(advice), Advice.of(card));
-        assertTrue(FeedbackText.of(card, List.of(), Optional.empty(), "report.html").contains(advice));
+        assertTrue(FeedbackText.of(card, List.of(), Optional.empty(), "report.html")
+                .contains(advice));
     }
 
     @Test

@@ -84,12 +84,19 @@ final class Task {
 
     /** One line of {@link World#waiting}. */
     String waiting(long nowNanos) {
-        List<String> latest = latestCalls.stream().map(call -> "%s.%.70s".formatted(call.port(), call.operation())).distinct().toList();
+        List<String> latest = latestCalls.stream()
+                .map(call -> "%s.%.70s".formatted(call.port(), call.operation()))
+                .distinct()
+                .toList();
         return inWords() + " has been running for " + (nowNanos - request.beganNanos()) / 1_000_000 + " ms"
-                + places().stream().findFirst().map(place -> ", and waits at " + place).orElse("")
+                + places().stream()
+                        .findFirst()
+                        .map(place -> ", and waits at " + place)
+                        .orElse("")
                 + (latest.isEmpty()
                         ? ". It has made no call."
-                        : ". Its latest calls, until " + (nowNanos - lastCallNanos) / 1_000_000 + " ms ago: " + String.join("; ", latest) + ".");
+                        : ". Its latest calls, until " + (nowNanos - lastCallNanos) / 1_000_000 + " ms ago: "
+                                + String.join("; ", latest) + ".");
     }
 
     /** The student's calls that led to where it waits. */

@@ -37,8 +37,10 @@ final class OutageTest {
     void onlyACompleteSearchCountsAsExhaustive() {
         Explorer explorer = new Explorer(setup);
         Explorer.Scenario scenario = OutageTest::answered;
-        assertTrue(isExhaustive(() -> assertEquals(5, explorer.outageAtEvery(5, _ -> true, List.of(REFUSALS), scenario))));
-        assertFalse(isExhaustive(() -> assertEquals(4, explorer.outageAtEvery(4, _ -> true, List.of(REFUSALS), scenario))));
+        assertTrue(
+                isExhaustive(() -> assertEquals(5, explorer.outageAtEvery(5, _ -> true, List.of(REFUSALS), scenario))));
+        assertFalse(
+                isExhaustive(() -> assertEquals(4, explorer.outageAtEvery(4, _ -> true, List.of(REFUSALS), scenario))));
         assertFalse(isExhaustive(() -> explorer.everyOrder(2, scenario)));
         assertFalse(isExhaustive(() -> explorer.everyTwoCalls(3, Outage.FAULTS, scenario)));
         assertFalse(isExhaustive(() -> Explorer.tryOne(setup.schedule(), () -> answered(new World(setup)))));
@@ -50,7 +52,9 @@ final class OutageTest {
         world.outages().begin(_ -> true, new Fault.LostRequest(), 1_000);
         world.instance("a").begin("read", () -> world.call(new Service("x"), "get k", 900, () -> 1));
         world.runFor(500);
-        assertEquals("\n  a (read) has been running for 500 ms. Its latest calls, until 500 ms ago: x.get k.", world.waiting());
+        assertEquals(
+                "\n  a (read) has been running for 500 ms. Its latest calls, until 500 ms ago: x.get k.",
+                world.waiting());
         world.runToRest();
         assertEquals("", world.waiting());
     }
@@ -58,9 +62,14 @@ final class OutageTest {
     @Test
     void aViolationInAPortFailsTheRunEvenIfTheCallerCatchesIt() {
         World world = new World(setup);
-        world.instance("a").begin("read", () -> assertThrows(Violation.class, () -> world.call(new Service("x"), "get", 9, () -> {
-            throw Violation.of("early", "Too early.");
-        })));
+        world.instance("a")
+                .begin(
+                        "read",
+                        () -> assertThrows(
+                                Violation.class,
+                                () -> world.call(new Service("x"), "get", 9, () -> {
+                                    throw Violation.of("early", "Too early.");
+                                })));
         assertEquals("early", assertThrows(Violation.class, world::runToRest).rule());
     }
 
@@ -75,10 +84,16 @@ final class OutageTest {
         DangerousSituation situation = () -> "CALLS";
         situation.reached();
         List<Request<String>> requests = Stream.of(world.instance("a"), world.instance("b"))
-                .flatMap(caller -> Stream.of("x", "y").map(port ->
-                        caller.begin("read", () -> world.call(new Service(port), "get", 100, () -> caller.name() + port))))
+                .flatMap(caller -> Stream.of("x", "y")
+                        .map(port -> caller.begin(
+                                "read", () -> world.call(new Service(port), "get", 100, () -> caller.name() + port))))
                 .toList();
         world.runToRest();
-        return String.join(" ", requests.stream().filter(Request::isAnswered).map(Request::result).toList());
+        return String.join(
+                " ",
+                requests.stream()
+                        .filter(Request::isAnswered)
+                        .map(Request::result)
+                        .toList());
     }
 }

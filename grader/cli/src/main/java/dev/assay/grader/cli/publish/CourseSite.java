@@ -92,18 +92,25 @@ final class CourseSite {
     /** What students may see of an entry of a course file, whose lab already has its overrides. */
     static Course.Assignment assignment(CourseFile file, String name, Lab lab, LabFolders installed) {
         CourseFile.LabSettings settings = file.labs().get(name);
-        List<String> earlier = file.assignmentsOf(file.labOf(name)).stream().takeWhile(other -> !other.equals(name)).toList();
-        Optional<Continuation> continuation = earlier.isEmpty() ? Optional.empty() : Continuation.of(
-                lab.manifest(),
-                earlier.stream().map(other -> file.assigned(other, installed).manifest()).toList(),
-                file.labs().get(earlier.getLast()).title().orElse(earlier.getLast()));
+        List<String> earlier = file.assignmentsOf(file.labOf(name)).stream()
+                .takeWhile(other -> !other.equals(name))
+                .toList();
+        Optional<Continuation> continuation = earlier.isEmpty()
+                ? Optional.empty()
+                : Continuation.of(
+                        lab.manifest(),
+                        earlier.stream()
+                                .map(other -> file.assigned(other, installed).manifest())
+                                .toList(),
+                        file.labs().get(earlier.getLast()).title().orElse(earlier.getLast()));
         return new Course.Assignment(
                 name,
                 settings.title(),
                 settings.formerly(),
                 continuation,
                 lab.manifest(),
-                text -> AssignedHandout.of(lab, text, settings.testPoints(), continuation).with(settings.title(), ""),
+                text -> AssignedHandout.of(lab, text, settings.testPoints(), continuation)
+                        .with(settings.title(), ""),
                 settings.testPoints(),
                 settings.maxPoints(),
                 file.publications().get(name).release(),
@@ -157,9 +164,15 @@ final class CourseSite {
 
     private static Course.LateRules rules(Policy policy, LateRule rule, Map<String, Course.LateRules> byAssignment) {
         return new Course.LateRules(
-                policy.attempts() == Policy.Attempts.BEST, rule.grace(), policy.freeDays(), rule.maxFreeDays(),
-                rule.percentPerDay(), Optional.of(rule.maxDays()).filter(days -> days != Integer.MAX_VALUE),
-                rule.maxPercent(), rule.isLeftToCanvas(), byAssignment);
+                policy.attempts() == Policy.Attempts.BEST,
+                rule.grace(),
+                policy.freeDays(),
+                rule.maxFreeDays(),
+                rule.percentPerDay(),
+                Optional.of(rule.maxDays()).filter(days -> days != Integer.MAX_VALUE),
+                rule.maxPercent(),
+                rule.isLeftToCanvas(),
+                byAssignment);
     }
 
     private Instant visibleFrom(String id) {

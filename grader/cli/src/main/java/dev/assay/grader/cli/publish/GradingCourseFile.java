@@ -103,7 +103,10 @@ final class GradingCourseFile {
                 JsonObject github = object(old, "github");
                 addMissing(github, object(lab(id), "github"), List.copyOf(github.keySet()));
                 addMissing(old, lab(id), List.of("repositoryPrefix"));
-                if (isOther && LAB_CHANGES.stream().allMatch(field -> !lab(id).has(field) || lab(id).get(field).isJsonNull())) {
+                if (isOther
+                        && LAB_CHANGES.stream()
+                                .allMatch(field -> !lab(id).has(field)
+                                        || lab(id).get(field).isJsonNull())) {
                     // An explicit null removes a setting, unless it is only the placeholder of `class init`.
                     if (LAB_CHANGES.stream().allMatch(lab(id)::has)) {
                         LAB_CHANGES.forEach(lab(id)::remove);

@@ -90,7 +90,8 @@ final class OverridesOption implements LabPacks.OfCourse {
         List<String> all = List.copyOf(course.labs().keySet());
         for (String id : ids) {
             if (course.select(id).isEmpty()) {
-                throw usage(course.unknownName(id).orElse("%s is not in %s; add it there".formatted(id, course.file())));
+                throw usage(
+                        course.unknownName(id).orElse("%s is not in %s; add it there".formatted(id, course.file())));
             }
         }
         try {
@@ -109,9 +110,7 @@ final class OverridesOption implements LabPacks.OfCourse {
                     if (ids.contains(name) && !folders.ids().contains(name)) {
                         throw usage("%s is an assignment in course.json; add --course course.json".formatted(name));
                     }
-                    if (file == null
-                            && entry.changesLab()
-                            && (ids.isEmpty() || ids.contains(nearby.labOf(name)))) {
+                    if (file == null && entry.changesLab() && (ids.isEmpty() || ids.contains(nearby.labOf(name)))) {
                         terminal.say(
                                 "warning: the overrides of %s are not used; add --course course.json".formatted(name));
                     }

@@ -21,7 +21,8 @@ class CourseAssignmentTest {
     private static final String LAB = "key-value-server";
 
     private final CourseChoices choices = new CourseChoices();
-    private final CommandLine command = new CommandLine(CommandLine.Model.CommandSpec.create()).addMixin("course", choices);
+    private final CommandLine command =
+            new CommandLine(CommandLine.Model.CommandSpec.create()).addMixin("course", choices);
 
     @TempDir
     private Path folder;
@@ -50,7 +51,9 @@ class CourseAssignmentTest {
 
     @Test
     void stepNumbersNeedNoQuotes() throws IOException {
-        assertEquals(Optional.of(List.of("1", "10")), withStep("1, 10").course().labs().get("a").steps());
+        assertEquals(
+                Optional.of(List.of("1", "10")),
+                withStep("1, 10").course().labs().get("a").steps());
     }
 
     @Test
@@ -66,9 +69,17 @@ class CourseAssignmentTest {
 
     @Test
     void theScorecardShowsItsTitleAndPoints() throws IOException {
-        Scorecard card = new Scorecard(new Scorecard.LabName(LAB, "Server", "1", ""), new Scorecard.Grader("", ""),
-                new Scorecard.SubmissionName(Optional.empty(), List.of()), Scorecard.Status.GRADED, 50_00, 100_00,
-                List.of(), List.of(), List.of(), List.of());
+        Scorecard card = new Scorecard(
+                new Scorecard.LabName(LAB, "Server", "1", ""),
+                new Scorecard.Grader("", ""),
+                new Scorecard.SubmissionName(Optional.empty(), List.of()),
+                Scorecard.Status.GRADED,
+                50_00,
+                100_00,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
         Scorecard shown = withStep("1").shown("a", labs.lab(LAB).manifest(), card);
         assertEquals(List.of("Clerk", 15_00, 30_00), List.of(shown.lab().title(), shown.score(), shown.max()));
     }

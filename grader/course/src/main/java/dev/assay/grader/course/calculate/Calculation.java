@@ -174,10 +174,14 @@ public final class Calculation {
         String source = policyFile + ", missing";
         // A clock in an unknown time zone can be 12 hours behind UTC.
         if (daysLate(read.minusHours(standing.isLocalClock() ? 12 : 0).toInstant()) > 0) {
-            boolean isExplained = standing.whyNothing().isPresent() || !standing.attempts().isEmpty();
+            boolean isExplained =
+                    standing.whyNothing().isPresent() || !standing.attempts().isEmpty();
             add(Step.MISSING, "0", 0, source, isExplained ? "" : "No submission.");
         } else {
-            steps.add(Step.fact(Step.MISSING, "no grade yet, because no update has read submissions from after the deadline", source));
+            steps.add(Step.fact(
+                    Step.MISSING,
+                    "no grade yet, because no update has read submissions from after the deadline",
+                    source));
         }
     }
 
@@ -220,7 +224,9 @@ public final class Calculation {
     }
 
     private Candidate candidate(Attempt attempt, int freeDaysLeft) {
-        int late = rule.isLeftToCanvas() ? 0 : attempt.submittedAt().map(this::daysLate).orElse(0);
+        int late = rule.isLeftToCanvas()
+                ? 0
+                : attempt.submittedAt().map(this::daysLate).orElse(0);
         int available = Math.min(late, Math.min(rule.maxFreeDays(), freeDaysLeft));
         boolean isCappedAnyway = rule.maxPercent() < PERCENT && rule.penalty(late - available) == rule.maxPercent();
         // A free day that saves nothing is not spent.
@@ -288,11 +294,13 @@ public final class Calculation {
                     StoredScore.points(testPoints),
                     scaled,
                     CourseFile.NAME + ", labs." + labId,
-                    chosen.penaltyPercent() == 0 && standing.manualPoints().isEmpty() ? "" : "Points for the tests%s: %s of %s."
-                            .formatted(
-                                    chosen.penaltyPercent() > 0 ? ", after the late penalty" : "",
-                                    StoredScore.points(scaled),
-                                    StoredScore.points(testPoints)));
+                    chosen.penaltyPercent() == 0 && standing.manualPoints().isEmpty()
+                            ? ""
+                            : "Points for the tests%s: %s of %s."
+                                    .formatted(
+                                            chosen.penaltyPercent() > 0 ? ", after the late penalty" : "",
+                                            StoredScore.points(scaled),
+                                            StoredScore.points(testPoints)));
         }
     }
 
@@ -349,9 +357,7 @@ public final class Calculation {
                 Step.DEADLINE,
                 TIME.format(time)
                         + (standing.isLocalClock() ? "" : " " + time.getZone())
-                        + (rule.grace().isZero()
-                                ? ""
-                                : ", with " + rule.grace().toMinutes() + " minutes of grace"),
+                        + (rule.grace().isZero() ? "" : ", with " + rule.grace().toMinutes() + " minutes of grace"),
                 standing.deadline().equals(Optional.of(time.toInstant()))
                         ? standing.lab().worksheet().map(Path::toString).orElse("Moodle's worksheet")
                         : exceptions.due().containsKey(labId)
@@ -360,7 +366,9 @@ public final class Calculation {
                                         ? ownField("extraDays")
                                         : policyFile
                                                 + (exceptions.sectionDue().containsKey(labId)
-                                                        ? policy.sections().isEmpty() ? ", sectionDue" : ", the section's deadline"
+                                                        ? policy.sections().isEmpty()
+                                                                ? ", sectionDue"
+                                                                : ", the section's deadline"
                                                         : ", due"))));
     }
 

@@ -39,17 +39,21 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         String hint = used.isEmpty() ? "" : " (the class list has %s)".formatted(String.join("; ", used));
         labs.forEach(lab -> sections.listed(lab).keySet().stream()
                 .filter(name -> !used.contains(name) && (policy.sections().isEmpty() || used.isEmpty()))
-                .forEach(name -> problems.add(ProblemType.UNKNOWN_SECTION, lab, "", quoted(name) + hint, Evidence.of(name))));
+                .forEach(name ->
+                        problems.add(ProblemType.UNKNOWN_SECTION, lab, "", quoted(name) + hint, Evidence.of(name))));
         Map<String, Map.Entry<String, Evidence>> lastUnclear = new HashMap<>();
         for (Person person : ledger.people()) {
             names(person).stream()
-                    .filter(name -> !policy.sections().isEmpty() && !policy.sections().containsKey(name))
-                    .forEach(name -> problems.add(ProblemType.UNDECLARED_SECTION, "", person.student(), name, Evidence.of(name)));
+                    .filter(name ->
+                            !policy.sections().isEmpty() && !policy.sections().containsKey(name))
+                    .forEach(name -> problems.add(
+                            ProblemType.UNDECLARED_SECTION, "", person.student(), name, Evidence.of(name)));
             List<Mark> marks = byStudent.getOrDefault(person.id(), List.of());
             List<Doubt> doubts = new ArrayList<>();
             for (Mark mark : marks) {
                 String lab = mark.labId();
-                if (policy.due().containsKey(lab) && !policy.of(person.id()).due().containsKey(lab)) {
+                if (policy.due().containsKey(lab)
+                        && !policy.of(person.id()).due().containsKey(lab)) {
                     checkCanvas(person, mark);
                     changedSection(person, lab).ifPresent(doubts::add);
                     if (used.stream().anyMatch(sections.listed(lab)::containsKey)) {
@@ -59,16 +63,24 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
             }
             doubts.removeIf(one -> one.other().isEqual(regular(person, one.labId()))
                     || problems.isAccepted(one.type(), one.labId(), person.id(), one.evidence()));
-            List<Doubt> open = doubts.stream().filter(one -> matters(one, doubts, marks)).toList();
+            List<Doubt> open =
+                    doubts.stream().filter(one -> matters(one, doubts, marks)).toList();
             for (Doubt doubt : open) {
-                problems.add(doubt.type(), doubt.labId(), person.student(), doubt.detail() + (doubt.needsEntry() ? entry(person, doubt, open) : ""), doubt.evidence());
-                if (doubt.type() == ProblemType.UNCLEAR_SECTION && policy.sections().isEmpty()) {
+                problems.add(
+                        doubt.type(),
+                        doubt.labId(),
+                        person.student(),
+                        doubt.detail() + (doubt.needsEntry() ? entry(person, doubt, open) : ""),
+                        doubt.evidence());
+                if (doubt.type() == ProblemType.UNCLEAR_SECTION
+                        && policy.sections().isEmpty()) {
                     lastUnclear.put(doubt.labId(), Map.entry(person.id(), doubt.evidence()));
                 }
             }
         }
         // The declaration follows the students, and shares the evidence of the last, so it needs no acceptance.
-        lastUnclear.forEach((lab, last) -> problems.add(ProblemType.UNCLEAR_SECTION, lab, last.getKey(), declaration(), last.getValue()));
+        lastUnclear.forEach((lab, last) ->
+                problems.add(ProblemType.UNCLEAR_SECTION, lab, last.getKey(), declaration(), last.getValue()));
     }
 
     /** Labs share the free days, so several other deadlines together can change a grade although none does alone. */
@@ -94,10 +106,13 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         Policy.Exceptions own = policy.of(student.id());
         Map<String, ZonedDateTime> dates = new HashMap<>(own.sectionDue());
         dates.putAll(others);
-        var moved = new Policy.Exceptions(own.extraDays(), own.due(), own.excused(), own.extraCredit(), dates, own.extraFreeDays());
+        var moved = new Policy.Exceptions(
+                own.extraDays(), own.due(), own.excused(), own.extraCredit(), dates, own.extraFreeDays());
         Policy rules = policy.with(Map.of(student.id(), moved), policy.checkpoints());
-        Map<String, Standing> byLab = marks.stream().collect(Collectors.toMap(Mark::labId, mark -> mark.basis().standing()));
-        List<Mark> recalculated = Calculation.marks(rules, "", byLab.keySet(), List.of(student), (lab, _) -> byLab.get(lab));
+        Map<String, Standing> byLab = marks.stream()
+                .collect(Collectors.toMap(Mark::labId, mark -> mark.basis().standing()));
+        List<Mark> recalculated =
+                Calculation.marks(rules, "", byLab.keySet(), List.of(student), (lab, _) -> byLab.get(lab));
         return recalculated.stream().map(Mark::points).toList();
     }
 
@@ -108,21 +123,26 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         List<ZonedDateTime> own = sections.in(lab).candidates(names);
         String detail = cells.isEmpty() ? "no section" : String.join("; ", cells);
         (own.isEmpty() ? sections.all(lab) : own.stream())
-                .forEach(date -> doubts.add(new Doubt(ProblemType.UNCLEAR_SECTION, lab, date, detail, Evidence.of(cells))));
+                .forEach(date ->
+                        doubts.add(new Doubt(ProblemType.UNCLEAR_SECTION, lab, date, detail, Evidence.of(cells))));
         ZonedDateTime regular = regular(person, lab);
-        sections.possibleExtension(lab, person).filter(regular::isBefore).ifPresent(date -> doubts.add(
-                new Doubt(ProblemType.UNCLEAR_EXTENSION, lab, date, "", Evidence.of(date.toInstant()))));
+        sections.possibleExtension(lab, person)
+                .filter(regular::isBefore)
+                .ifPresent(date -> doubts.add(
+                        new Doubt(ProblemType.UNCLEAR_EXTENSION, lab, date, "", Evidence.of(date.toInstant()))));
         // The lab's deadline at the time when the section got its present one.
         ZonedDateTime due = policy.due().get(lab);
         versions(lab, Instant.MAX)
-                .takeWhile(old -> old.declared().equals(policy.sections()) || old.declared().isEmpty())
+                .takeWhile(old -> old.declared().equals(policy.sections())
+                        || old.declared().isEmpty())
                 .takeWhile(old -> old.of(names).isEqual(regular))
                 .takeWhile(old -> names.stream().anyMatch(old.listed()::containsKey))
                 .map(Deadlines::due)
                 .reduce((_, older) -> older)
                 .filter(then -> then.isBefore(due) && !regular.isEqual(due))
                 .map(then -> regular.plus(Duration.between(then, due)))
-                .ifPresent(date -> doubts.add(new Doubt(ProblemType.UNMOVED_SECTION, lab, date, detail, Evidence.of(date.toInstant()))));
+                .ifPresent(date -> doubts.add(
+                        new Doubt(ProblemType.UNMOVED_SECTION, lab, date, detail, Evidence.of(date.toInstant()))));
         return doubts;
     }
 
@@ -145,8 +165,10 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         }
         Set<String> names = sections.names(settled);
         ZonedDateTime date = lastKnowing(lab, names).of(names);
-        String detail = "from %s to %s; ".formatted(String.join("; ", settled), now.isEmpty() ? "none" : String.join("; ", now));
-        return Optional.of(new Doubt(ProblemType.CHANGED_SECTION, lab, date, detail, Evidence.of(settled, now, lastChange)));
+        String detail = "from %s to %s; "
+                .formatted(String.join("; ", settled), now.isEmpty() ? "none" : String.join("; ", now));
+        return Optional.of(
+                new Doubt(ProblemType.CHANGED_SECTION, lab, date, detail, Evidence.of(settled, now, lastChange)));
     }
 
     private boolean mayMove(Person person, String lab, Set<String> from, Set<String> to, Run list) {
@@ -155,13 +177,15 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         List<ZonedDateTime> dates = lastKnowing(lab, before).candidates(before);
         boolean isClarified = (dates.isEmpty() || before.containsAll(after))
                 && !problems.isAccepted(ProblemType.UNCLEAR_SECTION, lab, person.id(), Evidence.of(from));
-        boolean isInTime = Stream.concat(dates.stream(), Stream.of(lastKnowing(lab, after).of(after)))
+        boolean isInTime = Stream.concat(
+                        dates.stream(), Stream.of(lastKnowing(lab, after).of(after)))
                 .allMatch(date -> date.toInstant().isAfter(list.startedAt().orElseThrow()));
         List<Run> runs = ledger.deliveringRuns(lab);
         return isClarified
                 || runs.isEmpty()
                 || (isInTime ? runs.getLast() : runs.getFirst()).number() > list.number()
-                || problems.isAccepted(ProblemType.CHANGED_SECTION, lab, person.id(), Evidence.of(from, to, list.number()));
+                || problems.isAccepted(
+                        ProblemType.CHANGED_SECTION, lab, person.id(), Evidence.of(from, to, list.number()));
     }
 
     /** The present deadlines, or earlier ones if one of these sections has since been closed or renamed. */
@@ -169,8 +193,9 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         Set<String> closed = sections.names(names);
         sections.present.forEach(closed::remove);
         return versions(lab, Instant.MAX)
-                .filter(old -> closed.stream().anyMatch(name -> old.declared().containsKey(name)
-                        || old.listed().containsKey(name)))
+                .filter(old -> closed.stream()
+                        .anyMatch(name ->
+                                old.declared().containsKey(name) || old.listed().containsKey(name)))
                 .findFirst()
                 .orElse(sections.in(lab));
     }
@@ -179,14 +204,21 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
     private void checkCanvas(Person person, Mark mark) {
         String lab = mark.labId();
         mark.attempt()
-                .filter(one -> one.submittedAt().isEmpty() && !mark.isSet() && policy.lateIn(lab).needsTimes())
+                .filter(one -> one.submittedAt().isEmpty()
+                        && !mark.isSet()
+                        && policy.lateIn(lab).needsTimes())
                 .filter(one -> LabChecks.canvasNames(one).stream().anyMatch(name -> !name.isLate()))
                 .flatMap(one -> one.provenance().run().startedAt())
                 .filter(read -> Calculation.daysLate(policy, mark, read) > 0)
                 .flatMap(read -> versions(lab, read).findFirst())
                 .filter(old -> old.candidates(names(person)).size() <= 1)
                 .filter(old -> old.of(names(person)).isAfter(regular(person, lab)))
-                .ifPresent(_ -> problems.add(ProblemType.EARLIER_THAN_CANVAS, lab, person.student(), "", Evidence.of(regular(person, lab).toInstant())));
+                .ifPresent(_ -> problems.add(
+                        ProblemType.EARLIER_THAN_CANVAS,
+                        lab,
+                        person.student(),
+                        "",
+                        Evidence.of(regular(person, lab).toInstant())));
     }
 
     /** A lab's deadlines in the versions of the course file up to a time, newest first. */
@@ -198,12 +230,20 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
 
     /** Proposes to ignore only a section that has all students and no deadline. */
     private String declaration() {
-        Set<String> listed = sections.names(policy.due().keySet().stream().flatMap(lab -> sections.listed(lab).keySet().stream()).toList());
-        List<Set<String>> students = ledger.people().stream().map(this::names).filter(own -> !own.isEmpty()).toList();
+        Set<String> listed = sections.names(policy.due().keySet().stream()
+                .flatMap(lab -> sections.listed(lab).keySet().stream())
+                .toList());
+        List<Set<String>> students = ledger.people().stream()
+                .map(this::names)
+                .filter(own -> !own.isEmpty())
+                .toList();
         Set<String> all = sections.names(sections.present);
         all.addAll(listed);
         return all.stream()
-                .map(name -> quoted(name) + (!listed.contains(name) && students.stream().allMatch(own -> own.contains(name)) ? ": {\"ignore\": true}" : ": {}"))
+                .map(name -> quoted(name)
+                        + (!listed.contains(name) && students.stream().allMatch(own -> own.contains(name))
+                                ? ": {\"ignore\": true}"
+                                : ": {}"))
                 .collect(Collectors.joining(", ", "to check and paste into the course file: \"sections\": {", "}"));
     }
 
@@ -223,15 +263,23 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         }
         Map<String, Integer> extraDays = policy.of(person.id()).extraDays();
         Map<String, ZonedDateTime> dates = new TreeMap<>();
-        all.forEach(one -> dates.merge(one.labId(),
-                one.other().plusDays(one.type() == ProblemType.CHANGED_SECTION ? extraDays.getOrDefault(one.labId(), 0) : 0),
+        all.forEach(one -> dates.merge(
+                one.labId(),
+                one.other()
+                        .plusDays(
+                                one.type() == ProblemType.CHANGED_SECTION ? extraDays.getOrDefault(one.labId(), 0) : 0),
                 BinaryOperator.maxBy(Comparator.naturalOrder())));
-        String due = dates.keySet().stream().map(lab -> "%s: \"%s\"".formatted(quoted(lab), dates.get(lab).toOffsetDateTime()))
+        String due = dates.keySet().stream()
+                .map(lab -> "%s: \"%s\"".formatted(quoted(lab), dates.get(lab).toOffsetDateTime()))
                 .collect(Collectors.joining(", ", "\"due\": {", "}"));
         boolean hasEntry = sections.course.orElseThrow().students().keySet().stream()
                 .anyMatch(name -> ledger.classList().findOne(name, "").equals(Optional.of(person)));
-        return (hasEntry ? "merge into the student's existing entry: " + due : "%s: {%s}".formatted(quoted(person.id()), due))
-                + (dates.keySet().stream().anyMatch(extraDays::containsKey) ? " in place of these assignments' extraDays" : "");
+        return (hasEntry
+                        ? "merge into the student's existing entry: " + due
+                        : "%s: {%s}".formatted(quoted(person.id()), due))
+                + (dates.keySet().stream().anyMatch(extraDays::containsKey)
+                        ? " in place of these assignments' extraDays"
+                        : "");
     }
 
     private static String quoted(String text) {

@@ -17,13 +17,17 @@ import java.util.Set;
 record Deadlines(ZonedDateTime due, Map<String, ZonedDateTime> listed, Map<String, Optional<Duration>> declared) {
     /** The assignment must have a deadline. */
     Deadlines(CourseFile version, String name) {
-        this(version.policy().due().get(name), version.labs().get(name).sectionDue(), version.policy().sections());
+        this(
+                version.policy().due().get(name),
+                version.labs().get(name).sectionDue(),
+                version.policy().sections());
     }
 
     /** The deadlines of some sections, earliest first. Ignored and undeclared sections have none. */
     List<ZonedDateTime> candidates(Set<String> sections) {
         return sections.stream()
-                .filter(name -> declared.isEmpty() || declared.getOrDefault(name, Optional.empty()).isPresent())
+                .filter(name -> declared.isEmpty()
+                        || declared.getOrDefault(name, Optional.empty()).isPresent())
                 .map(name -> listed.getOrDefault(name, due))
                 .distinct()
                 .sorted()

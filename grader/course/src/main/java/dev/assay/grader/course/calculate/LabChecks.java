@@ -107,9 +107,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
             if (mark.basis().deadline().isPresent()) {
                 checkZones(mark);
                 checkRosterRows(mark);
-                mark.attempt()
-                        .filter(_ -> policy.lateIn(labId).needsTimes())
-                        .ifPresent(one -> checkTime(mark, one));
+                mark.attempt().filter(_ -> policy.lateIn(labId).needsTimes()).ifPresent(one -> checkTime(mark, one));
             }
         }
     }
@@ -238,7 +236,10 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
             counted.provenance()
                     .absentAt()
                     .filter(counted.submittedAt().get()::isBefore)
-                    .filter(mark.basis().deadline().orElseThrow().plus(policy.lateIn(labId).grace())::isBefore)
+                    .filter(mark.basis()
+                            .deadline()
+                            .orElseThrow()
+                            .plus(policy.lateIn(labId).grace())::isBefore)
                     .ifPresent(_ -> add(
                             ProblemType.BACKDATED_COMMIT,
                             mark,

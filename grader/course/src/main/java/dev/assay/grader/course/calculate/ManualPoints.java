@@ -441,7 +441,8 @@ final class ManualPoints {
         Student student = mark.student();
         Optional<Claim> found = winner(all);
         if (found.isEmpty()) {
-            if (mark.points().isPresent() && !mark.isMissing()
+            if (mark.points().isPresent()
+                    && !mark.isMissing()
                     && !declared(all.getLast().row().item()).isOptional()) {
                 problems.add(
                         ProblemType.EMPTY_RUBRIC_CELL,

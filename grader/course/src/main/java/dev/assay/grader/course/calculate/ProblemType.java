@@ -274,17 +274,27 @@ public enum ProblemType {
             "the student's deadline is unclear; declare the course's sections, with {\"ignore\": true} for each lecture, fix"
                     + " the class list or set the student's own due, or accept the problem to use their sections' latest"
                     + " deadline, or the lab's if they have no section"),
-    UNDECLARED_SECTION(Kind.CONFLICTING, Reach.ATTEMPTS,
+    UNDECLARED_SECTION(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
             "a section is not declared; fix the class list, or add it to sections, with {\"ignore\": true} if it decides no deadline"),
-    CHANGED_SECTION(Kind.STALE, Reach.ATTEMPTS,
+    CHANGED_SECTION(
+            Kind.STALE,
+            Reach.ATTEMPTS,
             "a later change of section would change a grade; to keep the former deadline, add the entry to students in the"
                     + " course file, or accept the problem to use the new section's"),
-    UNMOVED_SECTION(Kind.STALE, Reach.ATTEMPTS,
+    UNMOVED_SECTION(
+            Kind.STALE,
+            Reach.ATTEMPTS,
             "due was extended, but the section's deadline was not; move it in sectionDue, or accept the problem if it stays"),
-    UNCLEAR_EXTENSION(Kind.CONFLICTING, Reach.ATTEMPTS,
+    UNCLEAR_EXTENSION(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
             "Moodle gives the student another section's deadline; if that is an extension, add the entry to students in the"
                     + " course file, or else accept the problem"),
-    EARLIER_THAN_CANVAS(Kind.STALE, Reach.ATTEMPTS,
+    EARLIER_THAN_CANVAS(
+            Kind.STALE,
+            Reach.ATTEMPTS,
             "the deadline has moved earlier since Canvas called the work on time; set the same date in Canvas and download"
                     + " again, or accept the problem if the work is still on time"),
     RENAMED_ASSIGNMENT(
@@ -297,10 +307,13 @@ public enum ProblemType {
             Reach.OWNER,
             "the same uploads or worksheet count in two assignments; replace the wrong file and withdraw what was read from"
                     + " it, or accept the problem if it is meant for both"),
-    ALL_WITHDRAWN(Kind.INCOMPLETE, Reach.LAB_POINTS,
+    ALL_WITHDRAWN(
+            Kind.INCOMPLETE,
+            Reach.LAB_POINTS,
             "everything that was read is withdrawn; replace the file and run `assay class update`, or use `assay class undo`"),
-    NO_ZERO_YET("no 0 for missing work yet, because the submissions are from before the deadline or withdrawn; download them"
-            + " again (or use --github), and if nothing is new, run `assay class update --accept ID --reason Complete` with this id"),
+    NO_ZERO_YET(
+            "no 0 for missing work yet, because the submissions are from before the deadline or withdrawn; download them"
+                    + " again (or use --github), and if nothing is new, run `assay class update --accept ID --reason Complete` with this id"),
     ASSUMED_RUBRIC(
             "the rubric is not declared, so Assay assumes this formula; check the proposed items, and paste them into the lab in the course file"),
     UNTOUCHED_TEMPLATE("no submission, because the repository still has the template's sources"),

@@ -93,7 +93,8 @@ final class Problems {
     }
 
     private static String digest(ProblemType type, String labId, String studentId, String evidence) {
-        return Sha256.hex(String.join("\n", type.name(), labId, studentId, evidence).getBytes(StandardCharsets.UTF_8))
+        return Sha256.hex(String.join("\n", type.name(), labId, studentId, evidence)
+                        .getBytes(StandardCharsets.UTF_8))
                 .substring(0, EVIDENCE_DIGITS);
     }
 

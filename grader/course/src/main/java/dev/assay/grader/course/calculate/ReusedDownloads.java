@@ -34,7 +34,8 @@ record ReusedDownloads(Ledger ledger, List<String> labs, String labId) {
         Map<Run, List<String>> students = new LinkedHashMap<>();
         // Checkpoints are meant to share repositories.
         marks.forEach(mark -> mark.attempt()
-                .filter(one -> !LabChecks.isCommit(one) && !one.provenance().run().is(Source.Role.PUSHES))
+                .filter(one ->
+                        !LabChecks.isCommit(one) && !one.provenance().run().is(Source.Role.PUSHES))
                 .ifPresent(one -> students.computeIfAbsent(one.provenance().run(), _ -> new ArrayList<>())
                         .add(mark.student().id())));
         students.forEach((run, affected) -> labs.stream()
@@ -56,7 +57,8 @@ record ReusedDownloads(Ledger ledger, List<String> labs, String labId) {
         boolean isRoster = own.stream().anyMatch(one -> one.stored().line() > 0);
         // An instructor may keep one roster or folder for several assignments, but a platform's download is for one.
         if ((isRoster || receipts.stream().noneMatch(Receipt::isUnique))
-                && ledger.runs(other).stream().anyMatch(one -> one.source().name().equals(run.source().name()))) {
+                && ledger.runs(other).stream()
+                        .anyMatch(one -> one.source().name().equals(run.source().name()))) {
             return false;
         }
         long firstThere = firstWithSameFile(other, run);
@@ -76,8 +78,10 @@ record ReusedDownloads(Ledger ledger, List<String> labs, String labId) {
     private long firstWithSameFile(String name, Run run) {
         Source.Digests own = run.source().digests();
         return ledger.runs(name).stream()
-                .filter(one -> (!own.files().isEmpty() && own.files().equals(one.source().digests().files()))
-                        || (!own.worksheet().isEmpty() && own.worksheet().equals(one.source().digests().worksheet())))
+                .filter(one -> (!own.files().isEmpty()
+                                && own.files().equals(one.source().digests().files()))
+                        || (!own.worksheet().isEmpty()
+                                && own.worksheet().equals(one.source().digests().worksheet())))
                 .mapToLong(Run::number)
                 .min()
                 .orElse(Long.MAX_VALUE);

@@ -46,18 +46,24 @@ final class Sections {
         // A name in the course file may itself contain a separator.
         String known = Stream.concat(
                         stated.sections().keySet().stream(),
-                        course.stream().flatMap(one -> one.labs().keySet().stream()).flatMap(lab -> listed(lab).keySet().stream()))
+                        course.stream()
+                                .flatMap(one -> one.labs().keySet().stream())
+                                .flatMap(lab -> listed(lab).keySet().stream()))
                 .distinct()
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .map(name -> Pattern.quote(name) + "|")
                 .collect(Collectors.joining());
         nextName = Pattern.compile("(?isu)(%s.*?)(?:%s|$)".formatted(known, SEPARATOR));
-        present = names(ledger.classList().people().stream().flatMap(one -> ledger.sections(one).stream()).toList());
+        present = names(ledger.classList().people().stream()
+                .flatMap(one -> ledger.sections(one).stream())
+                .toList());
     }
 
     /** The sections that have their own deadline in a lab. */
     Map<String, ZonedDateTime> listed(String labId) {
-        return course.flatMap(one -> one.lab(labId)).map(CourseFile.LabSettings::sectionDue).orElse(Map.of());
+        return course.flatMap(one -> one.lab(labId))
+                .map(CourseFile.LabSettings::sectionDue)
+                .orElse(Map.of());
     }
 
     /** The names in cells of a class list. The set ignores case. */
@@ -81,7 +87,8 @@ final class Sections {
     boolean hasHad(Person person, String labId, ZonedDateTime time) {
         return !listed(labId).isEmpty()
                 && history.values().stream()
-                        .map(list -> names(list.getOrDefault(person.id(), listed(labId).keySet())))
+                        .map(list -> names(
+                                list.getOrDefault(person.id(), listed(labId).keySet())))
                         .flatMap(names -> in(labId).candidates(names).stream())
                         .anyMatch(due -> !due.isAfter(time));
     }
@@ -94,7 +101,8 @@ final class Sections {
         boolean isOrdinary = platformDate(labId, person)
                 .filter(date -> date.equals(in(labId).due()) || !isOnPlatform(labId, person))
                 .isPresent();
-        return ledger.fact(labId, person, isOrdinary ? Fact.Kind.EXTENSION : Fact.Kind.DEADLINE).map(Instant::parse);
+        return ledger.fact(labId, person, isOrdinary ? Fact.Kind.EXTENSION : Fact.Kind.DEADLINE)
+                .map(Instant::parse);
     }
 
     /** A date that {@link #platformDeadline} leaves out, although it could be an extension. */
@@ -104,23 +112,31 @@ final class Sections {
 
     private boolean isOnPlatform(String labId, Person person) {
         return platformDates
-                .computeIfAbsent(labId, _ -> ledger.people().stream()
-                        .flatMap(one -> platformDate(labId, one).stream())
-                        .collect(Collectors.toSet()))
+                .computeIfAbsent(
+                        labId,
+                        _ -> ledger.people().stream()
+                                .flatMap(one -> platformDate(labId, one).stream())
+                                .collect(Collectors.toSet()))
                 .contains(in(labId).of(names(ledger.sections(person))));
     }
 
     /** The one of a lab's {@link #all} deadlines that the platform, which shows no seconds, gives a person. */
     private Optional<ZonedDateTime> platformDate(String labId, Person person) {
         boolean isLocal = ledger.fact(labId, person, Fact.Kind.LOCAL_CLOCK).isPresent();
-        return ledger.fact(labId, person, Fact.Kind.DEADLINE).map(Instant::parse).flatMap(time -> all(labId)
-                .filter(date -> ChronoUnit.MINUTES.between(time, isLocal ? date.withZoneSameLocal(ZoneOffset.UTC) : date) == 0)
-                .findFirst());
+        return ledger.fact(labId, person, Fact.Kind.DEADLINE)
+                .map(Instant::parse)
+                .flatMap(time -> all(labId)
+                        .filter(date -> ChronoUnit.MINUTES.between(
+                                        time, isLocal ? date.withZoneSameLocal(ZoneOffset.UTC) : date)
+                                == 0)
+                        .findFirst());
     }
 
     /** A lab's deadline and those of its sections; empty if no section has its own. */
     Stream<ZonedDateTime> all(String labId) {
-        return listed(labId).isEmpty() ? Stream.empty() : Stream.concat(Stream.of(in(labId).due()), listed(labId).values().stream());
+        return listed(labId).isEmpty()
+                ? Stream.empty()
+                : Stream.concat(Stream.of(in(labId).due()), listed(labId).values().stream());
     }
 
     Deadlines in(String labId) {

@@ -54,6 +54,7 @@ public record Standing(
     }
 
     Standing withReadUntil(Optional<Instant> time) {
-        return new Standing(deadline, isLocalClock, lab, manualPoints, setGrade, facts, attempts, isWaiting, whyNothing, time);
+        return new Standing(
+                deadline, isLocalClock, lab, manualPoints, setGrade, facts, attempts, isWaiting, whyNothing, time);
     }
 }

@@ -127,8 +127,10 @@ public final class Term {
             return mark;
         }
         String lab = mark.labId();
-        Standing complete = standing.withReadUntil(ledger.setting(lab, Setting.FILES_CHECKED).map(Instant::parse));
-        Mark zero = Calculation.marks(policy, policyFile, List.of(lab), List.of(mark.student()), (_, _) -> complete).getFirst();
+        Standing complete = standing.withReadUntil(
+                ledger.setting(lab, Setting.FILES_CHECKED).map(Instant::parse));
+        Mark zero = Calculation.marks(policy, policyFile, List.of(lab), List.of(mark.student()), (_, _) -> complete)
+                .getFirst();
         if (!zero.isMissing()) {
             return mark;
         }
@@ -142,12 +144,14 @@ public final class Term {
         ProblemType type = ProblemType.RENAMED_ASSIGNMENT;
         Evidence evidence = Evidence.of(unlisted);
         boolean isRecorded = labsWithPoints().contains(unlisted);
-        if (isRecorded && Stream.concat(listed.stream(), labsWithPoints().stream())
-                .noneMatch(name -> found.isAccepted(type, name, "", evidence))) {
+        if (isRecorded
+                && Stream.concat(listed.stream(), labsWithPoints().stream())
+                        .noneMatch(name -> found.isAccepted(type, name, "", evidence))) {
             List<String> candidates = ledger.replacements(unlisted).stream()
                     .filter(name -> !ledger.origins().wereListedTogether(unlisted, name))
                     .toList();
-            (candidates.isEmpty() ? List.of(unlisted) : candidates).forEach(name -> found.add(type, name, "", unlisted, evidence));
+            (candidates.isEmpty() ? List.of(unlisted) : candidates)
+                    .forEach(name -> found.add(type, name, "", unlisted, evidence));
         }
     }
 
@@ -200,7 +204,8 @@ public final class Term {
 
     /** A student's sections as the class list has them; empty if it has none. */
     public String section(Student student) {
-        return String.join("; ", ledger.sections(ledger.classList().withId(student.id()).orElseThrow()));
+        return String.join(
+                "; ", ledger.sections(ledger.classList().withId(student.id()).orElseThrow()));
     }
 
     /** Whether the students differ in their sections, so that tables show them. */
@@ -313,7 +318,9 @@ public final class Term {
     /** The problems that concern a grade, including those in earlier labs that could change its free late days. */
     public List<Problem> problemsOf(Mark mark) {
         LateRule rule = policy.lateIn(mark.labId());
-        boolean needsFreeDays = mark.daysLate() > 0 && rule.penalty(1) > 0 && !mark.isSet()
+        boolean needsFreeDays = mark.daysLate() > 0
+                && rule.penalty(1) > 0
+                && !mark.isSet()
                 && Math.min(rule.maxFreeDays(), policy.freeDaysOf(mark.student().id())) > 0;
         List<Mark> earlier = byStudent.get(mark.student().id()).stream()
                 .takeWhile(other -> !other.labId().equals(mark.labId()))
@@ -366,7 +373,8 @@ public final class Term {
         Set<String> shown = new HashSet<>(
                 List.of(ledger.setting("", Setting.SHOWN_NOTES).orElse("").split(" ", -1)));
         return problems.stream()
-                .map(problem -> problem.isBlocking() || problem.type().isAcceptable()
+                .map(problem -> problem.isBlocking()
+                                || problem.type().isAcceptable()
                                 || (problem.type() == ProblemType.ASSUMED_RUBRIC
                                         && problems.stream()
                                                 .anyMatch(other -> other.type() == ProblemType.DOUBTFUL_ITEM
@@ -394,6 +402,9 @@ public final class Term {
 
     /** A line for each problem, except for the notes that only say that a rule was applied. */
     public List<String> attention() {
-        return problems.stream().filter(one -> one.type().needsAttention()).map(Problem::describe).toList();
+        return problems.stream()
+                .filter(one -> one.type().needsAttention())
+                .map(Problem::describe)
+                .toList();
     }
 }

@@ -77,9 +77,10 @@ public record Attempt(
     public Map<String, Integer> pointsByPart(Scorecard card, int scale) {
         Map<String, Integer> parts = new LinkedHashMap<>();
         card.parts().stream().filter(part -> part.max() > 0).forEach(part -> parts.put(part.id(), part.score()));
-        card.tests().forEach(test -> corrections.stream()
-                .filter(one -> one.testId().equals(Optional.of(test.id())))
-                .forEach(one -> parts.computeIfPresent(test.part(), (_, points) -> points + difference(one))));
+        card.tests()
+                .forEach(test -> corrections.stream()
+                        .filter(one -> one.testId().equals(Optional.of(test.id())))
+                        .forEach(one -> parts.computeIfPresent(test.part(), (_, points) -> points + difference(one))));
         parts.replaceAll((_, points) -> Points.scaled(points, scale));
         return correctedSum().isPresent() ? Map.of() : parts;
     }

@@ -127,7 +127,8 @@ public record CourseFile(
 
         /** The title of the assignment with this name. */
         public String titleOf(String name, LabManifest manifest) {
-            return title.orElse(name.equals(manifest.id()) ? manifest.title() : "%s (%s)".formatted(manifest.title(), name));
+            return title.orElse(
+                    name.equals(manifest.id()) ? manifest.title() : "%s (%s)".formatted(manifest.title(), name));
         }
 
         /** A scorecard with that title, on the scale of the tests' points if they have any. */
@@ -216,7 +217,8 @@ public record CourseFile(
     /** The same values, under the current names of their assignments. */
     public <T> Map<ReportedGrade.Key, T> renamed(Map<ReportedGrade.Key, T> values) {
         Map<ReportedGrade.Key, T> renamed = new LinkedHashMap<>();
-        values.forEach((key, value) -> renamed.put(new ReportedGrade.Key(currentName(key.labId()), key.studentId()), value));
+        values.forEach(
+                (key, value) -> renamed.put(new ReportedGrade.Key(currentName(key.labId()), key.studentId()), value));
         return renamed;
     }
 

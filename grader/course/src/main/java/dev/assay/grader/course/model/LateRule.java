@@ -14,8 +14,10 @@ import java.time.Duration;
  */
 public record LateRule(
         Duration grace, int maxFreeDays, int percentPerDay, int maxPercent, int maxDays, boolean isLeftToCanvas) {
-    public static final LateRule NONE = new LateRule(Duration.ZERO, Integer.MAX_VALUE, 0, 100, Integer.MAX_VALUE, false);
-    public static final LateRule CANVAS = new LateRule(Duration.ZERO, Integer.MAX_VALUE, 0, 100, Integer.MAX_VALUE, true);
+    public static final LateRule NONE =
+            new LateRule(Duration.ZERO, Integer.MAX_VALUE, 0, 100, Integer.MAX_VALUE, false);
+    public static final LateRule CANVAS =
+            new LateRule(Duration.ZERO, Integer.MAX_VALUE, 0, 100, Integer.MAX_VALUE, true);
 
     /** The penalty in percent for late days that are not free. */
     public int penalty(int days) {

@@ -38,11 +38,13 @@ public record Snapshot(
      * @param courses every version of the course file, by the time when it was recorded, with the assignments' current names
      */
     public record Origins(
-            Map<Revision, List<String>> oldCopies, Map<ReportedGrade.Key, Integer> gradeScales,
+            Map<Revision, List<String>> oldCopies,
+            Map<ReportedGrade.Key, Integer> gradeScales,
             NavigableMap<Instant, CourseFile> courses) {
         /** Whether one version of the course file had both assignments, so that neither is the other's new name. */
         public boolean wereListedTogether(String one, String other) {
-            return courses.values().stream().anyMatch(course -> course.labs().keySet().containsAll(List.of(one, other)));
+            return courses.values().stream()
+                    .anyMatch(course -> course.labs().keySet().containsAll(List.of(one, other)));
         }
     }
 

@@ -148,7 +148,11 @@ public final class ClassListFile {
     }
 
     private List<Fact> facts(
-            boolean isGroups, int section, Function<CsvRow, Optional<String>> olderKeys, DoubtfulRows doubts, Consumer<String> say) {
+            boolean isGroups,
+            int section,
+            Function<CsvRow, Optional<String>> olderKeys,
+            DoubtfulRows doubts,
+            Consumer<String> say) {
         List<Fact> facts = new ArrayList<>();
         Map<String, Student> seen = new HashMap<>();
         int role = table.column("role", "roles", "rolle", "rollen");

@@ -130,7 +130,8 @@ public final class CourseJson {
                 "labs",
                 "students");
         Optional<ZoneId> zone = all.get("timeZone").optional().map(CourseJson::zone);
-        Map<String, CourseFile.LabSettings> labs = PolicyJson.map(all.get("labs"), lab -> settings(file, lab, zone, PolicyJson.sections(all)));
+        Map<String, CourseFile.LabSettings> labs =
+                PolicyJson.map(all.get("labs"), lab -> settings(file, lab, zone, PolicyJson.sections(all)));
         Map<String, ZonedDateTime> due = new TreeMap<>();
         Set<String> names = new HashSet<>(labs.keySet());
         for (String id : labs.keySet()) {
@@ -172,7 +173,8 @@ public final class CourseJson {
                 PolicyJson.map(all.get("labs"), lab -> publication(lab, zone, howToSubmit)));
     }
 
-    private static CourseFile.LabSettings settings(Path file, JsonValue lab, Optional<ZoneId> zone, Map<String, Optional<Duration>> sections) {
+    private static CourseFile.LabSettings settings(
+            Path file, JsonValue lab, Optional<ZoneId> zone, Map<String, Optional<Duration>> sections) {
         lab.only(
                 "lab",
                 "title",
@@ -225,7 +227,9 @@ public final class CourseJson {
         Optional<List<String>> steps = lab.get("steps").optional().map(json -> json.list(JsonValue::stringOrNumber));
         return new CourseFile.LabSettings(
                 labId,
-                lab.get("title").optional().map(json -> json.string(ONE_LINE, "one line of text").strip()),
+                lab.get("title")
+                        .optional()
+                        .map(json -> json.string(ONE_LINE, "one line of text").strip()),
                 texts(lab, "formerly"),
                 steps,
                 text(lab, "notes").map(path -> file.resolveSibling(path.replace('\\', '/'))),
@@ -253,16 +257,23 @@ public final class CourseJson {
 
     private static Map<String, ZonedDateTime> sectionDue(
             JsonValue lab, Optional<ZoneId> zone, Map<String, Optional<Duration>> sections) {
-        Map<String, ZonedDateTime> due = PolicyJson.bySection(lab.get("sectionDue"), json -> PolicyJson.deadline(json, zone));
+        Map<String, ZonedDateTime> due =
+                PolicyJson.bySection(lab.get("sectionDue"), json -> PolicyJson.deadline(json, zone));
         due.keySet().stream()
-                .filter(name -> !sections.isEmpty() && sections.getOrDefault(name, Optional.empty()).isEmpty())
-                .forEach(name -> lab.get("sectionDue").get(name).reject("is missing or ignored in \"sections\"; fix its name, or declare it there"));
+                .filter(name -> !sections.isEmpty()
+                        && sections.getOrDefault(name, Optional.empty()).isEmpty())
+                .forEach(name -> lab.get("sectionDue")
+                        .get(name)
+                        .reject("is missing or ignored in \"sections\"; fix its name, or declare it there"));
         if (!due.isEmpty() && lab.get("due").optional().isEmpty()) {
             lab.get("sectionDue").reject("needs a deadline for all other students; add \"due\" beside it");
         }
-        lab.get("due").optional().map(json -> PolicyJson.deadline(json, zone)).ifPresent(time ->
-                sections.forEach((name, offset) -> offset.filter(one -> !one.isZero())
-                        .ifPresent(one -> due.putIfAbsent(name, time.with(time.toLocalDateTime().plus(one))))));
+        lab.get("due")
+                .optional()
+                .map(json -> PolicyJson.deadline(json, zone))
+                .ifPresent(time -> sections.forEach((name, offset) -> offset.filter(one -> !one.isZero())
+                        .ifPresent(one -> due.putIfAbsent(
+                                name, time.with(time.toLocalDateTime().plus(one))))));
         return Collections.unmodifiableMap(due);
     }
 

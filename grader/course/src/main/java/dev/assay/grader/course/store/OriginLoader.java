@@ -44,12 +44,15 @@ record OriginLoader(Readings readings, List<Revision> revisions, List<Run> runs)
         for (Revision revision : ofField("", Source.Role.COURSE).reversed()) {
             String text = readings.content(revision);
             CourseFile version = withNames(currentNames, text);
-            CourseJson.stored(text).labs().forEach((name, lab) ->
-                    lab.formerly().forEach(former -> currentNames.put(former, currentNames.getOrDefault(name, name))));
+            CourseJson.stored(text)
+                    .labs()
+                    .forEach((name, lab) -> lab.formerly()
+                            .forEach(former -> currentNames.put(former, currentNames.getOrDefault(name, name))));
             newestFirst.add(version);
             courses.putIfAbsent(revision.recordedAt(), version);
         }
-        return new Snapshot.Origins(oldCopies, course.map(now -> gradeScales(now, newestFirst)).orElse(Map.of()), courses);
+        return new Snapshot.Origins(
+                oldCopies, course.map(now -> gradeScales(now, newestFirst)).orElse(Map.of()), courses);
     }
 
     /** An earlier course file in which the assignments and set grades have their current names. */
@@ -62,7 +65,9 @@ record OriginLoader(Readings readings, List<Revision> revisions, List<Run> runs)
             byName.add(labs);
         }
         if (json.get("students") instanceof JsonObject students) {
-            students.asMap().values().forEach(student -> byName.add(student.getAsJsonObject().get("grade")));
+            students.asMap()
+                    .values()
+                    .forEach(student -> byName.add(student.getAsJsonObject().get("grade")));
         }
         byName.forEach(element -> currentNames.forEach((former, name) -> {
             if (element instanceof JsonObject entries && entries.has(former) && !entries.has(name)) {

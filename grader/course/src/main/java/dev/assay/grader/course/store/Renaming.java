@@ -22,7 +22,9 @@ public final class Renaming {
             "github_pusher", "repository, commit_id, pushed_at",
             "github_branch", "repository, name");
 
-    private static final List<String> TABLES = Stream.concat(Stream.of("run", "action", "revision"), KEYS.keySet().stream().sorted())
+    private static final List<String> TABLES = Stream.concat(
+                    Stream.of("run", "action", "revision"),
+                    KEYS.keySet().stream().sorted())
             .toList();
 
     private final StoreDatabase database;
@@ -51,8 +53,11 @@ public final class Renaming {
                 from));
         for (String table : TABLES) {
             if (KEYS.containsKey(table)) {
-                String sql = "delete from %1$s where lab = ? and (%2$s) in (select %2$s from %1$s where lab = ?)";
-                batches.add(Batch.of(sql.formatted(table, KEYS.get(table)), to, from));
+                batches.add(Batch.of(
+                        "delete from %1$s where lab = ? and (%2$s) in (select %2$s from %1$s where lab = ?)"
+                                .formatted(table, KEYS.get(table)),
+                        to,
+                        from));
             }
             batches.add(Batch.of("update " + table + " set lab = ? where lab = ?", to, from));
         }

@@ -21,7 +21,8 @@ public record StorePosition(long id, List<Long> numbers, List<Long> times) {
     private static final List<String> TABLES = List.of("action", "revision", "run");
 
     static Optional<StorePosition> of(StoreDatabase database) {
-        List<Long> numbers = TABLES.stream().map(table -> database.nextNumber(table) - 1).toList();
+        List<Long> numbers =
+                TABLES.stream().map(table -> database.nextNumber(table) - 1).toList();
         List<Long> times = IntStream.range(0, TABLES.size())
                 .mapToObj(i -> time(database, TABLES.get(i), numbers.get(i)).orElse(0L))
                 .toList();
@@ -29,8 +30,10 @@ public record StorePosition(long id, List<Long> numbers, List<Long> times) {
     }
 
     private static Optional<Long> time(StoreDatabase database, String table, long number) {
-        String sql = "select %s from %s where id = ?".formatted(table.equals("run") ? "started_at" : "recorded_at", table);
-        Optional<Long> time = database.query(sql, row -> row.getLong(1), number).stream().findFirst();
+        String sql =
+                "select %s from %s where id = ?".formatted(table.equals("run") ? "started_at" : "recorded_at", table);
+        Optional<Long> time =
+                database.query(sql, row -> row.getLong(1), number).stream().findFirst();
         return time.isEmpty() && table.equals("action")
                 ? new History(database).setting("", ERASED_ACTION + number).map(Long::valueOf)
                 : time;
@@ -46,7 +49,10 @@ public record StorePosition(long id, List<Long> numbers, List<Long> times) {
 
     /** The id, the numbers and the times, separated by spaces. */
     public String text() {
-        return id + Stream.concat(numbers.stream(), times.stream()).map(one -> " " + one).collect(Collectors.joining());
+        return id
+                + Stream.concat(numbers.stream(), times.stream())
+                        .map(one -> " " + one)
+                        .collect(Collectors.joining());
     }
 
     /** Whether this history is shorter than that of another copy of the same database. */

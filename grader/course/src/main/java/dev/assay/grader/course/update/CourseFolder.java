@@ -113,7 +113,8 @@ public final class CourseFolder {
     }
 
     private boolean hasSubmissions(String name) {
-        return book.store().readings().runs().stream().anyMatch(run -> run.labId().equals(name) && run.submissions() > 0);
+        return book.store().readings().runs().stream()
+                .anyMatch(run -> run.labId().equals(name) && run.submissions() > 0);
     }
 
     private void rename(String former, String name) throws UnusableDataException {
@@ -178,9 +179,12 @@ public final class CourseFolder {
     private void recordLists(String labId, Source.Role role, List<Path> files)
             throws IOException, UnusableDataException {
         // The first deadline of a section makes Assay read an unchanged class list again.
-        boolean areDeclared = role == Source.Role.CLASS_LIST && !course.policy().sections().isEmpty();
-        boolean withSections = areDeclared || (role == Source.Role.CLASS_LIST
-                && course.labs().values().stream().anyMatch(lab -> !lab.sectionDue().isEmpty()));
+        boolean areDeclared =
+                role == Source.Role.CLASS_LIST && !course.policy().sections().isEmpty();
+        boolean withSections = areDeclared
+                || (role == Source.Role.CLASS_LIST
+                        && course.labs().values().stream()
+                                .anyMatch(lab -> !lab.sectionDue().isEmpty()));
         String suffix = areDeclared ? " with declared sections" : withSections ? " with sections" : "";
         Optional<Revision> revision = changed(labId, role, digest(files) + suffix, files);
         boolean groupsAreSections = areDeclared || (withSections && files.size() == 1);
@@ -190,7 +194,11 @@ public final class CourseFolder {
         List<Reading> readings = new ArrayList<>();
         for (Path file : files) {
             readings.add(ClassListFile.read(
-                    file, Source.of(labId, role, name(file), Optional.empty()), groupsAreSections, book::isListed, say));
+                    file,
+                    Source.of(labId, role, name(file), Optional.empty()),
+                    groupsAreSections,
+                    book::isListed,
+                    say));
         }
         add(revision.get(), "", readings);
         for (Reading reading : readings) {

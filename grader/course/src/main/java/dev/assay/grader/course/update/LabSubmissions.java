@@ -71,7 +71,9 @@ public final class LabSubmissions {
      */
     public boolean read(Imports receiver) throws IOException, UnusableDataException {
         Instant now = Instant.now();
-        if (compare(Optional.of(receiver)) && !hasMachineFailed && course.policy().zeroIfMissing().contains(labId)) {
+        if (compare(Optional.of(receiver))
+                && !hasMachineFailed
+                && course.policy().zeroIfMissing().contains(labId)) {
             book.history().record(labId, Setting.FILES_CHECKED, now.toString());
             savedAt(now).ifPresent(time -> book.history().record(labId, Setting.FILES_SAVED, time.toString()));
         }
@@ -90,12 +92,21 @@ public final class LabSubmissions {
             String key = Setting.FILES_SAVED + " " + digest;
             // The contents may have been read before the course gave zeros.
             Instant read = Stream.concat(
-                            all.stream().filter(run -> run.source().digests().files().equals(digest)),
-                            all.reversed().stream().filter(run -> run.source().name().equals(folder.name(path))))
-                    .findFirst().flatMap(Run::startedAt).orElse(now);
+                            all.stream()
+                                    .filter(run ->
+                                            run.source().digests().files().equals(digest)),
+                            all.reversed().stream()
+                                    .filter(run -> run.source().name().equals(folder.name(path))))
+                    .findFirst()
+                    .flatMap(Run::startedAt)
+                    .orElse(now);
             try (Stream<Path> files = Files.walk(TableFile.of(path).file().toRealPath(), 1)) {
-                long newest = files.mapToLong(file -> file.toFile().lastModified()).max().orElseThrow();
-                times.add(book.history().setting(labId, key).map(Instant::parse)
+                long newest = files.mapToLong(file -> file.toFile().lastModified())
+                        .max()
+                        .orElseThrow();
+                times.add(book.history()
+                        .setting(labId, key)
+                        .map(Instant::parse)
                         .orElse(Instant.ofEpochMilli(Math.min(newest, read.toEpochMilli()))));
                 book.history().record(labId, key, times.getLast().toString());
             }

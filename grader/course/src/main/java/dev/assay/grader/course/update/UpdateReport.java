@@ -48,9 +48,12 @@ public final class UpdateReport {
         Map<ReportedGrade.Key, ReportedGrade> reported =
                 book.store().reportedGrades().read();
         SortedMap<ReportedGrade.Key, String> lines = GradeChanges.between(reported, now);
-        lines.putAll(GradeChanges.between(ledger.course().map(course -> course.renamed(atStart)).orElse(atStart), now));
-        term.marks().forEach(mark -> lines.computeIfPresent(new ReportedGrade.Key(mark.labId(), mark.student().id()),
-                (_, line) -> mark.points().isPresent() && term.isWithheld(mark) ? line + "; withheld" : line));
+        lines.putAll(GradeChanges.between(
+                ledger.course().map(course -> course.renamed(atStart)).orElse(atStart), now));
+        term.marks()
+                .forEach(mark -> lines.computeIfPresent(
+                        new ReportedGrade.Key(mark.labId(), mark.student().id()),
+                        (_, line) -> mark.points().isPresent() && term.isWithheld(mark) ? line + "; withheld" : line));
         lines.values().forEach(print);
         if (!reported.equals(now)) {
             book.store().reportedGrades().write(now);

@@ -82,8 +82,9 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
             ClassFeedback.openDeadlines(marks, Instant.now()).ifPresent(say);
         }
         if (!feedback.unreturned().isEmpty()) {
-            say.accept("not in the upload zip, because their work is not from the platform, or is missing or withdrawn: "
-                    + feedback.unreturned().stream().map(Student::label).collect(Collectors.joining(", ")));
+            say.accept(
+                    "not in the upload zip, because their work is not from the platform, or is missing or withdrawn: "
+                            + feedback.unreturned().stream().map(Student::label).collect(Collectors.joining(", ")));
         }
         return true;
     }
@@ -101,7 +102,8 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
                 new PublishedFolder(out, ClassFeedback.LIST).write(new Bundle());
                 Files.delete(out.resolve(ClassFeedback.LIST));
                 Files.delete(out.resolve(STAMP));
-                say.accept("removed the outdated feedback in " + out + (out.toFile().delete() ? "" : "; other files remain"));
+                say.accept("removed the outdated feedback in " + out
+                        + (out.toFile().delete() ? "" : "; other files remain"));
             }
         }
     }

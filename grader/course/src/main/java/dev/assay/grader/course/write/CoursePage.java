@@ -34,27 +34,29 @@ public final class CoursePage {
         for (Term.Row row : rows) {
             students.add(Map.of(
                     "name",
-                            isAnonymous
-                                    ? "student " + (students.size() + 1)
-                                    : PrintableText.line(row.student().label(), MAX_CHARS),
-                    "section", hasSections ? List.of(PrintableText.line(term.section(row.student()), MAX_CHARS)) : List.of(),
+                    isAnonymous
+                            ? "student " + (students.size() + 1)
+                            : PrintableText.line(row.student().label(), MAX_CHARS),
+                    "section",
+                    hasSections ? List.of(PrintableText.line(term.section(row.student()), MAX_CHARS)) : List.of(),
                     "cells",
-                            row.marks().stream()
-                                    .map(mark -> Map.of(
-                                            "lab",
-                                            mark.labId(),
-                                            "text",
-                                            term.cellWithState(mark),
-                                            "anchor",
-                                            mark.labId() + "-" + students.size(),
-                                            "steps",
-                                            mark.steps().stream()
-                                                    .map(Step::describe)
-                                                    .toList()))
-                                    .toList(),
-                    "total", StoredScore.points(row.total()) + " / " + StoredScore.points(row.possible()),
-                    "late", row.daysLate(),
-                    "free", row.freeDaysLeft()));
+                    row.marks().stream()
+                            .map(mark -> Map.of(
+                                    "lab",
+                                    mark.labId(),
+                                    "text",
+                                    term.cellWithState(mark),
+                                    "anchor",
+                                    mark.labId() + "-" + students.size(),
+                                    "steps",
+                                    mark.steps().stream().map(Step::describe).toList()))
+                            .toList(),
+                    "total",
+                    StoredScore.points(row.total()) + " / " + StoredScore.points(row.possible()),
+                    "late",
+                    row.daysLate(),
+                    "free",
+                    row.freeDaysLeft()));
         }
         // Escaped here, because commands become code elements.
         List<String> attention = term.attention().stream()

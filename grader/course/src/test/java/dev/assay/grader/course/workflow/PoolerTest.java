@@ -65,7 +65,9 @@ class PoolerTest {
     }
 
     private Process start(URI server, int port) throws IOException {
-        String login = server.getQuery().replace('&', ' ').replaceFirst("currentSchema=(.*)", "connect_query='set search_path = $1'");
+        String login = server.getQuery()
+                .replace('&', ' ')
+                .replaceFirst("currentSchema=(.*)", "connect_query='set search_path = $1'");
         Path settings = Files.writeString(folder.resolve("pgbouncer.ini"), """
                 [databases]
                 pooled = host=%s port=%d dbname=%s %s
@@ -78,7 +80,12 @@ class PoolerTest {
                 log_connections = 0
                 log_disconnections = 0
                 %s
-                """.formatted(server.getHost(), server.getPort(), server.getPath().substring(1), login, port,
+                """.formatted(
+                        server.getHost(),
+                        server.getPort(),
+                        server.getPath().substring(1),
+                        login,
+                        port,
                         System.getProperty("user.name").equals("root") ? "user = postgres" : ""));
         return new ProcessBuilder(PGBOUNCER.toString(), settings.toString()).start();
     }

@@ -52,7 +52,8 @@ final class CourseCalendar {
 
     private static List<String> event(Course course, Course.Assignment lab, String kind, ZonedDateTime time) {
         // The id leaves out the time, so that calendars move a postponed deadline instead of adding a second one.
-        String identity = String.join("\n", course.title(), lab.formerly().stream().findFirst().orElse(lab.name()), kind);
+        String identity = String.join(
+                "\n", course.title(), lab.formerly().stream().findFirst().orElse(lab.name()), kind);
         return List.of(
                 "BEGIN:VEVENT",
                 "UID:" + UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)),

@@ -28,10 +28,19 @@ final class CoursePages {
             values.put("title", assignment.title());
             if (course.isReleased(assignment)) {
                 values.putAll(facts(course, assignment));
-                values.put("builds", assignment.continuation().map(Continuation::summary).orElse(
-                        assignment.lab().guidance().omitted().isEmpty()
-                                ? table.builds(assignment.lab().id())
-                                : "You write " + Continuation.names(assignment.lab().guidance().steps()) + "."));
+                values.put(
+                        "builds",
+                        assignment
+                                .continuation()
+                                .map(Continuation::summary)
+                                .orElse(
+                                        assignment.lab().guidance().omitted().isEmpty()
+                                                ? table.builds(assignment.lab().id())
+                                                : "You write "
+                                                        + Continuation.names(assignment
+                                                                .lab()
+                                                                .guidance()
+                                                                .steps()) + "."));
             } else {
                 ZonedDateTime release = assignment.release().orElseThrow();
                 values.put("release", date(release));
@@ -90,10 +99,13 @@ final class CoursePages {
                         ? "If you submit more than once, your best attempt counts, after any late penalty."
                         : "If you submit more than once, your last attempt counts, unless it is too late to count.");
         sentences.addAll(lateness(rules));
-        course.released().stream().filter(one -> rules.byAssignment().containsKey(one.name())).forEach(one -> {
-            String own = String.join(" ", lateness(rules.byAssignment().get(one.name())));
-            sentences.add("For %s, only these late rules apply: %s".formatted(one.title(), own.isEmpty() ? "There is no penalty." : own));
-        });
+        course.released().stream()
+                .filter(one -> rules.byAssignment().containsKey(one.name()))
+                .forEach(one -> {
+                    String own = String.join(" ", lateness(rules.byAssignment().get(one.name())));
+                    sentences.add("For %s, only these late rules apply: %s"
+                            .formatted(one.title(), own.isEmpty() ? "There is no penalty." : own));
+                });
         return sentences;
     }
 
@@ -121,7 +133,9 @@ final class CoursePages {
         }
         if (rules.percentPerDay() > 0) {
             sentences.add("Each %slate day costs %d%% of your score%s. Part of a day counts as a whole day."
-                    .formatted(hasFreeDays ? "further " : "", rules.percentPerDay(),
+                    .formatted(
+                            hasFreeDays ? "further " : "",
+                            rules.percentPerDay(),
                             rules.maxPercent() < 100 ? ", up to %d%% in total".formatted(rules.maxPercent()) : ""));
         }
         if (rules.maxDays().isPresent()) {

@@ -10,23 +10,28 @@ public final class SubmissionText {
     /** The paragraphs; empty if the course has nothing to add to the lab. */
     public static String of(Course.Assignment assignment) {
         StringBuilder text = new StringBuilder();
-        if (assignment.ownTitle().isEmpty() && !assignment.name().equals(assignment.lab().id())) {
+        if (assignment.ownTitle().isEmpty()
+                && !assignment.name().equals(assignment.lab().id())) {
             text.append("**Assignment:** `%s`\n\n".formatted(assignment.name()));
         }
-        assignment.continuation().ifPresent(one -> text.append(
-                "**%s** To keep your work, run `./assay update path/to/%s.zip` in your existing project.\n\n"
-                        .formatted(AssignedHandout.escaped(one.summary()), assignment.name())));
+        assignment
+                .continuation()
+                .ifPresent(one -> text.append(
+                        "**%s** To keep your work, run `./assay update path/to/%s.zip` in your existing project.\n\n"
+                                .formatted(AssignedHandout.escaped(one.summary()), assignment.name())));
         assignment.due().ifPresent(time -> text.append("**Due:** %s\n\n".formatted(CoursePages.date(time))));
         assignment
                 .sectionDue()
-                .forEach((section, time) -> text.append(
-                        "**Due** in section %s: %s\n\n".formatted(AssignedHandout.escaped(section), CoursePages.date(time))));
+                .forEach((section, time) -> text.append("**Due** in section %s: %s\n\n"
+                        .formatted(AssignedHandout.escaped(section), CoursePages.date(time))));
         if (assignment.maxPoints() != LabManifest.MAX_POINTS || assignment.testPoints() != LabManifest.MAX_POINTS) {
-            text.append("**Worth:** %s points%s.\n\n".formatted(
-                    CoursePages.points(assignment.maxPoints()),
-                    assignment.testPoints() == assignment.maxPoints()
-                            ? ""
-                            : ", of which the tests give up to " + CoursePages.points(assignment.testPoints())));
+            text.append("**Worth:** %s points%s.\n\n"
+                    .formatted(
+                            CoursePages.points(assignment.maxPoints()),
+                            assignment.testPoints() == assignment.maxPoints()
+                                    ? ""
+                                    : ", of which the tests give up to "
+                                            + CoursePages.points(assignment.testPoints())));
         }
         // A code block keeps plain text as it was typed, both in an editor and when it is rendered.
         assignment.howToSubmit().ifPresent(plain -> {

@@ -33,7 +33,10 @@ class CourseCalendarTest {
                 title,
                 new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty(), 100, false, Map.of()),
                 List.of(new Course.Assignment(
-                        "clocks", Optional.empty(), List.of(), Optional.empty(),
+                        "clocks",
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
                         lab,
                         text -> new AssignedHandout(text, Map.of()),
                         100,

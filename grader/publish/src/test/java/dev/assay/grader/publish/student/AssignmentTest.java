@@ -94,8 +94,10 @@ class AssignmentTest {
         LabManifest first = lab(STORE, "'steps': ['A', 'B']").manifest();
         Lab second = lab(STORE, "'steps': ['C']");
         String text = read("handouts/key-value-server.md");
-        String handout = AssignedHandout.of(second, text, 30_00, Continuation.of(second.manifest(), List.of(first), "One"))
-                .with(Optional.of("*Two* #"), "").markdown();
+        String handout = AssignedHandout.of(
+                        second, text, 30_00, Continuation.of(second.manifest(), List.of(first), "One"))
+                .with(Optional.of("*Two* #"), "")
+                .markdown();
 
         assertEquals(List.of("\\*Two\\* \\#"), found("(?m)^# (.*)", handout));
         assertEquals(List.of("adds step C"), found("Your assignment (.*)\\.", handout));

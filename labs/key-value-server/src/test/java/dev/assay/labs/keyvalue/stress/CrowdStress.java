@@ -78,7 +78,8 @@ final class CrowdStress {
             throw Violation.of(
                     "put",
                     "The server refused a write that named the key's current version.",
-                    "put refused a write of the key " + Values.text(key) + " over its current version, " + version + ".");
+                    "put refused a write of the key " + Values.text(key) + " over its current version, " + version
+                            + ".");
         }
     }
 

@@ -86,7 +86,8 @@ final class LockRace {
                 return Faults.NONE;
             }
             faults = Faults.none();
-            if (!interference.rivalHoldsMillis().isEmpty() && rival.client().machine().isIdle()) {
+            if (!interference.rivalHoldsMillis().isEmpty()
+                    && rival.client().machine().isIdle()) {
                 situation.reached(interference.fault().outcome());
                 compete(rival, interference.rivalHoldsMillis());
             }
@@ -175,8 +176,9 @@ final class LockRace {
                     "patience",
                     polls.get() > before || a.client().machine().isIdle(),
                     "A waiting client did not look at the lock for more than a second.",
-                    "acquire must take a free lock within a second, but after " + a.client().machine().calls()
-                            + " calls, client a did not call the store for " + MAX_TAKE_MILLIS + " ms.");
+                    "acquire must take a free lock within a second, but after "
+                            + a.client().machine().calls() + " calls, client a did not call the store for "
+                            + MAX_TAKE_MILLIS + " ms.");
         }
     }
 

@@ -108,7 +108,8 @@ final class RetryStress {
         system.client("a").begin("writes and reads unusual texts", a -> {
             Inputs.MORE_TEXTS.forEach(text -> a.store().put(text, text, 0));
             Inputs.MORE_TEXTS.forEach(a.store()::get);
-            Stream.of(-1L, (1L << 32) + 1, Long.MAX_VALUE).forEach(version -> a.store().put("a", "wrong", version));
+            Stream.of(-1L, (1L << 32) + 1, Long.MAX_VALUE)
+                    .forEach(version -> a.store().put("a", "wrong", version));
         });
         system.await(120_000);
     }

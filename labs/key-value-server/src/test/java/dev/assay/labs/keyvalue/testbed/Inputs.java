@@ -13,9 +13,25 @@ public final class Inputs {
             List.of(1L, 0L, -1L, 127L, (long) Integer.MAX_VALUE, 1L << 62, Long.MIN_VALUE);
 
     /** {@link #TEXTS}, and texts that are long, look like markers, or change when they are encoded or normalized. */
-    public static final List<String> MORE_TEXTS = Stream.concat(TEXTS.stream(), Stream.of(
-            " ", "a/1", "a_1", "a|1,;=#", "\0", "?", "\u00e4", "a\u0308", "\u4e16", "\ud83d\ude00", "1", "01", "ERROR",
-            "x".repeat(1_100) + "1", "x".repeat(1_100) + "2")).toList();
+    public static final List<String> MORE_TEXTS = Stream.concat(
+                    TEXTS.stream(),
+                    Stream.of(
+                            " ",
+                            "a/1",
+                            "a_1",
+                            "a|1,;=#",
+                            "\0",
+                            "?",
+                            "\u00e4",
+                            "a\u0308",
+                            "\u4e16",
+                            "\ud83d\ude00",
+                            "1",
+                            "01",
+                            "ERROR",
+                            "x".repeat(1_100) + "1",
+                            "x".repeat(1_100) + "2"))
+            .toList();
 
     private Inputs() {}
 }

@@ -19,13 +19,15 @@ final class LongSilences {
             for (boolean isAcknowledged : List.of(true, false)) {
                 String label = "silent " + silent + isAcknowledged;
                 if (schedule.includes(label)) {
-                    ViewBench bench = new ViewBench(solution, schedule).startPinging(1).runFor(200);
+                    ViewBench bench =
+                            new ViewBench(solution, schedule).startPinging(1).runFor(200);
                     bench.acknowledging(isAcknowledged).startPinging(2).runFor(200);
                     fallSilent(bench, Draw.shuffled(schedule.stream(label), silent));
                 }
             }
         });
-        ViewBench bench = new ViewBench(solution, schedule).startPinging(1, 2, 3).runFor(400);
+        ViewBench bench =
+                new ViewBench(solution, schedule).startPinging(1, 2, 3).runFor(400);
         RandomStream random = schedule.stream("turns");
         for (int turn = schedule.size("turns", 135); turn > 0; turn--) {
             int server = Draw.oneOf(random, bench.view().primary(), bench.view().backup());

@@ -95,7 +95,10 @@ final class PrimaryBackupStress {
     }
 
     @Test
-    @Check(id = "X8", title = "Views change quickly, old messages follow, and idle servers stay cut off", schedules = 30)
+    @Check(
+            id = "X8",
+            title = "Views change quickly, old messages follow, and idle servers stay cut off",
+            schedules = 30)
     void quickViews(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> Churn.runQuickViews(solution, schedule));
     }

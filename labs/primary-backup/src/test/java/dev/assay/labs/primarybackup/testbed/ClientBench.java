@@ -234,7 +234,8 @@ public final class ClientBench {
         runFor(100 * Draw.scaled(random, 100L, 700L)).begin().awaitResult();
         List<List<Runnable>> orders = Orders.of(List.of(
                 this::begin,
-                () -> runDuring(Draw.oneOf(random, Outage.SERVERS_REFUSE, Outage.ONLY_REFUSALS), Draw.scaled(random, 1, 120)),
+                () -> runDuring(
+                        Draw.oneOf(random, Outage.SERVERS_REFUSE, Outage.ONLY_REFUSALS), Draw.scaled(random, 1, 120)),
                 () -> oldMessages.repeatSome(CLIENT, random),
                 () -> IntStream.rangeClosed(0, random.nextInt(12)).forEach(_ -> changePrimary(random.chance(500)))));
         for (int index = 0; index < orders.size(); index++) {

@@ -140,11 +140,14 @@ public final class FullSystem {
         if (isStoppedForGood()) {
             return nodes.cluster().runUntil(condition, Deployment.REPORTED_MILLIS);
         }
-        nodes.requireProgress(() -> condition.getAsBoolean() || isStoppedForGood(), Deployment.REPORTED_MILLIS, () -> Violation.of(
-                "progress",
-                statement,
-                statement + " The last view was " + Deployment.describe(view()) + ", which was "
-                        + (views.isAcknowledged() ? "" : "not ") + "acknowledged."));
+        nodes.requireProgress(
+                () -> condition.getAsBoolean() || isStoppedForGood(),
+                Deployment.REPORTED_MILLIS,
+                () -> Violation.of(
+                        "progress",
+                        statement,
+                        statement + " The last view was " + Deployment.describe(view()) + ", which was "
+                                + (views.isAcknowledged() ? "" : "not ") + "acknowledged."));
         return condition.getAsBoolean();
     }
 

@@ -106,7 +106,8 @@ public final class LongHistories {
     }
 
     private static void cutLink(ServerBench bench, RandomStream random) {
-        List<Integer> ends = Draw.shuffled(random, List.of(bench.view().primary(), bench.view().backup()));
+        List<Integer> ends = Draw.shuffled(
+                random, List.of(bench.view().primary(), bench.view().backup()));
         bench.network().cut(ends.get(0), ends.get(1));
     }
 }

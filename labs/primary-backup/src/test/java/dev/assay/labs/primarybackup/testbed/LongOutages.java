@@ -19,8 +19,8 @@ public final class LongOutages {
 
     private record Link(int from, int to) {}
 
-    private static final List<Link> LINKS = List.of(
-            new Link(1, 2), new Link(2, 1), new Link(ViewServiceNode.ID, 1), new Link(ViewServiceNode.ID, 2));
+    private static final List<Link> LINKS =
+            List.of(new Link(1, 2), new Link(2, 1), new Link(ViewServiceNode.ID, 1), new Link(ViewServiceNode.ID, 2));
 
     private LongOutages() {}
 
@@ -55,7 +55,9 @@ public final class LongOutages {
             bench.changeView(1, 2).runFor(100);
         }
         List<ScriptedClient> active = List.of(
-                bench.client(0).append(KEY), bench.client(1).get(KEY), bench.client(2).append(KEY));
+                bench.client(0).append(KEY),
+                bench.client(1).get(KEY),
+                bench.client(2).append(KEY));
         active.forEach(client -> client.sendTo(1));
         long retryingMillis = Math.min(millis, MAX_RETRYING_MILLIS);
         bench.runFor(millis - retryingMillis);
@@ -69,7 +71,10 @@ public final class LongOutages {
         if (hasGoneOn && bench.isAcknowledged() && link.from() != ViewServiceNode.ID) {
             bench.failOver();
         }
-        bench.repairView().completeAll().appendTimes(1).repeatMessages(paused.id(), bench.view().primary());
+        bench.repairView()
+                .completeAll()
+                .appendTimes(1)
+                .repeatMessages(paused.id(), bench.view().primary());
         bench.finishInView();
     }
 }

@@ -12,17 +12,31 @@ public final class Rejoins {
     private static final String KEY = ServerBench.KEY;
 
     /** What is lost during the last append of the first view with a backup. */
-    private enum Loss { REPLY, TO_BACKUP, FROM_BACKUP }
+    private enum Loss {
+        REPLY,
+        TO_BACKUP,
+        FROM_BACKUP
+    }
 
     /** When another append completes. Without one, the transferred state may be empty. */
-    private enum OtherAppend { NEVER, BEFORE, BETWEEN }
+    private enum OtherAppend {
+        NEVER,
+        BEFORE,
+        BETWEEN
+    }
 
     /** The two views after the one with primary S1 and backup S2. */
     private record Route(int firstPrimary, int firstBackup, int primary, int backup) {}
 
     private static final List<Route> ROUTES = List.of(
-            new Route(1, View.NONE, 1, 2), new Route(1, 3, 1, 2), new Route(1, 3, 3, 2), new Route(1, 3, 3, 1),
-            new Route(2, View.NONE, 2, 1), new Route(2, 3, 2, 1), new Route(2, 3, 3, 1), new Route(2, 1, 1, 2));
+            new Route(1, View.NONE, 1, 2),
+            new Route(1, 3, 1, 2),
+            new Route(1, 3, 3, 2),
+            new Route(1, 3, 3, 1),
+            new Route(2, View.NONE, 2, 1),
+            new Route(2, 3, 2, 1),
+            new Route(2, 3, 3, 1),
+            new Route(2, 1, 1, 2));
 
     private Rejoins() {}
 

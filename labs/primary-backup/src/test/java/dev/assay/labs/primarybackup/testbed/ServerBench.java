@@ -126,13 +126,16 @@ public final class ServerBench {
 
     /** Requires that the current view is acknowledged in time. Its servers must be able to reach each other. */
     public ServerBench awaitAcknowledgement() {
-        requireProgress(views::isAcknowledged, PROGRESS_WITHIN_MILLIS, () -> Violation.of(
-                        "ack",
-                        "A primary did not acknowledge its view within 2 s, although the network was working.",
-                        "The primary must acknowledge " + Deployment.describe(view()) + " with Ping("
-                                + view().number()
-                                + ") within 2 s, but it did not, although the network was working.")
-                .withHint(view().backup() == View.NONE ? ACK_ALONE_HINT : ACK_WITH_BACKUP_HINT));
+        requireProgress(
+                views::isAcknowledged,
+                PROGRESS_WITHIN_MILLIS,
+                () -> Violation.of(
+                                "ack",
+                                "A primary did not acknowledge its view within 2 s, although the network was working.",
+                                "The primary must acknowledge " + Deployment.describe(view()) + " with Ping("
+                                        + view().number()
+                                        + ") within 2 s, but it did not, although the network was working.")
+                        .withHint(view().backup() == View.NONE ? ACK_ALONE_HINT : ACK_WITH_BACKUP_HINT));
         return this;
     }
 

@@ -62,7 +62,9 @@ final class Comebacks {
                 // Short delays let a replica that submits one request at a time finish soon.
                 group.network().options(LinkOptions.delay(1_000, 1_000));
                 new Comebacks(group, schedule.stream("crowd", count))
-                        .play(new Scene(1, count, 1, true), schedule.size("crowd of " + count, Math.min(count, MAX_COMMITTED_CROWD)));
+                        .play(
+                                new Scene(1, count, 1, true),
+                                schedule.size("crowd of " + count, Math.min(count, MAX_COMMITTED_CROWD)));
             }
         });
     }

@@ -40,9 +40,12 @@ final class LargeStores {
                 KeyAnswer expected = new KeyAnswer(new Versioned<>(size.writesPerKey(), key + text), false);
                 if (!expected.equals(target.apply(new Get(text + key)))) {
                     String statement = "A machine that was restored from a large store lacks a key's value or version.";
-                    throw Violation.of("store", statement, statement + " It is key number " + (key + 1) + " of "
-                                    + size.keys() + ", with version " + size.writesPerKey() + " and a value of "
-                                    + (key + text).length() + " characters.")
+                    throw Violation.of(
+                                    "store",
+                                    statement,
+                                    statement + " It is key number " + (key + 1) + " of "
+                                            + size.keys() + ", with version " + size.writesPerKey() + " and a value of "
+                                            + (key + text).length() + " characters.")
                             .withHint("Keep every written key, in the machine and in its snapshot. Keys and values can"
                                     + " have any length and any characters.");
                 }

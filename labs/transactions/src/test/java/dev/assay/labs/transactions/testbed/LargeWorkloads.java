@@ -35,12 +35,16 @@ public final class LargeWorkloads {
         Explorer.everyCase(
                 schedule,
                 List.of(CROWD_BATCH, schedule.size("clients", 1_100)),
-                size -> TransactionSystem.run(schedule, Deployment.of(solution), system -> retryLate(system, shard, size)));
+                size -> TransactionSystem.run(
+                        schedule, Deployment.of(solution), system -> retryLate(system, shard, size)));
     }
 
     private static void retryLate(TransactionSystem system, int shard, int crowdSize) {
         ShardedGroups groups = system.groups();
-        int calls = system.client("teller").begin(update("red", keys(shard, "key", 1))).await().calls();
+        int calls = system.client("teller")
+                .begin(update("red", keys(shard, "key", 1)))
+                .await()
+                .calls();
         List<String> victims = new ArrayList<>();
         // Their names and numbers lie on both sides of the crowd's, because a table may forget from either end.
         for (int call = Math.max(0, calls - 6); call <= calls; call++) {
@@ -51,7 +55,9 @@ public final class LargeWorkloads {
         system.world().runFor(LastingFaults.DAYS_MILLIS);
         system.history().checkSeparately(() -> {
             TransactionClient wide = system.client("wide");
-            wide.begin(update("red", keys(shard, "wide", 35))).failAt(2, new Fault.CrashAfter()).await();
+            wide.begin(update("red", keys(shard, "wide", 35)))
+                    .failAt(2, new Fault.CrashAfter())
+                    .await();
             runCrowd(system, keys(shard, "busy", 1), crowdSize);
             wide.retry().awaitDespiteStalls();
         });
@@ -65,22 +71,35 @@ public final class LargeWorkloads {
 
     private static String crash(TransactionSystem system, int shard, String name, long gap, int call) {
         system.client(name).skipNumbers(gap);
-        system.client(name).begin(update("red", keys(shard, name + ".", 1))).failAt(call, new Fault.CrashAfter()).await();
+        system.client(name)
+                .begin(update("red", keys(shard, name + ".", 1)))
+                .failAt(call, new Fault.CrashAfter())
+                .await();
         return name;
     }
 
     /** A rival meets many abandoned transactions: in a chain through all shards, side by side, or reading one key. */
     public static void manyCrashes(Schedule schedule, TransactionsSolution solution) {
-        Stream<Program> chain = IntStream.range(1, Shards.COUNT).mapToObj(i -> update("red", keyIn(i - 1, 0), keyIn(i, 0)));
+        Stream<Program> chain =
+                IntStream.range(1, Shards.COUNT).mapToObj(i -> update("red", keyIn(i - 1, 0), keyIn(i, 0)));
         Stream<Program> row = Programs.keysIn(0, "key").limit(10).map(key -> update("red", key));
         for (List<Program> programs : List.of(chain.toList(), row.toList(), Collections.nCopies(6, get("a", "b")))) {
-            String[] keys = programs.stream().flatMap(one -> one.reads().stream()).distinct().toArray(String[]::new);
-            Explorer.everyCase(schedule, List.of(1, 2, 3), call -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
-                for (int i = 0; i < programs.size(); i++) {
-                    system.client("victim" + i).begin(programs.get(i)).failAt(call, new Fault.CrashAfter()).await();
-                }
-                system.client("rival").begin(update("blue", keys)).awaitDespiteStalls();
-            }));
+            String[] keys = programs.stream()
+                    .flatMap(one -> one.reads().stream())
+                    .distinct()
+                    .toArray(String[]::new);
+            Explorer.everyCase(
+                    schedule,
+                    List.of(1, 2, 3),
+                    call -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
+                        for (int i = 0; i < programs.size(); i++) {
+                            system.client("victim" + i)
+                                    .begin(programs.get(i))
+                                    .failAt(call, new Fault.CrashAfter())
+                                    .await();
+                        }
+                        system.client("rival").begin(update("blue", keys)).awaitDespiteStalls();
+                    }));
         }
     }
 
@@ -91,7 +110,9 @@ public final class LargeWorkloads {
             Stream<String> names = IntStream.range(served, served + CROWD_BATCH).mapToObj(i -> "client" + i);
             steps += Work.of(() -> names.forEach(name -> {
                         system.client(name).skipNumbers(CROWD_NUMBER);
-                        system.client(name).continueAt(coordinator, update(name, keys)).await();
+                        system.client(name)
+                                .continueAt(coordinator, update(name, keys))
+                                .await();
                     }))
                     .steps();
         }
@@ -107,7 +128,10 @@ public final class LargeWorkloads {
         for (Program program : List.of(new Program.MultiPut(values), update("red", some))) {
             new CallSweep(schedule, Deployment.of(solution), 0, 4).run((system, call) -> {
                 system.client("teller").run(put("first", some));
-                Execution crashed = system.client("teller").begin(program).failAt(call, new Fault.CrashAfter()).await();
+                Execution crashed = system.client("teller")
+                        .begin(program)
+                        .failAt(call, new Fault.CrashAfter())
+                        .await();
                 moveAndRestore(system);
                 system.client("rival").begin(update("blue", some)).awaitDespiteStalls();
                 system.client("teller").retryIfWaiting();
@@ -115,7 +139,8 @@ public final class LargeWorkloads {
             });
         }
         // At 200 ms for each key, these transactions still end within 60 s.
-        String[] many = Programs.keysIn(shard, "key").limit(schedule.size("keys", 130)).toArray(String[]::new);
+        String[] many =
+                Programs.keysIn(shard, "key").limit(schedule.size("keys", 130)).toArray(String[]::new);
         TransactionSystem.run(schedule, Deployment.of(solution), system -> {
             system.client("teller").run(update("red", many));
             system.client("teller").run(put("x".repeat(schedule.size("characters", 5_000)), many[0]));

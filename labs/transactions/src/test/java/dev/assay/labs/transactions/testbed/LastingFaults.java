@@ -45,8 +45,14 @@ public final class LastingFaults {
 
     /** An outage begins at each call. */
     public void outages() {
-        sweep(sweep, (system, call) -> begin(system).outageAt(call, REFUSALS).awaitOutage().awaitDespiteStalls());
-        sweep(sweep, (system, call) -> begin(system).outageAt(call, SILENCE).awaitOutage().awaitDespiteStalls());
+        sweep(
+                sweep,
+                (system, call) ->
+                        begin(system).outageAt(call, REFUSALS).awaitOutage().awaitDespiteStalls());
+        sweep(
+                sweep,
+                (system, call) ->
+                        begin(system).outageAt(call, SILENCE).awaitOutage().awaitDespiteStalls());
         // The refusals say nothing about the first try.
         sweep(sweep, (system, call) -> {
             Execution execution = begin(system).failAt(call, new Fault.LostReply());
@@ -63,7 +69,8 @@ public final class LastingFaults {
         Outage minutes = new Outage(Outage.Scope.CALLER, new Fault.LostRequest(), 450_000);
         sweep(
                 new CallSweep(schedule, deployment, 0, 1),
-                (system, call) -> begin(system).outageAt(call, minutes).awaitOutage().awaitDespiteStalls());
+                (system, call) ->
+                        begin(system).outageAt(call, minutes).awaitOutage().awaitDespiteStalls());
     }
 
     /** A coordinator crashes at each call. The next one, a rival's or the teller's, cannot reach one of the groups. */
@@ -83,7 +90,8 @@ public final class LastingFaults {
     /** A coordinator is cut off or paused for days at each call, so a rival takes it for crashed. */
     public void apparentCrashes() {
         sweep(sweep, (system, call) -> {
-            Execution execution = begin(system).failAt(call, new Fault.Pause(DAYS_MILLIS)).awaitFault();
+            Execution execution =
+                    begin(system).failAt(call, new Fault.Pause(DAYS_MILLIS)).awaitFault();
             system.world().runFor(DAYS_MILLIS - 60_000);
             system.client("rival").run(update("blue", keys[1]));
             return execution.failAt(execution.calls(), new Fault.LostRequest());
@@ -97,7 +105,8 @@ public final class LastingFaults {
 
     /** One coordinator cleans up after the teller twice: after two attempts, or after two transactions. */
     public void repeatedCrashes() {
-        CallSweep.Scenario crash = (system, call) -> begin(system).failAt(call, CRASH).await();
+        CallSweep.Scenario crash =
+                (system, call) -> begin(system).failAt(call, CRASH).await();
         for (int first : sweep.calls(crash)) {
             for (boolean movesOn : List.of(false, true)) {
                 new CallSweep(schedule, deployment, 0, 5).run((system, call) -> {
@@ -122,7 +131,9 @@ public final class LastingFaults {
         TransactionSystem.run(schedule, deployment, system -> {
             Execution execution = begin(system);
             for (int left = schedule.size("rivals", 200); left > 0 && !execution.hasEnded(); left--) {
-                execution.failAt(execution.calls() + 1, TransactionSystem.LONG_PAUSE).awaitFault();
+                execution
+                        .failAt(execution.calls() + 1, TransactionSystem.LONG_PAUSE)
+                        .awaitFault();
                 system.client("rival").run(update("blue" + left, keys));
             }
             moveOn(system);
@@ -151,7 +162,8 @@ public final class LastingFaults {
             for (int away = 0; away < keys.length; away++) {
                 Predicate<PortCall> isToGroup = isToOwnerOf(keys[away]);
                 Program rival = update("blue", keys[1 - away]);
-                afterCrash(system -> retire(system, system.client("rival").begin(rival).outageAt(isToGroup, outage), fault));
+                afterCrash(system ->
+                        retire(system, system.client("rival").begin(rival).outageAt(isToGroup, outage), fault));
             }
         }
     }

@@ -28,7 +28,9 @@ public final class PooledWorkload {
                 Deployment.of(solution).withRandomOwners(random).withSnapshots(Draw.oneOf(random, 0, 0, 0, 3, 5, 8));
         TransactionSystem.run(schedule, deployment, system -> {
             ActorPool<CoordinatorProcess> pool = new ActorPool<>(
-                    2, number -> new CoordinatorProcess(system, "shared-" + (number + 1)), CoordinatorProcess::isAvailable);
+                    2,
+                    number -> new CoordinatorProcess(system, "shared-" + (number + 1)),
+                    CoordinatorProcess::isAvailable);
             long gap = Draw.oneOf(random, 0L, 200L, 1L << 32, 1L << 58);
             for (int step = 0; step < 10; step++) {
                 if (schedule.includes("step", step)) {

@@ -91,11 +91,14 @@ public final class ShardedGroups {
 
     /** Restores the leader of each group from its own snapshot. */
     void restoreLeaders() {
-        groups.forEach((id, replicas) -> world.outside("operator", () -> "restores " + name(id), () -> guarded(() -> {
-            trace(id, () -> "restore");
-            Replicas.restore(replicas.leader(), replicas.leader());
-            return id;
-        })));
+        groups.forEach((id, replicas) -> world.outside(
+                "operator",
+                () -> "restores " + name(id),
+                () -> guarded(() -> {
+                    trace(id, () -> "restore");
+                    Replicas.restore(replicas.leader(), replicas.leader());
+                    return id;
+                })));
     }
 
     private void adopt(int shard, Optional<Record> state) {

@@ -80,10 +80,14 @@ final class Facts {
         for (Run run : runs) {
             List<Fact> facts = lists.contains(run) ? rowsOfLists.get(run) : byRun.get(run.number());
             // Moodle's ordinary deadline is in every row or in none.
-            List<Fact> dates = facts.stream().filter(fact -> fact.kind() == Fact.Kind.DEADLINE).toList();
+            List<Fact> dates = facts.stream()
+                    .filter(fact -> fact.kind() == Fact.Kind.DEADLINE)
+                    .toList();
             boolean areExtensions = dates.stream().anyMatch(fact -> fact.value().isEmpty());
             dates.forEach(date -> add(
-                    run.number(), run.labId(), new Fact(date.account(), Fact.Kind.EXTENSION, areExtensions ? date.value() : "")));
+                    run.number(),
+                    run.labId(),
+                    new Fact(date.account(), Fact.Kind.EXTENSION, areExtensions ? date.value() : "")));
             facts.forEach(fact -> add(run.number(), run.labId(), fact));
             // A file from the command line is never replaced, so its doubts were only reported when it was read.
             facts.stream()

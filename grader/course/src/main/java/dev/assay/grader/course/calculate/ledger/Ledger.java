@@ -209,10 +209,11 @@ public final class Ledger {
         for (Run run : runs("")) {
             for (Fact fact : snapshot.facts().get(run.number())) {
                 if (fact.kind() == Fact.Kind.SECTION) {
-                    owner(fact.account()).ifPresent(person -> versions
-                            .computeIfAbsent(firstRuns.computeIfAbsent(run.revision(), _ -> run), _ -> new HashMap<>())
-                            .computeIfAbsent(person.id(), _ -> new TreeSet<>())
-                            .add(fact.value()));
+                    owner(fact.account())
+                            .ifPresent(person -> versions.computeIfAbsent(
+                                            firstRuns.computeIfAbsent(run.revision(), _ -> run), _ -> new HashMap<>())
+                                    .computeIfAbsent(person.id(), _ -> new TreeSet<>())
+                                    .add(fact.value()));
                 }
             }
         }
@@ -221,21 +222,31 @@ public final class Ledger {
 
     /** The runs that delivered submissions for a lab, including replaced and withdrawn ones, oldest first. */
     public List<Run> deliveringRuns(String labId) {
-        return snapshot.runs().stream().filter(run -> run.labId().equals(labId) && run.submissions() > 0).toList();
+        return snapshot.runs().stream()
+                .filter(run -> run.labId().equals(labId) && run.submissions() > 0)
+                .toList();
     }
 
     /** The time up to which all of a person's submissions have been read; 1970 if unknown, and empty if they can get no 0. */
     public Optional<Instant> readUntil(String labId, Person person) {
-        if (course().filter(course -> course.policy().zeroIfMissing().contains(labId)).isEmpty()
+        if (course().filter(course -> course.policy().zeroIfMissing().contains(labId))
+                        .isEmpty()
                 || hasLeftList(person)
                 || (!person.isListed() && classList.people().stream().anyMatch(Person::isListed))
-                || fact(labId, person, Fact.Kind.STATUS).filter(one -> !one.equals(PlatformStatus.DRAFT.name())).isPresent()) {
+                || fact(labId, person, Fact.Kind.STATUS)
+                        .filter(one -> !one.equals(PlatformStatus.DRAFT.name()))
+                        .isPresent()) {
             return Optional.empty();
         }
         CourseFile.LabSettings lab = course().orElseThrow().labs().get(labId);
         return Stream.of(Setting.FILES_SAVED, Setting.GITHUB_READ)
-                .filter(name -> name.equals(Setting.GITHUB_READ) ? lab.github().isPresent() : !lab.submissions().isEmpty())
-                .map(name -> setting(labId, name).filter(_ -> withdrawnSources(labId).isEmpty()).map(Instant::parse).orElse(Instant.EPOCH))
+                .filter(name -> name.equals(Setting.GITHUB_READ)
+                        ? lab.github().isPresent()
+                        : !lab.submissions().isEmpty())
+                .map(name -> setting(labId, name)
+                        .filter(_ -> withdrawnSources(labId).isEmpty())
+                        .map(Instant::parse)
+                        .orElse(Instant.EPOCH))
                 .min(Comparator.naturalOrder());
     }
 
@@ -243,8 +254,14 @@ public final class Ledger {
     public List<Run> withdrawnSources(String labId) {
         List<Run> runs = deliveringRuns(labId).reversed();
         Stream<Run> ofFiles = course().orElseThrow().labs().get(labId).submissions().stream()
-                .flatMap(path -> runs.stream().filter(run -> run.hasCourseSubmissions() && path.normalize().endsWith(run.source().name())).limit(1));
-        return Stream.concat(runs.stream().limit(1), ofFiles).filter(run -> withdrawn.contains(run.number())).distinct().toList();
+                .flatMap(path -> runs.stream()
+                        .filter(run -> run.hasCourseSubmissions()
+                                && path.normalize().endsWith(run.source().name()))
+                        .limit(1));
+        return Stream.concat(runs.stream().limit(1), ofFiles)
+                .filter(run -> withdrawn.contains(run.number()))
+                .distinct()
+                .toList();
     }
 
     /** Whether an attempt's score is from before the last change of settings. An upgrade alone is no such change. */

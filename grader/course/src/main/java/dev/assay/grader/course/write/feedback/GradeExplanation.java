@@ -30,13 +30,20 @@ record GradeExplanation(List<String> sentences, Optional<FinalGrade> grade) {
             return NONE;
         }
         List<String> sentences = new ArrayList<>();
-        mark.points().ifPresent(points ->
-                sentences.add("Your final grade is %s of %s points%s.".formatted(Points.words(points), Points.words(max),
-                        mark.isMissing() ? ", unless your instructor has entered another in the gradebook" : "")));
+        mark.points()
+                .ifPresent(points -> sentences.add("Your final grade is %s of %s points%s."
+                        .formatted(
+                                Points.words(points),
+                                Points.words(max),
+                                mark.isMissing()
+                                        ? ", unless your instructor has entered another in the gradebook"
+                                        : "")));
         for (Step step : mark.steps()) {
             if (isLate && step.topic().equals(Step.DEADLINE)) {
                 sentences.add("Your deadline was %s.".formatted(step.value()));
-            } else if (isLate && step.topic().equals(Step.ATTEMPT) && mark.submittedAt().isPresent()) {
+            } else if (isLate
+                    && step.topic().equals(Step.ATTEMPT)
+                    && mark.submittedAt().isPresent()) {
                 // The value starts with a digest, which means nothing to a student.
                 sentences.add(step.value().replaceFirst("\\S+", "This is your attempt") + ".");
             } else if (!step.remark().isEmpty() && (!hasTable || (step.total().isEmpty() && !isCorrection(step)))) {
@@ -54,7 +61,9 @@ record GradeExplanation(List<String> sentences, Optional<FinalGrade> grade) {
         for (int i = 0; i < mark.steps().size(); i++) {
             Step step = mark.steps().get(i);
             if (i != scaling && step.total().isPresent()) {
-                int total = i < scaling ? Points.scaled(step.total().get(), mark.lab().testPoints()) : step.total().get();
+                int total = i < scaling
+                        ? Points.scaled(step.total().get(), mark.lab().testPoints())
+                        : step.total().get();
                 rows.add(new FinalGrade.Row(Wording.oneLine(reason(mark, step)), total - before));
                 before = total;
             }
@@ -68,7 +77,10 @@ record GradeExplanation(List<String> sentences, Optional<FinalGrade> grade) {
         }
         if (isCorrection(step)) {
             // Only the last correction has a total.
-            return mark.steps().stream().filter(GradeExplanation::isCorrection).map(Step::remark).collect(Collectors.joining(" "));
+            return mark.steps().stream()
+                    .filter(GradeExplanation::isCorrection)
+                    .map(Step::remark)
+                    .collect(Collectors.joining(" "));
         }
         return step.remark().isEmpty()
                 ? Character.toUpperCase(step.topic().charAt(0)) + step.topic().substring(1) + ": " + step.value()
