@@ -38,8 +38,12 @@ final class CoordinatorStress {
     @Test
     @Check(id = "X6", title = "The coordinator meets every order of reports, exact deadlines, and large jobs")
     void extremes(MapReduceSolution solution, Schedules schedules) {
-        List<Size> sizes =
-                List.of(new Size(2, 2, 1), new Size(20, 20, 3), new Size(131, 2, 1), new Size(2, 131, 1), new Size(2, 2, 1_030));
+        List<Size> sizes = List.of(
+                new Size(2, 2, 1),
+                new Size(20, 20, 3),
+                new Size(131, 2, 1),
+                new Size(2, 131, 1),
+                new Size(2, 2, 1_030));
         schedules.forEach(schedule -> {
             Explorer.everyCase(schedule, Orders.of(List.of(Event.values())), order -> {
                 CoordinatorScript.play(solution, schedule, 2, 2, script -> inOrder(script, order));
@@ -51,8 +55,15 @@ final class CoordinatorStress {
                     CoordinatorScript.play(solution, schedule, 4, 4, start, script -> staggered(script, index));
                 }
             });
-            Explorer.everyCase(schedule, sizes, size -> CoordinatorScript.play(
-                    solution, schedule, size.maps(), size.reduces(), script -> reportOldest(script, size.rounds())));
+            Explorer.everyCase(
+                    schedule,
+                    sizes,
+                    size -> CoordinatorScript.play(
+                            solution,
+                            schedule,
+                            size.maps(),
+                            size.reduces(),
+                            script -> reportOldest(script, size.rounds())));
         });
     }
 

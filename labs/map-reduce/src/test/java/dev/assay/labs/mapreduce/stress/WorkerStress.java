@@ -63,19 +63,27 @@ final class WorkerStress {
                         system.awaitResult().callsOf("map").size() >= pairs,
                         "Job.map was not called for every pair of the inputs. Equal pairs each need their own call.");
             });
-            Explorer.everyCase(schedule, List.of(0, 1, 2), requests -> system(solution, new World(setup), SMALL)
-                    .withLull(requests, CALM_MILLIS).start("a").awaitResult());
+            Explorer.everyCase(
+                    schedule,
+                    List.of(0, 1, 2),
+                    requests -> system(solution, new World(setup), SMALL)
+                            .withLull(requests, CALM_MILLIS)
+                            .start("a")
+                            .awaitResult());
         });
     }
 
     private static List<Workload> largeJobs() {
         List<String> texts = new ArrayList<>(Draw.confusables("key", "\0\1\37\r|;/#\\\""));
-        texts.addAll(List.of("key", "null", "\uffff", "\ud83d\ude00", "x".repeat(1_100) + "1", "x".repeat(1_100) + "2"));
+        texts.addAll(
+                List.of("key", "null", "\uffff", "\ud83d\ude00", "x".repeat(1_100) + "1", "x".repeat(1_100) + "2"));
         List<Pair> unusual = texts.stream().map(text -> new Pair(text, text)).toList();
         return List.of(
                 Workload.wordCount(1)
-                        .withInputs(List.of(unusual, List.of(), unusual.reversed(), Collections.nCopies(3, unusual.getFirst())))
-                        .withFunctions((key, value) -> List.of(new Pair(key, value)), (_, values) -> Workload.joined(values)),
+                        .withInputs(List.of(
+                                unusual, List.of(), unusual.reversed(), Collections.nCopies(3, unusual.getFirst())))
+                        .withFunctions(
+                                (key, value) -> List.of(new Pair(key, value)), (_, values) -> Workload.joined(values)),
                 Workload.wordCount(3, Workload.words(130), Workload.words(300)),
                 Workload.wordCount(1, Workload.words(1_100), Workload.words(30)),
                 Workload.wordCount(2, "hot hot\n".repeat(1_050) + "cold"),
@@ -103,12 +111,14 @@ final class WorkerStress {
             World world = new World(MapReduceSystem.setup(solution, schedule)
                     .withFaults(Faults.streak(Trouble::canBeLost, call -> call == one.start(), one.first())));
             AtomicInteger failures = new AtomicInteger();
-            world.outages().begin(
-                    call -> Trouble.canBeLost(call)
-                            && (failures.get() > 0 || !world.injectedFaults().isEmpty())
-                            && failures.incrementAndGet() <= one.count(),
-                    one.rest(),
-                    CALM_MILLIS);
+            world.outages()
+                    .begin(
+                            call -> Trouble.canBeLost(call)
+                                    && (failures.get() > 0
+                                            || !world.injectedFaults().isEmpty())
+                                    && failures.incrementAndGet() <= one.count(),
+                            one.rest(),
+                            CALM_MILLIS);
             system(solution, world, SMALL).start("a").awaitResult().requireNothingComputedTwice();
         }));
     }
@@ -131,7 +141,9 @@ final class WorkerStress {
                     List.of(new Fault.CrashAfter(), new Fault.Pause(CALM_MILLIS)),
                     world -> vary(solution, world, 3, "a"));
             explorer.everyPair(120, stop, stop, world -> vary(solution, world, 1, "a", "b"));
-            Explorer.everyCase(schedule, List.of("read", "compute", "append", "rename"),
+            Explorer.everyCase(
+                    schedule,
+                    List.of("read", "compute", "append", "rename"),
                     step -> inLockstep(solution, MapReduceSystem.setup(solution, schedule), step));
         });
     }
@@ -148,11 +160,14 @@ final class WorkerStress {
             return millis > 0 ? new Fault.Pause(millis) : Faults.NONE;
         })));
         ToLongFunction<String> computing = _ -> delayMillis.applyAsLong("compute");
-        system(solution, world.get(), SMALL.withMillis(computing, computing)).start("a", "b").awaitResult();
+        system(solution, world.get(), SMALL.withMillis(computing, computing))
+                .start("a", "b")
+                .awaitResult();
     }
 
     private static void vary(MapReduceSolution solution, World world, int partitions, String... workers) {
         VaryingJob job = new VaryingJob(2 * partitions);
-        job.awaitResult(system(solution, world, job.workloadWithVaryingReduce(partitions)).startAndReplace(11_000, workers));
+        job.awaitResult(system(solution, world, job.workloadWithVaryingReduce(partitions))
+                .startAndReplace(11_000, workers));
     }
 }

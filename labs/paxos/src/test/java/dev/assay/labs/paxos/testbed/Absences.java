@@ -47,7 +47,8 @@ public final class Absences {
         IntStream.of(followers).forEach(cluster.network()::isolate);
         submitOnce(1);
         cluster.world().runFor(100_000); // Every campaign fails, so the rounds become large.
-        cluster.awaitBareMajority(new BareMajority(cluster.size(), IntStream.of(followers).boxed().toList()));
+        cluster.awaitBareMajority(
+                new BareMajority(cluster.size(), IntStream.of(followers).boxed().toList()));
         cluster.awaitRecovery("the faults ended");
     }
 
@@ -136,11 +137,13 @@ public final class Absences {
         submitOnce(commands);
         cluster.world().runFor(millis);
         Disk disk = cluster.disk(absent);
-        Situation.LONG_OUTAGE.reachedIf(
-                millis > 30_000 && cluster.leads(absent) && !disk.votes(disk.applied() + 1).isEmpty());
+        Situation.LONG_OUTAGE.reachedIf(millis > 30_000
+                && cluster.leads(absent)
+                && !disk.votes(disk.applied() + 1).isEmpty());
         submitOnce(commands);
         cluster.world().runFor(2 * Steering.HOP_MILLIS);
-        List<Integer> members = Draw.shuffled(random, IntStream.of(cluster.allBut(absent)).boxed().toList());
+        List<Integer> members = Draw.shuffled(
+                random, IntStream.of(cluster.allBut(absent)).boxed().toList());
         if (millis > PaxosCluster.TIME_LIMIT_MILLIS) {
             // The leader stays, because a new one would have forgotten the outage.
             members.sort(Comparator.comparing(id -> id != cluster.presumedLeader()));
@@ -176,7 +179,10 @@ public final class Absences {
         cluster.world().releaseTimers(others[2]);
         cluster.awaitCatchUp("a follower missed many slots", cluster.allBut(others[3]));
         // The command arrives before catching up can make up for an incomplete recovery.
-        new Steering(cluster).campaign(others[3], others[1], others[2]).reachOnly(others[1], others[2]).propose();
+        new Steering(cluster)
+                .campaign(others[3], others[1], others[2])
+                .reachOnly(others[1], others[2])
+                .propose();
         cluster.awaitBareMajority(new BareMajority(5, List.of(others[1], others[2], others[3])));
     }
 

@@ -123,7 +123,10 @@ public final class Depositions {
     }
 
     private void repeatLatest(int from, int to) {
-        sent.to(to).reversed().stream().filter(message -> message.from() == from).findFirst().ifPresent(sent::deliverAgain);
+        sent.to(to).reversed().stream()
+                .filter(message -> message.from() == from)
+                .findFirst()
+                .ifPresent(sent::deliverAgain);
     }
 
     private void loseMessages() {

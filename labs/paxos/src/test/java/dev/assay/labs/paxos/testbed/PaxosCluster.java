@@ -292,7 +292,9 @@ public final class PaxosCluster {
     public void awaitBareMajority(BareMajority majority) {
         String after = "only a bare majority was left";
         int[] group = majority.members().stream().mapToInt(Integer::intValue).toArray();
-        IntStream.range(0, size()).filter(id -> !majority.members().contains(id)).forEach(world::crash);
+        IntStream.range(0, size())
+                .filter(id -> !majority.members().contains(id))
+                .forEach(world::crash);
         Situation.TWO_LEADERS.reachedIf(IntStream.of(group).filter(this::leads).count() > 1);
         majority.establish(world, longestDelayMillis(network().options()));
         int owner = highestPromise(group).server();
@@ -351,7 +353,12 @@ public final class PaxosCluster {
 
     private String describeStall(int[] group) {
         return describe(group)
-                + String.join("", IntStream.of(group).filter(world::isAlive).mapToObj(this::waiting).toList());
+                + String.join(
+                        "",
+                        IntStream.of(group)
+                                .filter(world::isAlive)
+                                .mapToObj(this::waiting)
+                                .toList());
     }
 
     private String waiting(int id) {

@@ -57,7 +57,10 @@ final class CatchUp implements Monitor<RaftMessage> {
         hasSnapshots = stateLength > 0;
         cluster = new RaftCluster(solution, 3, schedule).stateLength(stateLength);
         for (int id : cluster.everybody()) {
-            cluster.disk(id, new HardState(age, RaftNode.NONE), LongStream.rangeClosed(1, age).toArray());
+            cluster.disk(
+                    id,
+                    new HardState(age, RaftNode.NONE),
+                    LongStream.rangeClosed(1, age).toArray());
         }
         operator = new Operator(cluster, random);
         if (random.chance(500)) {
@@ -117,7 +120,8 @@ final class CatchUp implements Monitor<RaftMessage> {
     }
 
     private void interrupt(Interruption interruption) {
-        boolean needsSnapshot = cluster.applied(follower) < cluster.disk(leader).snapshot().index();
+        boolean needsSnapshot =
+                cluster.applied(follower) < cluster.disk(leader).snapshot().index();
         switch (interruption) {
             case FOLLOWER_RESTARTS -> {
                 Situation.CRASH_BEFORE_SNAPSHOT.reachedIf(needsSnapshot);
@@ -160,7 +164,8 @@ final class CatchUp implements Monitor<RaftMessage> {
     /** The leader commits and compacts without the follower, if possible before that one campaigns. */
     private void moveOn() {
         operator.connect(leader, third).submit(leader, 2);
-        cluster.world().runUntil(() -> cluster.applied(leader) == cluster.disk(leader).lastLogIndex(), 1_000);
+        cluster.world()
+                .runUntil(() -> cluster.applied(leader) == cluster.disk(leader).lastLogIndex(), 1_000);
         compact(leader, third);
     }
 

@@ -112,7 +112,8 @@ final class Operator implements Monitor<RaftMessage> {
                 submit(cluster.leaderAmong(members), 1);
             }
             long since = progressMillis;
-            long leftMillis = since + RaftCluster.PROGRESS_WITHIN_MILLIS - cluster.world().nowMillis();
+            long leftMillis =
+                    since + RaftCluster.PROGRESS_WITHIN_MILLIS - cluster.world().nowMillis();
             if (leftMillis > 0) {
                 cluster.world().runUntil(() -> isCaughtUp() || hasNewLeader(), leftMillis);
             } else {
@@ -120,7 +121,8 @@ final class Operator implements Monitor<RaftMessage> {
                         cluster.world(),
                         () -> isCaughtUp() || progressMillis > since,
                         OBSERVED_MILLIS,
-                        id -> cluster.status(id).role() + " in term " + cluster.status(id).term(),
+                        id -> cluster.status(id).role() + " in term "
+                                + cluster.status(id).term(),
                         () -> Violation.of("progress", STALLED, STALLED + " " + cluster.progressOf(members)));
             }
         }
@@ -140,7 +142,9 @@ final class Operator implements Monitor<RaftMessage> {
     public void delivered(int from, int to, RaftMessage message) {
         if (message instanceof AppendEntries request) {
             advance(new Position(to, request.prevLogIndex(), 0));
-        } else if (message instanceof InstallSnapshot piece && piece.data() != null && !piece.data().isEmpty()) {
+        } else if (message instanceof InstallSnapshot piece
+                && piece.data() != null
+                && !piece.data().isEmpty()) {
             advance(new Position(to, piece.lastIncludedIndex(), piece.offset()));
         }
     }

@@ -228,7 +228,8 @@ final class ReplicationStress {
             new CheckedFollower(new Bench(solution, 3, schedule, state, older))
                     .send(1, Bench.append(200, 0, 0, newer.length, newer));
 
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).disk(0, state, newer).disk(1, state, older);
+            RaftCluster cluster =
+                    new RaftCluster(solution, 3, schedule).disk(0, state, newer).disk(1, state, older);
             Operator operator = new Operator(cluster, random);
             int leader = operator.connect(0, 1).commit(1).awaitLeader();
             // The shortest log gets the longest command and the largest burst.

@@ -28,7 +28,8 @@ final class SituationMonitor implements Monitor<RaftMessage> {
             Situation.LONG_BACKLOG.reachedIf(cluster.disk(from).lastLogIndex() > last + 1_000);
             Situation.CONFLICT.reachedIf(first >= cluster.disk(to).firstLogIndex()
                     && first <= last
-                    && cluster.disk(to).termAt(first) < request.entries().getFirst().term());
+                    && cluster.disk(to).termAt(first)
+                            < request.entries().getFirst().term());
         } else if (message instanceof InstallSnapshot request && request.lastIncludedIndex() > cluster.applied(to)) {
             Situation.OLD_SNAPSHOT.reachedIf(leadsLaterTerm(from, message));
             Situation.RELAYED_SNAPSHOT.reachedIf(installed[from] == request.lastIncludedIndex());

@@ -136,8 +136,8 @@ public final class CheckedFollower {
                 throw Violation.of(
                         "log",
                         "A follower's log had a different entry than its leader's requests require.",
-                        "After " + describe(event) + ", entry " + index + " of S0 is " + disk.entry(index) + "; it should be "
-                                + log.get(index) + ".");
+                        "After " + describe(event) + ", entry " + index + " of S0 is " + disk.entry(index)
+                                + "; it should be " + log.get(index) + ".");
             }
         }
         long actual = bench.status().commitIndex();
@@ -147,7 +147,8 @@ public final class CheckedFollower {
                     actual < committed
                             ? "A follower's commitIndex was lower than its snapshot or its leader's request shows."
                             : "A follower's commitIndex was higher than its snapshot or its leader's request shows.",
-                    "After " + describe(event) + ", S0's commitIndex is " + actual + "; it should be " + committed + ".");
+                    "After " + describe(event) + ", S0's commitIndex is " + actual + "; it should be " + committed
+                            + ".");
         }
         if (bench.cluster().applied(0) != committed) {
             throw Violation.of(
@@ -161,8 +162,9 @@ public final class CheckedFollower {
 
     private static String describe(Object event) {
         return event instanceof AppendEntries request && request.entries().size() > 10
-                ? "an AppendEntries of term " + request.term() + " with " + request.entries().size()
-                        + " entries after index " + request.prevLogIndex() + " and leaderCommit " + request.leaderCommit()
+                ? "an AppendEntries of term " + request.term() + " with "
+                        + request.entries().size() + " entries after index " + request.prevLogIndex()
+                        + " and leaderCommit " + request.leaderCommit()
                 : event.toString();
     }
 }

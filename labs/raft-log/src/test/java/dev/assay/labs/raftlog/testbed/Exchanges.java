@@ -82,13 +82,14 @@ final class Exchanges implements Monitor<RaftMessage> {
     /** Says what a server that has booted last exchanged with one of its followers. */
     String describe(int leader, int follower) {
         Link link = links[leader][follower];
-        String request =
-                switch (link.request) {
-                    case AppendEntries sent -> sent.entries().size() + (sent.entries().size() == 1 ? " entry" : " entries") + " after index " + sent.prevLogIndex();
-                    case InstallSnapshot sent ->
-                        "the snapshot of entry " + sent.lastIncludedIndex() + " from offset " + sent.offset();
-                    case null, default -> "nothing";
-                };
+        String request = switch (link.request) {
+            case AppendEntries sent ->
+                sent.entries().size() + (sent.entries().size() == 1 ? " entry" : " entries") + " after index "
+                        + sent.prevLogIndex();
+            case InstallSnapshot sent ->
+                "the snapshot of entry " + sent.lastIncludedIndex() + " from offset " + sent.offset();
+            case null, default -> "nothing";
+        };
         return "S" + leader + " waits for S" + follower + ": it last sent " + request + ", and "
                 + (link.answer == null ? "has no answer" : "last received " + link.answer) + ".";
     }

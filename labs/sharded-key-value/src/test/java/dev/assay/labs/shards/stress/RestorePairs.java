@@ -24,15 +24,32 @@ final class RestorePairs {
     private static final Install EMPTY = new Install(0, 5, Map.of());
     /** A shard visits three times. The repeated operations reveal its state and number. */
     private static final List<GroupOperation> LOG = List.of(
-            FIRST, GET, new Freeze(0, 2), new Delete(0, 2),
-            UNCHANGED, UNCHANGED, new Put(KEY, "red", 1), GET, new Put(KEY, "", 2), GET,
-            new Freeze(0, 4), new Freeze(0, 4), new Delete(0, 4), UNCHANGED,
-            EMPTY, GET, new Freeze(0, 6), new Freeze(0, 6), new Delete(0, 6), EMPTY);
+            FIRST,
+            GET,
+            new Freeze(0, 2),
+            new Delete(0, 2),
+            UNCHANGED,
+            UNCHANGED,
+            new Put(KEY, "red", 1),
+            GET,
+            new Put(KEY, "", 2),
+            GET,
+            new Freeze(0, 4),
+            new Freeze(0, 4),
+            new Delete(0, 4),
+            UNCHANGED,
+            EMPTY,
+            GET,
+            new Freeze(0, 6),
+            new Freeze(0, 6),
+            new Delete(0, 6),
+            EMPTY);
 
     private RestorePairs() {}
 
     static void run(ShardsSolution solution) {
-        List<GroupAnswer> answers = LOG.stream().map(new GroupReplica(solution)::apply).toList();
+        List<GroupAnswer> answers =
+                LOG.stream().map(new GroupReplica(solution)::apply).toList();
         for (int ahead = 1; ahead < LOG.size(); ahead++) {
             GroupReplica leader = after(solution, ahead);
             for (int behind = 0; behind < ahead; behind++) {

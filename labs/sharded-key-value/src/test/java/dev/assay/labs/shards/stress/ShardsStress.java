@@ -61,8 +61,8 @@ final class ShardsStress {
     @Test
     @Check(id = "X3", title = "Controllers compete, lose calls, are paused and die at random points", schedules = 30)
     void controllers(ShardsSolution solution, Schedules schedules) {
-        schedules.forEach(schedule ->
-                ShardedSystem.run(schedule, own(solution), system -> new RandomControllers(system, schedule, false).run()));
+        schedules.forEach(schedule -> ShardedSystem.run(
+                schedule, own(solution), system -> new RandomControllers(system, schedule, false).run()));
     }
 
     @Test

@@ -25,7 +25,12 @@ public final class ClerkLives {
     private static final Fault REFUSED = new Fault.Refused();
 
     /** What happens to the shard. */
-    private enum Event { NOTHING, MOVE_ON, MOVE_BACK, FREEZE }
+    private enum Event {
+        NOTHING,
+        MOVE_ON,
+        MOVE_BACK,
+        FREEZE
+    }
 
     private final ShardedSystem system;
     private final int shard;
@@ -72,7 +77,8 @@ public final class ClerkLives {
         Outage refusals = new Outage(Outage.Scope.LINK, REFUSED, 8_000);
         Outage silence = new Outage(Outage.Scope.LINK, new Fault.LostRequest(), 140_000);
         for (Event event : List.of(Event.NOTHING, Event.MOVE_ON)) {
-            for (Fault first : List.of(REFUSED, new Fault.LostReply(), new Fault.LateEffect(ShardedSystem.LATEST_MILLIS))) {
+            for (Fault first :
+                    List.of(REFUSED, new Fault.LostReply(), new Fault.LateEffect(ShardedSystem.LATEST_MILLIS))) {
                 cases.add((life, writes) -> life.outlast(writes, first, refusals, event));
             }
             cases.add((life, writes) -> life.outlast(writes, silence.fault(), silence, event));
@@ -83,13 +89,17 @@ public final class ClerkLives {
     }
 
     /** Runs each case with a read and with a write. */
-    private static void run(Schedule schedule, ShardedSystem.Deployment deployment, List<BiConsumer<ClerkLives, Boolean>> cases) {
+    private static void run(
+            Schedule schedule, ShardedSystem.Deployment deployment, List<BiConsumer<ClerkLives, Boolean>> cases) {
         for (boolean writes : List.of(false, true)) {
-            Explorer.everyCase(schedule, cases, one -> ShardedSystem.run(schedule, deployment, system -> {
-                ClerkLives life = new ClerkLives(system, schedule);
-                one.accept(life, writes);
-                life.useAgain();
-            }));
+            Explorer.everyCase(
+                    schedule,
+                    cases,
+                    one -> ShardedSystem.run(schedule, deployment, system -> {
+                        ClerkLives life = new ClerkLives(system, schedule);
+                        one.accept(life, writes);
+                        life.useAgain();
+                    }));
         }
     }
 
@@ -105,7 +115,8 @@ public final class ClerkLives {
 
     private void outlast(boolean writes, Fault first, Outage outage, Event event) {
         String group = ObservedGroups.name(owner());
-        Predicate<PortCall> isOnLink = call -> call.instance().equals("a") && call.port().equals(group);
+        Predicate<PortCall> isOnLink =
+                call -> call.instance().equals("a") && call.port().equals(group);
         Request<?> request = begin(writes, first);
         system.planOutage(isOnLink, outage);
         system.await(request, () -> system.world().outages().remainingMillis() > 0);

@@ -23,7 +23,13 @@ public final class ControllerLives {
             new Outage(Outage.Scope.LINK, new Fault.LostRequest(), 140_000));
 
     /** What c1 does first. */
-    private enum Job { INITIALIZE, CHANGE, RECOVER, QUERY, REFUSED_CHANGE }
+    private enum Job {
+        INITIALIZE,
+        CHANGE,
+        RECOVER,
+        QUERY,
+        REFUSED_CHANGE
+    }
 
     private final ShardedSystem system;
     private final int shard;
@@ -55,8 +61,11 @@ public final class ControllerLives {
             }
         }
         // No shard moves, two groups swap shards, all shards rotate, or a new group takes everything.
-        for (List<Integer> owners : List.of(ShardedSystem.FIRST.owners(),
-                List.of(1, 2, 1, 2, 3, 3), List.of(2, 2, 3, 3, 1, 1), List.of(4, 4, 4, 4, 4, 4))) {
+        for (List<Integer> owners : List.of(
+                ShardedSystem.FIRST.owners(),
+                List.of(1, 2, 1, 2, 3, 3),
+                List.of(2, 2, 3, 3, 1, 1),
+                List.of(4, 4, 4, 4, 4, 4))) {
             for (String step : List.of("install", "put config")) {
                 cases.add(life -> life.recoverChangeTo(owners, step));
             }
@@ -72,7 +81,8 @@ public final class ControllerLives {
             ShardedSystem.run(schedule, deployment, system -> {
                 system.await(new ControllerLives(system, schedule).begin(job));
                 system.world().calls().stream()
-                        .filter(call -> call.instance().equals("c1") && !call.port().equals(ConfigurationStore.NAME))
+                        .filter(call ->
+                                call.instance().equals("c1") && !call.port().equals(ConfigurationStore.NAME))
                         .limit(job == Job.INITIALIZE ? 1 : MAX_CALLS)
                         .forEach(calls::add);
             });
@@ -105,9 +115,13 @@ public final class ControllerLives {
         run(schedule, deployment, cases);
     }
 
-    private static void run(Schedule schedule, ShardedSystem.Deployment deployment, List<Consumer<ControllerLives>> cases) {
-        Explorer.everyCase(schedule, cases, one ->
-                ShardedSystem.run(schedule, deployment, system -> one.accept(new ControllerLives(system, schedule))));
+    private static void run(
+            Schedule schedule, ShardedSystem.Deployment deployment, List<Consumer<ControllerLives>> cases) {
+        Explorer.everyCase(
+                schedule,
+                cases,
+                one -> ShardedSystem.run(
+                        schedule, deployment, system -> one.accept(new ControllerLives(system, schedule))));
     }
 
     private Request<?> begin(Job job) {
@@ -121,10 +135,11 @@ public final class ControllerLives {
             case INITIALIZE -> subject.begin("initialize", controller -> controller.initialize(ShardedSystem.FIRST));
             case CHANGE -> subject.begin("change", controller -> controller.change(next()));
             case RECOVER -> subject.begin("recover", Controller::recover);
-            case QUERY -> subject.begin("recover and query", controller -> {
-                controller.recover();
-                controller.query();
-            });
+            case QUERY ->
+                subject.begin("recover and query", controller -> {
+                    controller.recover();
+                    controller.query();
+                });
             case REFUSED_CHANGE -> propose(2);
         };
     }
@@ -216,7 +231,12 @@ public final class ControllerLives {
 
     private void moveKeys(int count) {
         system.initialize();
-        system.groups().write(IntStream.range(0, count).mapToObj(i -> ShardKeys.in(shard, "k" + i)).toList(), _ -> "v");
+        system.groups()
+                .write(
+                        IntStream.range(0, count)
+                                .mapToObj(i -> ShardKeys.in(shard, "k" + i))
+                                .toList(),
+                        _ -> "v");
         for (String text : List.of("", " a=1, b:2;|\n")) {
             system.groups().write(List.of(ShardKeys.in(shard, text)), _ -> text);
         }
@@ -250,7 +270,8 @@ public final class ControllerLives {
 
     /** Asks for owners that no other controller asks for. */
     private Request<?> propose(long number) {
-        Configuration wanted = new Configuration(number, Changes.withOwner(ShardedSystem.FIRST, shard, 9).owners());
+        Configuration wanted = new Configuration(
+                number, Changes.withOwner(ShardedSystem.FIRST, shard, 9).owners());
         return subject.begin("change to " + number, controller -> controller.change(wanted));
     }
 

@@ -81,7 +81,8 @@ public final class GroupMemory {
             throw Violation.of(
                             "memory",
                             "A group's memory grew with the number of operations.",
-                            "A group's memory grew by " + growth + " words while one key was used and an empty shard was moved 3,000 times.")
+                            "A group's memory grew by " + growth
+                                    + " words while one key was used and an empty shard was moved 3,000 times.")
                     .withHint("Keep only the latest value and version of each key, and no operations or answers.");
         }
     }

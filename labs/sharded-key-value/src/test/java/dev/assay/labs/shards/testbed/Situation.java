@@ -13,15 +13,25 @@ import dev.assay.simulator.service.PortCall;
 
 /** The dangerous situations that grading must reach. */
 public enum Situation implements DangerousSituation {
-    @When(value = "A controller freezes a shard", crossedWith = {REFUSED, LOST_REQUEST, LOST_REPLY, LATE_EFFECT, SLOW, CRASH})
+    @When(
+            value = "A controller freezes a shard",
+            crossedWith = {REFUSED, LOST_REQUEST, LOST_REPLY, LATE_EFFECT, SLOW, CRASH})
     FREEZE,
-    @When(value = "A controller installs a shard", crossedWith = {REFUSED, LOST_REQUEST, LOST_REPLY, LATE_EFFECT, SLOW, CRASH})
+    @When(
+            value = "A controller installs a shard",
+            crossedWith = {REFUSED, LOST_REQUEST, LOST_REPLY, LATE_EFFECT, SLOW, CRASH})
     INSTALL,
-    @When(value = "A controller deletes a shard", crossedWith = {REFUSED, LOST_REQUEST, LOST_REPLY, LATE_EFFECT, SLOW, CRASH})
+    @When(
+            value = "A controller deletes a shard",
+            crossedWith = {REFUSED, LOST_REQUEST, LOST_REPLY, LATE_EFFECT, SLOW, CRASH})
     DELETE,
-    @When(value = "A controller writes to the store", crossedWith = {REFUSED, LOST_REQUEST, LOST_REPLY, LATE_EFFECT, SLOW, CRASH})
+    @When(
+            value = "A controller writes to the store",
+            crossedWith = {REFUSED, LOST_REQUEST, LOST_REPLY, LATE_EFFECT, SLOW, CRASH})
     STORE_WRITE,
-    @When(value = "A clerk writes a key", crossedWith = {REFUSED, LOST_REQUEST, LOST_REPLY, LATE_EFFECT, SLOW})
+    @When(
+            value = "A clerk writes a key",
+            crossedWith = {REFUSED, LOST_REQUEST, LOST_REPLY, LATE_EFFECT, SLOW})
     PUT,
     @When("A write to the store ends with MAYBE")
     STORE_MAYBE,
