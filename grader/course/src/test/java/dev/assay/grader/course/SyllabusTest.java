@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -116,8 +117,46 @@ class SyllabusTest {
         assertEquals("80 80 -", update(LATE, earlier));
     }
 
-    private void moodle(String ada, String bo) {
-        List<Fact> dates = List.of(new Fact("ada", Fact.Kind.DEADLINE, ada), new Fact("bo", Fact.Kind.DEADLINE, bo));
+    @Test
+    void moodlesOrdinaryDateIsQuestionedIfItDiffersFromDue() throws Exception {
+        String declared = LATE + ", 'sections': {'Tue': {}, 'Thu': {'days': -2}}";
+        moodle("2020-10-09T12:00:00Z", "2020-10-06T11:59:00Z", "2020-10-06T11:59:00Z");
+        assertEquals("100 ? -", update(declared, ""));
+        assertEquals("100 80 -", update(declared + ", 'students': {" + printed("\"bo\"") + "}", ""));
+        moodle("2020-10-07T12:00:00Z", "2020-10-07T12:00:00Z", "2020-10-06T12:00:00Z");
+        assertEquals("? ? -", update(declared, ""));
+        assertEquals("? ? -", update(declared + ", 'students': {'bo': {'due': {'kv': '2020-10-05 12:00'}}}", ""));
+        assertEquals("90 90 -", update(LATE, ""));
+    }
+
+    @Test
+    void moodlesOrdinaryDateIsQuestionedIfDueMovesToAnOverride() throws Exception {
+        moodle("2020-10-04T12:00:00Z", "2020-10-06T12:00:00Z", "2020-10-04T12:00:00Z");
+        assertEquals("60 80 -", update(LATE, ", 'sectionDue': {'Tue': '2020-10-04 12:00'}"));
+        course.write("course.json", Files.readString(course.folder.resolve("course.json")).replace("10-06", "10-04"));
+        course.update();
+        assertTrue(course.term().releasedMarks("kv").get(1).basis().isWithheld());
+    }
+
+    @Test
+    void twoLabSectionsGetNoDeclaration() throws Exception {
+        sections("CS; Tue; Thu", "CS; Tue", "CS; Thu");
+        assertEquals("? 80 -", update(LATE, THURSDAY));
+        assertFalse(course.warnings().contains("paste"), course.warnings());
+    }
+
+    @Test
+    void aDeadlineFromDueIsNotAttributedToTheSection() throws Exception {
+        sections("CS and Thu", "CS and Tue", "CS and Tue");
+        update(LATE, ", 'sectionDue': {'Thu': '2020-10-01 12:00'}");
+        String steps = course.term().marks("kv").getFirst().basis().steps().toString();
+        assertTrue(steps.contains("course.json, due"), steps);
+    }
+
+    private void moodle(String... times) {
+        List<Fact> dates = IntStream.range(0, times.length)
+                .mapToObj(i -> new Fact(List.of("ada", "bo", "cy").get(i), Fact.Kind.DEADLINE, times[i]))
+                .toList();
         Source source = Source.of("kv", Source.Role.COMMAND, "worksheet", Optional.empty());
         course.store.readings().add(new Reading(source, dates, List.of()), List.of(), List.of());
     }

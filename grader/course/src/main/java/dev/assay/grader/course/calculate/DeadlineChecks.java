@@ -41,6 +41,7 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
                 .filter(name -> !used.contains(name) && (policy.sections().isEmpty() || used.isEmpty()))
                 .forEach(name ->
                         problems.add(ProblemType.UNKNOWN_SECTION, lab, "", quoted(name) + hint, Evidence.of(name))));
+        Set<String> lectures = lectures();
         Map<String, Map.Entry<String, Evidence>> lastUnclear = new HashMap<>();
         for (Person person : ledger.people()) {
             names(person).stream()
@@ -60,6 +61,14 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
                         doubts.addAll(doubts(person, lab));
                     }
                 }
+                // A student's own due chooses among the course's dates, but does not explain another, later one.
+                ZonedDateTime own = policy.of(person.id()).due().get(lab);
+                sections.possibleExtension(lab, person)
+                        .filter(date -> own == null
+                                ? date.isAfter(regular(person, lab))
+                                : (date.isAfter(own) && sections.all(lab).noneMatch(date::equals)))
+                        .ifPresent(date -> doubts.add(
+                                new Doubt(ProblemType.UNCLEAR_EXTENSION, lab, date, "", Evidence.of(date.toInstant()))));
             }
             doubts.removeIf(one -> one.other().isEqual(regular(person, one.labId()))
                     || problems.isAccepted(one.type(), one.labId(), person.id(), one.evidence()));
@@ -72,15 +81,14 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
                         person.student(),
                         doubt.detail() + (doubt.needsEntry() ? entry(person, doubt, open) : ""),
                         doubt.evidence());
-                if (doubt.type() == ProblemType.UNCLEAR_SECTION
-                        && policy.sections().isEmpty()) {
+                if (doubt.type() == ProblemType.UNCLEAR_SECTION && mayNeedDeclaration(person, doubt.labId(), lectures)) {
                     lastUnclear.put(doubt.labId(), Map.entry(person.id(), doubt.evidence()));
                 }
             }
         }
         // The declaration follows the students, and shares the evidence of the last, so it needs no acceptance.
         lastUnclear.forEach((lab, last) ->
-                problems.add(ProblemType.UNCLEAR_SECTION, lab, last.getKey(), declaration(), last.getValue()));
+                problems.add(ProblemType.UNCLEAR_SECTION, lab, last.getKey(), declaration(lectures), last.getValue()));
     }
 
     /** Labs share the free days, so several other deadlines together can change a grade although none does alone. */
@@ -106,8 +114,10 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         Policy.Exceptions own = policy.of(student.id());
         Map<String, ZonedDateTime> dates = new HashMap<>(own.sectionDue());
         dates.putAll(others);
+        Map<String, ZonedDateTime> due = new HashMap<>(own.due());
+        due.replaceAll(others::getOrDefault);
         var moved = new Policy.Exceptions(
-                own.extraDays(), own.due(), own.excused(), own.extraCredit(), dates, own.extraFreeDays());
+                own.extraDays(), due, own.excused(), own.extraCredit(), dates, own.extraFreeDays());
         Policy rules = policy.with(Map.of(student.id(), moved), policy.checkpoints());
         Map<String, Standing> byLab = marks.stream()
                 .collect(Collectors.toMap(Mark::labId, mark -> mark.basis().standing()));
@@ -126,13 +136,9 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
                 .forEach(date ->
                         doubts.add(new Doubt(ProblemType.UNCLEAR_SECTION, lab, date, detail, Evidence.of(cells))));
         ZonedDateTime regular = regular(person, lab);
-        sections.possibleExtension(lab, person)
-                .filter(regular::isBefore)
-                .ifPresent(date -> doubts.add(
-                        new Doubt(ProblemType.UNCLEAR_EXTENSION, lab, date, "", Evidence.of(date.toInstant()))));
         // The lab's deadline at the time when the section got its present one.
         ZonedDateTime due = policy.due().get(lab);
-        versions(lab, Instant.MAX)
+        sections.versions(lab, Instant.MAX)
                 .takeWhile(old -> old.declared().equals(policy.sections())
                         || old.declared().isEmpty())
                 .takeWhile(old -> old.of(names).isEqual(regular))
@@ -192,7 +198,7 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
     private Deadlines lastKnowing(String lab, Set<String> names) {
         Set<String> closed = sections.names(names);
         sections.present.forEach(closed::remove);
-        return versions(lab, Instant.MAX)
+        return sections.versions(lab, Instant.MAX)
                 .filter(old -> closed.stream()
                         .anyMatch(name ->
                                 old.declared().containsKey(name) || old.listed().containsKey(name)))
@@ -210,7 +216,7 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
                 .filter(one -> LabChecks.canvasNames(one).stream().anyMatch(name -> !name.isLate()))
                 .flatMap(one -> one.provenance().run().startedAt())
                 .filter(read -> Calculation.daysLate(policy, mark, read) > 0)
-                .flatMap(read -> versions(lab, read).findFirst())
+                .flatMap(read -> sections.versions(lab, read).findFirst())
                 .filter(old -> old.candidates(names(person)).size() <= 1)
                 .filter(old -> old.of(names(person)).isAfter(regular(person, lab)))
                 .ifPresent(_ -> problems.add(
@@ -221,29 +227,26 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
                         Evidence.of(regular(person, lab).toInstant())));
     }
 
-    /** A lab's deadlines in the versions of the course file up to a time, newest first. */
-    private Stream<Deadlines> versions(String lab, Instant until) {
-        return ledger.origins().courses().headMap(until, true).descendingMap().values().stream()
-                .filter(old -> old.policy().due().containsKey(lab))
-                .map(old -> new Deadlines(old, lab));
+    /** The sections that the declaration proposes to ignore: those with all students and no deadline. */
+    private Set<String> lectures() {
+        Set<String> common = sections.names(sections.present);
+        ledger.people().stream().map(this::names).filter(own -> !own.isEmpty()).forEach(common::retainAll);
+        policy.due().keySet().forEach(lab -> sections.listed(lab).keySet().forEach(common::remove));
+        return common;
     }
 
-    /** Proposes to ignore only a section that has all students and no deadline. */
-    private String declaration() {
-        Set<String> listed = sections.names(policy.due().keySet().stream()
-                .flatMap(lab -> sections.listed(lab).keySet().stream())
-                .toList());
-        List<Set<String>> students = ledger.people().stream()
-                .map(this::names)
-                .filter(own -> !own.isEmpty())
-                .toList();
+    /** If no section has all students, any unlisted one may be a lecture. */
+    private boolean mayNeedDeclaration(Person person, String lab, Set<String> lectures) {
+        Set<String> own = names(person);
+        own.removeIf(name -> lectures.isEmpty() ? !sections.listed(lab).containsKey(name) : lectures.contains(name));
+        return policy.sections().isEmpty() && sections.in(lab).candidates(own).size() == 1;
+    }
+
+    private String declaration(Set<String> lectures) {
         Set<String> all = sections.names(sections.present);
-        all.addAll(listed);
+        policy.due().keySet().forEach(lab -> all.addAll(sections.listed(lab).keySet()));
         return all.stream()
-                .map(name -> quoted(name)
-                        + (!listed.contains(name) && students.stream().allMatch(own -> own.contains(name))
-                                ? ": {\"ignore\": true}"
-                                : ": {}"))
+                .map(name -> quoted(name) + (lectures.contains(name) ? ": {\"ignore\": true}" : ": {}"))
                 .collect(Collectors.joining(", ", "to check and paste into the course file: \"sections\": {", "}"));
     }
 

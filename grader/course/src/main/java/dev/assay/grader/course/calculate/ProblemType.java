@@ -271,8 +271,8 @@ public enum ProblemType {
     UNCLEAR_SECTION(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
-            "the student's deadline is unclear; declare the course's sections, with {\"ignore\": true} for each lecture, fix"
-                    + " the class list or set the student's own due, or accept the problem to use their sections' latest"
+            "the student's deadline is unclear; fix the class list, set the student's own due, give any lecture"
+                    + " {\"ignore\": true} in sections, or accept the problem to use their sections' latest"
                     + " deadline, or the lab's if they have no section"),
     UNDECLARED_SECTION(
             Kind.CONFLICTING,
@@ -290,8 +290,8 @@ public enum ProblemType {
     UNCLEAR_EXTENSION(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
-            "Moodle gives the student another section's deadline; if that is an extension, add the entry to students in the"
-                    + " course file, or else accept the problem"),
+            "Moodle's later date may be its ordinary due date or an extension; add the entry of each student who has an"
+                    + " extension to students in the course file, and accept the problem for the others"),
     EARLIER_THAN_CANVAS(
             Kind.STALE,
             Reach.ATTEMPTS,

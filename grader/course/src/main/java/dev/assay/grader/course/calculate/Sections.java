@@ -13,6 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +38,7 @@ final class Sections {
 
     private final Ledger ledger;
     private final Pattern nextName;
-    private final Map<String, Set<ZonedDateTime>> platformDates = new HashMap<>();
+    private final Map<String, Map<ZonedDateTime, Boolean>> platformDates = new HashMap<>();
 
     Sections(Ledger ledger, Policy stated) {
         this.ledger = ledger;
@@ -74,12 +75,13 @@ final class Sections {
                 .collect(Collectors.toCollection(() -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));
     }
 
-    /** By lab, where one of a person's sections has its own deadline. */
+    /** By lab, where one of a person's sections decides the deadline. */
     Map<String, ZonedDateTime> deadlines(Person person) {
         Set<String> names = names(ledger.sections(person));
         return course.stream()
                 .flatMap(one -> one.labs().keySet().stream())
-                .filter(lab -> names.stream().anyMatch(listed(lab)::containsKey))
+                .filter(lab -> !listed(lab).isEmpty())
+                .filter(lab -> names.stream().map(listed(lab)::get).anyMatch(in(lab).of(names)::equals))
                 .collect(Collectors.toMap(lab -> lab, lab -> in(lab).of(names)));
     }
 
@@ -93,13 +95,11 @@ final class Sections {
                         .anyMatch(due -> !due.isAfter(time));
     }
 
-    /**
-     * The platform's deadline for a person, unless it is only the one that the whole class has there. That is the case
-     * for {@code due}, and for another section's deadline if the platform gives nobody that of the person's section.
-     */
+    /** The platform's deadline for a person, unless it may be only the one that the whole class has there. */
     Optional<Instant> platformDeadline(String labId, Person person) {
         boolean isOrdinary = platformDate(labId, person)
-                .filter(date -> date.equals(in(labId).due()) || !isOnPlatform(labId, person))
+                .filter(date -> date.equals(in(labId).due()))
+                .or(() -> possibleExtension(labId, person))
                 .isPresent();
         return ledger.fact(labId, person, isOrdinary ? Fact.Kind.EXTENSION : Fact.Kind.DEADLINE)
                 .map(Instant::parse);
@@ -107,29 +107,68 @@ final class Sections {
 
     /** A date that {@link #platformDeadline} leaves out, although it could be an extension. */
     Optional<ZonedDateTime> possibleExtension(String labId, Person person) {
-        return platformDate(labId, person).filter(date -> date.equals(in(labId).due()) == isOnPlatform(labId, person));
+        return platformDate(labId, person).filter(date -> {
+            Map<ZonedDateTime, Boolean> dates = platformDates.computeIfAbsent(labId, this::overrides);
+            ZonedDateTime own = regular(labId, person);
+            if (date.equals(in(labId).due())) {
+                return dates.containsKey(own);
+            }
+            return !date.equals(own)
+                    && (!dates.getOrDefault(date, false) || (listed(labId).containsValue(date) && !dates.containsKey(own)));
+        });
     }
 
-    private boolean isOnPlatform(String labId, Person person) {
-        return platformDates
-                .computeIfAbsent(
-                        labId,
-                        _ -> ledger.people().stream()
-                                .flatMap(one -> platformDate(labId, one).stream())
-                                .collect(Collectors.toSet()))
-                .contains(in(labId).of(names(ledger.sections(person))));
+    /**
+     * Whether each of the platform's dates is clearly an override, which the worksheet does not say. It must never have
+     * been {@code due}. Also, {@code due} must be as common, or each of its sections has an earlier, more common date.
+     */
+    private Map<ZonedDateTime, Boolean> overrides(String labId) {
+        Map<ZonedDateTime, List<ZonedDateTime>> regularByDate = ledger.people().stream()
+                .filter(one -> platformDate(labId, one).isPresent())
+                .collect(Collectors.groupingBy(
+                        one -> platformDate(labId, one).orElseThrow(),
+                        Collectors.mapping(one -> regular(labId, one), Collectors.toList())));
+        int withDue = regularByDate.getOrDefault(in(labId).due(), List.of()).size();
+        Map<ZonedDateTime, Boolean> overrides = new HashMap<>();
+        regularByDate.forEach((date, regular) -> {
+            boolean wasDue = versions(labId, Instant.MAX).anyMatch(old -> isSameMinute(old.due(), date));
+            Set<ZonedDateTime> withEarlier = regularByDate.entrySet().stream()
+                    .filter(other -> other.getKey().isBefore(date) && other.getValue().size() > regular.size())
+                    .flatMap(other -> other.getValue().stream())
+                    .collect(Collectors.toSet());
+            overrides.put(date, !wasDue && (withDue >= regular.size() || withEarlier.containsAll(regular)));
+        });
+        return overrides;
     }
 
-    /** The one of a lab's {@link #all} deadlines that the platform, which shows no seconds, gives a person. */
+    private ZonedDateTime regular(String labId, Person person) {
+        return in(labId).of(names(ledger.sections(person)));
+    }
+
+    /** A person's date on the platform, as one of {@link #all} if it matches; empty if no section has its own. */
     private Optional<ZonedDateTime> platformDate(String labId, Person person) {
         boolean isLocal = ledger.fact(labId, person, Fact.Kind.LOCAL_CLOCK).isPresent();
         return ledger.fact(labId, person, Fact.Kind.DEADLINE)
-                .map(Instant::parse)
-                .flatMap(time -> all(labId)
-                        .filter(date -> ChronoUnit.MINUTES.between(
-                                        time, isLocal ? date.withZoneSameLocal(ZoneOffset.UTC) : date)
-                                == 0)
-                        .findFirst());
+                .filter(_ -> !listed(labId).isEmpty())
+                .map(ZonedDateTime::parse)
+                .map(time -> all(labId)
+                        .filter(date -> isSameMinute(time, isLocal ? date.withZoneSameLocal(ZoneOffset.UTC) : date))
+                        .findFirst()
+                        .orElse(isLocal
+                                ? time.withZoneSameLocal(in(labId).due().getZone())
+                                : time.withZoneSameInstant(in(labId).due().getZone())));
+    }
+
+    /** The platform shows no seconds. */
+    private static boolean isSameMinute(ZonedDateTime one, ZonedDateTime other) {
+        return ChronoUnit.MINUTES.between(one, other) == 0;
+    }
+
+    /** A lab's deadlines in the versions of the course file up to a time, newest first. */
+    Stream<Deadlines> versions(String lab, Instant until) {
+        return ledger.origins().courses().headMap(until, true).descendingMap().values().stream()
+                .filter(old -> old.policy().due().containsKey(lab))
+                .map(old -> new Deadlines(old, lab));
     }
 
     /** A lab's deadline and those of its sections; empty if no section has its own. */
