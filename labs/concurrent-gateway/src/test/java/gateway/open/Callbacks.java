@@ -2,14 +2,13 @@ package gateway.open;
 
 /** Records a failed check inside a task or a load, because the code under test may catch what they throw. */
 public final class Callbacks {
-    private volatile AssertionError first;
+    /** Holds the violations as suppressed errors. That is thread-safe, and unlike a lock adds no step to a trace. */
+    private final Throwable violations = new Throwable();
 
     /** Records a violation, and returns the error to throw. */
     public AssertionError violation(String message) {
         AssertionError error = new AssertionError(message);
-        if (first == null) {
-            first = error;
-        }
+        violations.addSuppressed(error);
         return error;
     }
 
@@ -24,8 +23,9 @@ public final class Callbacks {
 
     /** Call this at the end of a test. */
     public void assertNoViolation() {
-        if (first != null) {
-            throw first;
+        Throwable[] recorded = violations.getSuppressed();
+        if (recorded.length > 0) {
+            throw (AssertionError) recorded[0];
         }
     }
 }

@@ -61,6 +61,7 @@ record RoundTrip<R>(
         world.chronicle().loses(message);
         world.pause(task, outNanos + backNanos);
         world.chronicle().goesOn(task, "unavailable");
+        task.lastReply = Unavailable.class;
         throw new Unavailable(call.toString());
     }
 
@@ -72,6 +73,7 @@ record RoundTrip<R>(
     private R unanswered(long nanos) {
         world.pause(task, nanos);
         world.chronicle().goesOn(task, "no answer, outcome unknown");
+        task.lastReply = OutcomeUnknown.class;
         throw new OutcomeUnknown(call.toString());
     }
 
@@ -111,6 +113,7 @@ record RoundTrip<R>(
             world.pause(task, backNanos); // without latency, who is next is chosen once a call, before its effect
         }
         world.chronicle().answered(task, reply);
+        task.lastReply = answer instanceof Record ? answer.getClass() : null;
         return answer;
     }
 
@@ -120,6 +123,7 @@ record RoundTrip<R>(
             R answer = effect.get(); // which may wait, for a row that another has locked
             return fault instanceof Fault.Damaged damage ? damaged.apply(answer, damage.bit()) : answer;
         } catch (RuntimeException thrown) {
+            task.lastReply = thrown.getClass();
             world.chronicle().answered(task, world.chronicle().answers(task, port.name(), event, thrown));
             throw world.throwAtCaller(task, port, thrown);
         } catch (Throwable thrown) {

@@ -27,6 +27,8 @@ final class Task {
     Statics statics;
 
     boolean isWithin;
+    /** The record or exception with which its last finished call ended; null for any other result. */
+    Class<?> lastReply;
     /** What a port has found during this request, or null. Under plain JUnit, the solution can catch it. */
     Violation violation;
     /** What it is doing, in the recording. */
@@ -85,7 +87,8 @@ final class Task {
     /** One line of {@link World#waiting}. */
     String waiting(long nowNanos) {
         List<String> latest = latestCalls.stream()
-                .map(call -> "%s.%.70s".formatted(call.port(), call.operation()))
+                .map(call -> "%s.%.70s".formatted(call.port(), call.operation())
+                        + (call.operation().length() > 70 ? "..." : ""))
                 .distinct()
                 .toList();
         return inWords() + " has been running for " + (nowNanos - request.beganNanos()) / 1_000_000 + " ms"
@@ -96,7 +99,8 @@ final class Task {
                 + (latest.isEmpty()
                         ? ". It has made no call."
                         : ". Its latest calls, until " + (nowNanos - lastCallNanos) / 1_000_000 + " ms ago: "
-                                + String.join("; ", latest) + ".");
+                                + String.join("; ", latest) + ".")
+                + (lastReply == null ? "" : " The last result was " + lastReply.getSimpleName() + ".");
     }
 
     /** The student's calls that led to where it waits. */

@@ -9,6 +9,7 @@ import dev.assay.labs.transactions.Program;
 import dev.assay.labs.transactions.Shards;
 import dev.assay.labs.transactions.TransactionsSolution;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Outage;
@@ -173,7 +174,12 @@ public final class LastingFaults {
         execution.awaitOutage();
         system.groups().moveTo(newOwners());
         system.setNetwork(call -> system.groups().isToRetiredGroup(call) ? fault : Faults.NONE);
-        execution.await();
+        try {
+            execution.await();
+        } catch (Violation violation) {
+            String cause = "after an outage, all shards moved to new groups and the old groups stayed down";
+            throw violation.during(cause, cause);
+        }
         system.groups().moveTo(deployment.owners());
         return execution;
     }
