@@ -318,6 +318,8 @@ class AssignmentTest {
 
                 Quote `<!-- hours -->`.
 
+
+
                 ```java
                 time.sleep(1);
                 ```
