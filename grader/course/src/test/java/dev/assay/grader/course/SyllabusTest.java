@@ -133,7 +133,9 @@ class SyllabusTest {
     void moodlesOrdinaryDateIsQuestionedIfDueMovesToAnOverride() throws Exception {
         moodle("2020-10-04T12:00:00Z", "2020-10-06T12:00:00Z", "2020-10-04T12:00:00Z");
         assertEquals("60 80 -", update(LATE, ", 'sectionDue': {'Tue': '2020-10-04 12:00'}"));
-        course.write("course.json", Files.readString(course.folder.resolve("course.json")).replace("10-06", "10-04"));
+        course.write(
+                "course.json",
+                Files.readString(course.folder.resolve("course.json")).replace("10-06", "10-04"));
         course.update();
         assertTrue(course.term().releasedMarks("kv").get(1).basis().isWithheld());
     }

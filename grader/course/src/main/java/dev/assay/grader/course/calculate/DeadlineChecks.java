@@ -67,8 +67,8 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
                         .filter(date -> own == null
                                 ? date.isAfter(regular(person, lab))
                                 : (date.isAfter(own) && sections.all(lab).noneMatch(date::equals)))
-                        .ifPresent(date -> doubts.add(
-                                new Doubt(ProblemType.UNCLEAR_EXTENSION, lab, date, "", Evidence.of(date.toInstant()))));
+                        .ifPresent(date -> doubts.add(new Doubt(
+                                ProblemType.UNCLEAR_EXTENSION, lab, date, "", Evidence.of(date.toInstant()))));
             }
             doubts.removeIf(one -> one.other().isEqual(regular(person, one.labId()))
                     || problems.isAccepted(one.type(), one.labId(), person.id(), one.evidence()));
@@ -81,7 +81,8 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
                         person.student(),
                         doubt.detail() + (doubt.needsEntry() ? entry(person, doubt, open) : ""),
                         doubt.evidence());
-                if (doubt.type() == ProblemType.UNCLEAR_SECTION && mayNeedDeclaration(person, doubt.labId(), lectures)) {
+                if (doubt.type() == ProblemType.UNCLEAR_SECTION
+                        && mayNeedDeclaration(person, doubt.labId(), lectures)) {
                     lastUnclear.put(doubt.labId(), Map.entry(person.id(), doubt.evidence()));
                 }
             }

@@ -114,7 +114,8 @@ final class Sections {
                 return dates.containsKey(own);
             }
             return !date.equals(own)
-                    && (!dates.getOrDefault(date, false) || (listed(labId).containsValue(date) && !dates.containsKey(own)));
+                    && (!dates.getOrDefault(date, false)
+                            || (listed(labId).containsValue(date) && !dates.containsKey(own)));
         });
     }
 
@@ -133,7 +134,8 @@ final class Sections {
         regularByDate.forEach((date, regular) -> {
             boolean wasDue = versions(labId, Instant.MAX).anyMatch(old -> isSameMinute(old.due(), date));
             Set<ZonedDateTime> withEarlier = regularByDate.entrySet().stream()
-                    .filter(other -> other.getKey().isBefore(date) && other.getValue().size() > regular.size())
+                    .filter(other ->
+                            other.getKey().isBefore(date) && other.getValue().size() > regular.size())
                     .flatMap(other -> other.getValue().stream())
                     .collect(Collectors.toSet());
             overrides.put(date, !wasDue && (withDue >= regular.size() || withEarlier.containsAll(regular)));
@@ -154,9 +156,11 @@ final class Sections {
                 .map(time -> all(labId)
                         .filter(date -> isSameMinute(time, isLocal ? date.withZoneSameLocal(ZoneOffset.UTC) : date))
                         .findFirst()
-                        .orElse(isLocal
-                                ? time.withZoneSameLocal(in(labId).due().getZone())
-                                : time.withZoneSameInstant(in(labId).due().getZone())));
+                        .orElse(
+                                isLocal
+                                        ? time.withZoneSameLocal(in(labId).due().getZone())
+                                        : time.withZoneSameInstant(
+                                                in(labId).due().getZone())));
     }
 
     /** The platform shows no seconds. */

@@ -315,7 +315,7 @@ final class ShardsTest {
     }
 
     @Test
-    @Check(id = "P18", title = "A paused controller resumes while a later change is unfinished")
+    @Check(id = "P18", title = "A paused controller resumes during or after a later change")
     void resumes(ShardsSolution solution, Schedules schedules) {
         run(solution, schedules, system -> {
             Fault pause = ShardedSystem.standStillDuring(() -> {
@@ -328,6 +328,16 @@ final class ShardsTest {
             });
             system.controller("c1").failAt("delete", pause).run("change to 2", controller -> controller.change(AWAY));
             system.controller("c3").run("recover", Controller::recover);
+        });
+        schedules.forEach(schedule -> {
+            if (schedule.includes("paused recovery")) {
+                ShardedSystem.run(schedule, new ShardedSystem.Deployment(solution, solution, solution), system -> {
+                    system.initialize();
+                    Fault pause = ShardedSystem.standStillDuring(() ->
+                            system.controller("c2").begin("change to 2", controller -> controller.change(AWAY)));
+                    system.controller("c1").failAt(1, pause).run("recover", Controller::recover);
+                });
+            }
         });
     }
 

@@ -72,11 +72,14 @@ public final class GroupMemory {
             machine.apply(new GroupOperation.Get(key));
             machine.apply(new Put(key, "v" + version, version));
             machine.apply(new Put(key, "refused", version));
+        }
+        long afterWrites = Footprint.slots(machine).orElse(0);
+        for (int version = 1; version <= 3_000; version++) {
             machine.apply(new Install(1, 2L * version, Map.of()));
             machine.apply(new Freeze(1, 2L * version + 1));
             machine.apply(new Delete(1, 2L * version + 1));
         }
-        long growth = Footprint.slots(machine).orElse(0) - before;
+        long growth = Math.max(afterWrites, Footprint.slots(machine).orElse(0)) - before;
         if (growth > MAX_SLOTS_LEFT) {
             throw Violation.of(
                             "memory",
