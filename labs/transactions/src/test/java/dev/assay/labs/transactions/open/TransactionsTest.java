@@ -406,4 +406,42 @@ final class TransactionsTest {
         Program red = put("red", "a", "b");
         atEveryCallOf(red, schedules, Deployment.of(solution), TransactionSystem.LONG_PAUSE, rivalRuns(get("a", "b")));
     }
+
+    @Test
+    @Check(
+            id = "P23",
+            title = "The requests of an aborted attempt arrive during the retry",
+            hint = "If all earlier tests pass, check that ending an attempt releases no lock of a later attempt of the"
+                    + " same transaction.",
+            hintFor = "serializable")
+    void duplicatesMeetRetry(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new CallSweep(schedule, Deployment.of(solution)).run((system, call) -> {
+            TransactionClient teller = system.client("teller");
+            Execution first = teller.begin(TRANSFER).failAt(2, new Fault.CrashAfter());
+            first.awaitFault();
+            system.client("rival").run(RIVAL_TRANSFER);
+            int requests = system.groups().requestCount();
+            Execution next = teller.isWaiting() ? teller.retry() : teller.begin(TRANSFER);
+            next.failAt(call, TransactionSystem.LONG_PAUSE).awaitFault();
+            system.groups().repeat(0, requests);
+            system.client("rival").run(RIVAL_TRANSFER);
+            return next;
+        }));
+    }
+
+    @Test
+    @Check(
+            id = "P24",
+            title = "A shard moves during a transaction, and the client goes on to its next one",
+            hint = "If all earlier tests pass, check that the old owner refuses every request for the shard,"
+                    + " including those that write and unlock.",
+            hintFor = "serializable")
+    void moveAndNext(TransactionsSolution solution, Schedules schedules) {
+        atEveryCall(schedules, Deployment.of(solution), SHORT_PAUSE, system -> {
+            system.groups().move(Shards.of("a"), 2);
+            system.groups().move(Shards.of("b"), 1);
+            system.awaitAll();
+            system.client("teller").run(update("next", "g"));
+        });
+    }
 }
