@@ -42,6 +42,19 @@ final class WorkerPoolTest {
         assertTakes("An execute that waits for room, after cancel has made room,", 0, waiting::result);
         pool.close();
         assertEquals(List.of("waited"), done, "Tasks that have run when close returns");
+        cancelWhileWorkerWakes();
+    }
+
+    private void cancelWhileWorkerWakes() throws InterruptedException {
+        WorkerPool pool = new WorkerPool(1, 1, workers);
+        settle();
+        Runnable task = () -> {};
+        pool.execute(task);
+        pool.cancel(task);
+        settle();
+        pool.execute(() -> done.add("later"));
+        pool.close();
+        assertTrue(done.contains("later"), "A worker that wakes up and finds no task must wait again.");
     }
 
     @Test
