@@ -196,7 +196,11 @@ final class GitHubCommand extends LabCommand implements LabPacks.OfCourse {
                     id,
                     repositories.template(
                             lab,
-                            CourseSite.assignment(course, id, lab, program().labFolders()),
+                            CourseSite.assignment(
+                                    settings.withOriginalFiles(),
+                                    id,
+                                    lab,
+                                    program().labFolders()),
                             course.sharingRepositories(id),
                             firsts.contains(id) && runsTests(template(course, id))));
         }

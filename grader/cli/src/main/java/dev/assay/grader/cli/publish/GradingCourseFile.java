@@ -152,15 +152,19 @@ final class GradingCourseFile {
 
     /** Each assignment's lab with its overrides, by name. This validates the overrides, so call it before {@link #files}. */
     Map<String, Lab> assignedLabs(LabFolders labs) throws UnusableDataException {
-        // The copies have not been written yet.
+        CourseFile course = withOriginalFiles();
+        Map<String, Lab> assigned = new TreeMap<>();
+        course.labs().keySet().forEach(name -> assigned.put(name, course.assigned(name, labs)));
+        return assigned;
+    }
+
+    /** The course with the paths of the original overrides and notes, because the copies have not been written yet. */
+    CourseFile withOriginalFiles() throws UnusableDataException {
         JsonObject withOriginals = json.deepCopy();
         Map.of("overrides", originalOverrides, "notes", originalNotes)
                 .forEach((field, paths) -> paths.forEach((name, path) -> object(object(withOriginals, "labs"), name)
                         .addProperty(field, path.toAbsolutePath().toString())));
-        CourseFile course = CourseJson.parse(file, withOriginals.toString());
-        Map<String, Lab> assigned = new TreeMap<>();
-        course.labs().keySet().forEach(name -> assigned.put(name, course.assigned(name, labs)));
-        return assigned;
+        return CourseJson.parse(file, withOriginals.toString());
     }
 
     private static void addOverrides(Bundle bundle, String folder, Path original) throws IOException {
