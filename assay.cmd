@@ -94,7 +94,7 @@ rem STUDENT: set "ASSAY_COPY=%ASSAY_CACHE_DIR%\updater"
 rem STUDENT: if not exist "%ASSAY_STAGE%\updating" if exist "%ASSAY_COPY%" rmdir /s /q "%ASSAY_COPY%"
 rem STUDENT: if not exist "%ASSAY_COPY%" xcopy "%ASSAY_STAGE%\lib" "%ASSAY_COPY%" /i /q /y > nul
 rem STUDENT: rem The update replaces this file, which cmd reads line by line. The line that starts Java must therefore exit.
-rem STUDENT: "%ASSAY_JDK%\bin\java.exe" --enable-native-access=ALL-UNNAMED -Dassay.launched=yes "-Dassay.name=%ASSAY_NAME%" "-Dassay.home=%ASSAY_STAGE%" "%ASSAY_PLACE%" -cp "%ASSAY_COPY%\*" dev.assay.grader.cli.Assay %* & if errorlevel 3 (exit /b 4) else if errorlevel 2 (exit /b 2) else if errorlevel 1 (exit /b 4) else if errorlevel 0 (exit /b 0) else exit /b 4
+rem STUDENT: "%ASSAY_JDK%\bin\java.exe" --enable-native-access=ALL-UNNAMED -Dassay.launched=yes -Dassay.shell=cmd "-Dassay.name=%ASSAY_NAME%" "-Dassay.home=%ASSAY_STAGE%" "%ASSAY_PLACE%" -cp "%ASSAY_COPY%\*" dev.assay.grader.cli.Assay %* & if errorlevel 3 (exit /b 4) else if errorlevel 2 (exit /b 2) else if errorlevel 1 (exit /b 4) else if errorlevel 0 (exit /b 0) else exit /b 4
 rem STUDENT: :start
 
 rem END CHECKOUT
@@ -104,9 +104,17 @@ for %%F in ("%ASSAY_CACHE_DIR%\grader-*.aot") do (
     set ASSAY_CACHE="-XX:AOTCache=%%~fF" -XX:+UnlockDiagnosticVMOptions -XX:+VerifySharedSpaces
 )
 "%ASSAY_JDK%\bin\java.exe" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:Tier3BackEdgeThreshold=6000 --enable-native-access=ALL-UNNAMED %ASSAY_CACHE% ^
-    -Xlog:disable -Dassay.launched=yes "-Dassay.name=%ASSAY_NAME%" ^
+    -Xlog:disable -Dassay.launched=yes -Dassay.shell=cmd "-Dassay.name=%ASSAY_NAME%" ^
     "-Dassay.home=%ASSAY_STAGE%" "%ASSAY_PLACE%" -cp "%ASSAY_STAGE%\lib\*" dev.assay.grader.cli.Assay %*
-exit /b %ERRORLEVEL%
+if not "%ERRORLEVEL%" == "1" exit /b %ERRORLEVEL%
+rem Either a check failed, or Java could not load Assay.
+"%ASSAY_JDK%\bin\java.exe" --dry-run -cp "%ASSAY_STAGE%\lib\*" dev.assay.grader.cli.Assay > nul 2>&1
+if errorlevel 1 (
+    >&2 echo assay: Java could not load Assay from "%ASSAY_STAGE%".
+    >&2 echo Java cannot read a path with characters outside the system's code page. If this
+    >&2 echo path or the JDK's has any, move that folder to a place such as C:\labs.
+)
+exit /b 1
 
 rem Installs Temurin 25. It is unpacked where the search does not look, and appears with one rename.
 :install_jdk

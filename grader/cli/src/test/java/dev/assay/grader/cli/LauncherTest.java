@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -252,16 +253,63 @@ class LauncherTest {
         assertFalse(run.output().contains("dev.assay.grader.cli.Assay"), run.output());
     }
 
-    @Test
-    void clearsTheLockOfABuilderThatDied() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"true", "mkdir building", "mkdir building && touch building/$$", "ln -s $$ building"})
+    void buildsWithoutSymbolicLinksWhateverADeadBuilderLeft(String deadBuilder) throws Exception {
         Files.delete(built);
-        Files.createDirectories(checkout.resolve("target"));
-        Process dead = new ProcessBuilder("true").start();
-        dead.waitFor();
-        Files.createSymbolicLink(checkout.resolve("target/building"), Path.of(String.valueOf(dead.pid())));
+        Path target = Files.createDirectories(checkout.resolve("target"));
+        assertEquals(0, new ProcessBuilder("sh", "-c", deadBuilder).directory(target.toFile()).start().waitFor());
+        stub("ln", "kill $PPID");
+        stub("sleep", "");
         Run run = start(checkout.resolve("assay"), Map.of("ASSAY_JAVA_HOME", jdk25.toString()));
         assertEquals(0, run.exitCode(), run.output());
-        assertTrue(Files.exists(checkout.resolve("maven-calls")));
+        assertEquals(1, builds().size());
+    }
+
+    @Test
+    void waitsForALiveBuilderAndUsesItsResult() throws Exception {
+        Files.delete(built);
+        Path lock = Files.createDirectories(checkout.resolve("target/building"));
+        Files.createFile(lock.resolve(String.valueOf(ProcessHandle.current().pid())));
+        stub("sleep", "touch '%s'; rm -r '%s'".formatted(built, lock));
+        Run run = start(checkout.resolve("assay"), Map.of("ASSAY_JAVA_HOME", jdk25.toString()));
+        assertEquals(0, run.exitCode(), run.output());
+        assertTrue(run.output().startsWith("assay: waiting for process"), run.output());
+        assertFalse(Files.exists(checkout.resolve("maven-calls")));
+    }
+
+    @Test
+    void givesUpIfTheLockCannotBeCreated() throws Exception {
+        Files.delete(built);
+        stub("mkdir", "[ \"$1\" = -p ]");
+        stub("sleep", "");
+        Run run = start(checkout.resolve("assay"), Map.of("ASSAY_JAVA_HOME", jdk25.toString()));
+        assertEquals(4, run.exitCode());
+        assertTrue(run.output().contains("cannot create"), run.output());
+    }
+
+    @ParameterizedTest
+    @EnabledOnOs(OS.LINUX)
+    @CsvSource({"sh assay, 80, 80", "bash assay < /dev/null, 57, 57", "sh assay, 0, ''", "sh assay | cat, 80, ''"})
+    void passesOnTheWidthOfAPseudoTerminal(String command, int columns, String expected) throws Exception {
+        Run run = start(Path.of("script"), Map.of("ASSAY_JAVA_HOME", jdk25.toString(), "SHELL", "/bin/sh"),
+                "-qc", "cd 'a checkout'; stty rows 24 cols %d; %s".formatted(columns, command), "/dev/null");
+        assertTrue(run.output().lines().anyMatch(("-Dassay.columns=" + expected)::equals), run.output());
+    }
+
+    @Test
+    void asksForCurlIfWgetIsThatOfBusyBox() throws Exception {
+        Path bin = stub("wget", "echo unrecognized option >&2; exit 1").getParent();
+        stub("uname", "echo Darwin");
+        Run run = start(checkout.resolve("assay"), Map.of("PATH", bin.toString(), "HOME", folder.toString()), "install-jdk");
+        assertEquals(4, run.exitCode());
+        assertTrue(run.output().endsWith("Install curl.\n"), run.output());
+    }
+
+    private Path stub(String program, String text) throws IOException {
+        Path file = Files.createDirectories(folder.resolve("maven bin")).resolve(program);
+        script(file, text);
+        return file;
     }
 
     /** A JDK whose java prints the name of its folder and its arguments, a line each, and exits with $EXIT. */

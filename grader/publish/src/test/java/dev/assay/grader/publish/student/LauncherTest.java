@@ -77,6 +77,20 @@ class LauncherTest {
                 List.of("dev.assay.grader.cli.Assay", "check", "a b"), words.subList(words.size() - 3, words.size()));
         assertEquals(jdk + "\n", run(project, jdk, "--print-jdk"));
 
+        // Git Bash.
+        script(jdk.resolve("bin/uname"), "#!/bin/sh\necho MINGW64_NT-10.0\n");
+        script(jdk.resolve("bin/cygpath"), "#!/bin/sh\n[ \"$1\" = -m ] && echo \"C:$2\"\n");
+        Files.createDirectories(project.resolve(".assay/box"));
+        Path cache = folder.resolve(".cache/assay/@program.id@");
+        Path aot = Files.createFile(cache.resolve("grader-1.aot"));
+        words = run(project, jdk, "check").lines().toList();
+        assertEquals(
+                List.of("-XX:AOTCache=C:" + aot, "-Dassay.home=C:" + project.toRealPath().resolve(".assay"),
+                        "-Dassay.cache=C:" + cache, "-Dassay.name=./assay", "-Dassay.jars=C:" + cache + "/jars",
+                        "C:" + cache + "/jars/lib/*"),
+                words.stream().filter(word -> word.contains("/")).toList());
+        assertTrue(words.contains("-Dassay.shell=sh"), words.toString());
+
         Files.createFile(project.resolve(".assay/updating"));
         assertEquals("assay: an update was interrupted. Run the same update command again.\n", run(project, jdk, "check"));
         assertTrue(run(project, jdk, "update", "new.zip").endsWith("Assay\nupdate\nnew.zip\n"));
@@ -91,6 +105,7 @@ class LauncherTest {
         ProcessBuilder shell = new ProcessBuilder("./assay").directory(project.toFile()).redirectErrorStream(true);
         shell.command().addAll(List.of(arguments));
         shell.environment().remove("XDG_CACHE_HOME");
+        shell.environment().put("PATH", jdk.resolve("bin") + ":" + System.getenv("PATH"));
         shell.environment().put("HOME", folder.toString());
         shell.environment().put("ASSAY_JAVA_HOME", jdk.toString());
         Process process = shell.start();

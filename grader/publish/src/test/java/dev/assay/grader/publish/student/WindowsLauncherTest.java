@@ -155,6 +155,7 @@ class WindowsLauncherTest {
         assertStarts("jdk 25", "anywhere on PATH", "check", "a b", "--out=x");
         List<String> lines = linesOf("anywhere on PATH");
         String home = windows(folder) + "\\a project (1) & co\\.assay";
+        assertTrue(lines.contains("-Dassay.shell=cmd"), lines.toString());
         assertTrue(lines.contains("-Dassay.home=" + home), lines.toString());
         assertTrue(lines.contains("-Dassay.name=.\\assay.cmd"), lines.toString());
     }
