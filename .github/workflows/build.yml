@@ -25,12 +25,12 @@ jobs:
           - long
           - generated labs
     steps:
-      - uses: actions/checkout@v7
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
           # .ci/style needs the history.
           fetch-depth: 0
-      - uses: actions/setup-java@v6
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
           java-version: 25
@@ -43,7 +43,7 @@ jobs:
         if: ${{ !cancelled() && hashFiles('target/ci/times') != '' }}
         run: sed 's/^/    /' target/ci/times >> "$GITHUB_STEP_SUMMARY"
       - if: failure()
-        uses: actions/upload-artifact@v7
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: test-reports-${{ strategy.job-index }}
           path: '**/target/*-reports/'

@@ -45,10 +45,10 @@ jobs:
       LAB: ${{ inputs.lab }}
       ASSAY_LABS: ${{ inputs.packs }}
     steps:
-      - uses: actions/checkout@v7
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v6
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
           java-version: 25
@@ -67,7 +67,7 @@ jobs:
       # Student code runs in here, so no secret is in its environment.
       - name: Grade them
         run: .github/grade-submissions "$LAB" "$RUNNER_TEMP/submissions" results "$RUNNER_TEMP/course.key"
-      - uses: actions/upload-artifact@v7
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:
           name: grades-${{ inputs.lab }}

@@ -33,16 +33,16 @@ jobs:
       LAB: ${{ inputs.lab }}
       XDG_CACHE_HOME: ${{ github.workspace }}/.cache
     steps:
-      - uses: actions/checkout@v7
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v6
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         id: java
         with:
           distribution: temurin
           java-version: 25
       # Start-up caches. GitHub restores only what this repository has saved.
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         id: cache
         continue-on-error: true
         with:
@@ -62,7 +62,7 @@ jobs:
             exit "$status"
           }
           jq -e 'all(.tests[]; .status == "passed")' assay-out/score.json > /dev/null
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' && hashFiles('.cache/assay/*/javac-*.aot') != '' }}
         continue-on-error: true
         with:
@@ -70,7 +70,7 @@ jobs:
             .cache/assay/*/*
             !.cache/assay/*/drafts
           key: ${{ steps.cache.outputs.cache-primary-key }}
-      - uses: actions/upload-artifact@v7
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:
           name: report

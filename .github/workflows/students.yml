@@ -1,5 +1,4 @@
-# What a student gets, tried as a student would on three systems: unpack it and type ./assay check. The untouched skeleton
-# must fail its tests, which is exit code 1 and a count of them; Java ends with 1 too when it does not find the program.
+# Tries a student's project and the installed program on three systems, in each of their shells.
 name: students
 
 on:
@@ -18,20 +17,23 @@ jobs:
   publish:
     runs-on: ubuntu-latest
     timeout-minutes: 15
+    outputs:
+      java: ${{ steps.java.outputs.version }}
     steps:
-      - uses: actions/checkout@v7
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v6
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        id: java
         with:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: ./assay publish students raft-election --out handed-out
-      - uses: actions/upload-artifact@v7
+      - run: .github/try-desktop prepare handed-out
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: handed-out
-          path: handed-out/raft-election.zip
+          path: handed-out
 
   check:
     needs: publish
@@ -39,34 +41,22 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
+        shell: [bash]
+        include:
+          - { os: windows-latest, shell: cmd }
+          - { os: windows-latest, shell: pwsh }
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 10
+    timeout-minutes: 20
     steps:
-      - uses: actions/setup-java@v6
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: 25
-      - uses: actions/download-artifact@v8
+          # score.json records the JDK build.
+          java-version: ${{ needs.publish.outputs.java }}
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: handed-out
-      - name: Unpack
-        shell: bash
-        run: unzip -q raft-election.zip
-      - name: Check on Linux and macOS
-        if: runner.os != 'Windows'
-        working-directory: raft-election
-        run: |
-          status=0
-          ./assay check > told || status=$?
-          cat told
-          [ "$status" = 1 ]
-          grep -q '0 of 19 passed' told
-      - name: Check on Windows
-        if: runner.os == 'Windows'
-        working-directory: raft-election
-        shell: pwsh
-        run: |
-          $told = .\assay.cmd check | Out-String
-          $told
-          if ($LASTEXITCODE -ne 1 -or $told -notmatch '0 of 19 passed') { exit 1 }
-          exit 0
+      - shell: bash
+        env:
+          STUDENT_SHELL: ${{ matrix.shell }}
+        run: bash try-desktop "$STUDENT_SHELL"

@@ -63,7 +63,7 @@ runs:
         LAB: ${{ inputs.lab }}
         PACK: ${{ inputs.labs }}
       run: bash "$GITHUB_ACTION_PATH/install"
-    - uses: actions/cache/restore@v5
+    - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       if: steps.install.outputs.cache != ''
       continue-on-error: true
       with:
@@ -71,6 +71,14 @@ runs:
           ${{ steps.install.outputs.cache }}/*
           !${{ steps.install.outputs.cache }}/drafts
         key: ${{ steps.install.outputs.key }}
+    # The runner gives this variable to JavaScript actions, but not to shell steps.
+    - id: cache-mode
+      uses: actions/github-script@ed597411d8f924073f98dfc5c65a23a2325f34cd # v8.0.0
+      if: steps.install.outputs.cache != ''
+      continue-on-error: true
+      with:
+        script: return process.env.ACTIONS_CACHE_MODE ?? ''
+        result-encoding: string
     - id: grade
       shell: bash
       env:
@@ -81,9 +89,10 @@ runs:
         PUBLIC: ${{ inputs.public }}
         REQUIRE_ALL_TESTS: ${{ inputs.require-all-tests }}
         FAIL_UNDER: ${{ inputs.fail-under }}
+        CACHE_MODE: ${{ steps.cache-mode.outputs.result }}
         CACHE_FOLDER: ${{ steps.install.outputs.cache }}
       run: bash "$GITHUB_ACTION_PATH/grade"
-    - uses: actions/cache/save@v5
+    - uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       if: always() && steps.grade.outputs.filled == 'true'
       continue-on-error: true
       with:

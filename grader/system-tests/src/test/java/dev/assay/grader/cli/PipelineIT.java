@@ -275,6 +275,9 @@ class PipelineIT {
         List<Map<String, Object>> steps = at(action, "runs", "steps");
         Run last = null;
         for (Map<String, Object> step : steps) {
+            if (Objects.equals(step.get("id"), "cache-mode")) {
+                continue;
+            }
             if (step.containsKey("uses")) {
                 assertTrue(evaluate(at(step, "with", "path"), context)
                         .matches("(.*/assay-\\w{16}/cache)/\\*\n!\\1/drafts\n"));

@@ -18,16 +18,16 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 130
     steps:
-      - uses: actions/checkout@v7
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v6
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         id: java
         with:
           distribution: temurin
           java-version: 25
       # Start-up caches. GitHub restores only what this repository has saved.
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         id: cache
         continue-on-error: true
         with:
@@ -64,7 +64,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           ASSAY_STORE: ${{ secrets.ASSAY_STORE }}
         run: sh database push
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' && hashFiles('assay/cache/javac-*.aot') != '' }}
         continue-on-error: true
         with:
