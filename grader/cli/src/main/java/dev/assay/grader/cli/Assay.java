@@ -19,6 +19,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -79,14 +80,23 @@ public final class Assay {
     /** Runs one command and returns its exit code. */
     static int run(String[] arguments, CompilerPool compilers) {
         FixedDefaults.set();
-        Terminal terminal = Terminal.ofThisProcess();
+        String command = arguments.length == 0 ? "" : arguments[0];
+        // The other commands may print tables or data, whose lines must stay whole.
+        boolean printsProse = Set.of("check", "stress", "replay", "grade").contains(command);
+        Terminal terminal = printsProse ? Terminal.ofThisProcess().wrapping() : Terminal.ofThisProcess();
         // OpenJ9 silently ignores the options that make a test process deterministic.
         if (System.getProperty("java.vm.name").contains("J9")) {
             terminal.say("results are not reproducible on OpenJ9; set ASSAY_JAVA_HOME to a JDK 25 with HotSpot, such as"
                     + " Temurin");
             return ExitCode.TROUBLE;
         }
-        CommandLine all = ofThisProcess(terminal, compilers, arguments.length == 0 ? "" : arguments[0]);
+        // java.exe replaces such characters with question marks, which no Windows path may contain.
+        if (System.getProperty("os.name").startsWith("Windows") && System.getProperty("assay.cache", "").contains("?")) {
+            terminal.say("the cache's path has characters outside the system's code page, which Java cannot read. In this"
+                    + " window, set LOCALAPPDATA (in Git Bash, XDG_CACHE_HOME) to a folder such as C:/labs/cache");
+            return ExitCode.TROUBLE;
+        }
+        CommandLine all = ofThisProcess(terminal, compilers, command);
         int exitCode = all.execute(arguments);
         // A PrintStream hides failed writes until it is asked.
         if (terminal.out().checkError() && exitCode == ExitCode.HOLDS) {
@@ -139,7 +149,7 @@ public final class Assay {
                 .setUsageHelpAutoWidth(false)
                 .setUsageHelpWidth(100)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setParameterExceptionHandler(Assay::explainUsage)
+                .setParameterExceptionHandler((wrong, arguments) -> explainUsage(wrong, arguments, terminal.err()))
                 .setExecutionExceptionHandler((trouble, command, arguments) -> explain(trouble, terminal));
     }
 
@@ -158,14 +168,13 @@ public final class Assay {
     }
 
     /** A line that says what is wrong, near names if there are any, and where to read on: not the whole help. */
-    private static int explainUsage(ParameterException wrong, String[] arguments) {
+    private static int explainUsage(ParameterException wrong, String[] arguments, PrintStream err) {
         CommandLine command = wrong.getCommandLine();
-        PrintWriter err = command.getErr();
         err.println("assay: " + withoutUrls(wrong.getMessage(), arguments));
         if (wrong.getCause() instanceof UserFacingException) {
             return ExitCode.USAGE; // The message has the remedy, and the help does not.
         }
-        UnmatchedArgumentException.printSuggestions(wrong, err);
+        UnmatchedArgumentException.printSuggestions(wrong, command.getErr());
         String words = command.getCommandSpec().qualifiedName();
         err.println("See: " + Terminal.program() + words.substring(command.getCommandSpec().root().name().length())
                 + " --help");

@@ -8,7 +8,7 @@ public final class Cells {
     private Cells() {}
 
     /** How many cells a text fills. Combining marks fill none, characters of East Asian scripts and pictures two. */
-    static int width(String text) {
+    public static int width(String text) {
         return text.codePoints().map(Cells::width).sum();
     }
 

@@ -14,8 +14,8 @@ import java.util.function.LongSupplier;
  * Where nobody watches, nothing is printed; with {@code --verbose} a line a step, anywhere.
  */
 public final class ProgressLine {
-    /** Terminals are at least this wide; a longer line would wrap and could not be overwritten. */
-    private static final int WIDTH = 79;
+    private static final int MIN_WIDTH = 20;
+    private static final int MAX_WIDTH = 79;
 
     private static final long LEAST_SECONDS_SHOWN = 2;
 
@@ -62,7 +62,8 @@ public final class ProgressLine {
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - sinceNanos);
         String time = seconds < LEAST_SECONDS_SHOWN ? "" : "  %d s".formatted(seconds);
         String end = terminal.ellipsis();
-        int most = WIDTH - time.length();
+        // A line that wraps cannot be overwritten.
+        int most = Math.clamp(terminal.columns() - 1L, MIN_WIDTH, MAX_WIDTH) - time.length();
         String cut = shown.length() <= most ? shown : shown.substring(0, most - end.length()) + end;
         terminal.err().print("\r\033[K" + cut + time);
         terminal.err().flush();

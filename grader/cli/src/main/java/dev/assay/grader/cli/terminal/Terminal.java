@@ -75,6 +75,13 @@ public record Terminal(PrintStream out, PrintStream err, boolean colour, int col
         }
     }
 
+    /** The same terminal with long lines broken to fit its window. Files and pipes get their lines unchanged. */
+    public Terminal wrapping() {
+        Watched watched = Watched.now();
+        PrintStream messages = watched.err() ? new WrappingStream(err, columns) : err;
+        return watched.out() ? new Terminal(new WrappingStream(out, columns), messages, colour, columns, live) : this;
+    }
+
     /** Says something on standard error, on a line of its own or several; no build system obeys any of it. */
     public void say(String text) {
         err.println("assay: " + WorkflowCommands.inert(text));
@@ -83,10 +90,11 @@ public record Terminal(PrintStream out, PrintStream err, boolean colour, int col
 
     /** Prints workflow commands on standard output; this is the only way to get one into a build's log. */
     public void printWorkflowCommands(String lines) {
-        if (out instanceof LogStream log) {
+        PrintStream unwrapped = out instanceof WrappingStream wrapping ? wrapping.target : out;
+        if (unwrapped instanceof LogStream log) {
             log.printCommands(lines);
         } else {
-            out.print(lines);
+            unwrapped.print(lines);
         }
     }
 
