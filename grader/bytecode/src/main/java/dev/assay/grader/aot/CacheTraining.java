@@ -1,5 +1,6 @@
 package dev.assay.grader.aot;
 
+import dev.assay.grader.io.ChildEnvironment;
 import dev.assay.grader.io.Folders;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -8,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -92,11 +92,7 @@ final class CacheTraining {
         ProcessBuilder java = new ProcessBuilder(command)
                 .directory(scratch.toFile())
                 .redirectError(ProcessBuilder.Redirect.appendTo(errors(scratch).toFile()));
-        // Windows cannot start a process without the first. The second decides which caches a trained grader uses.
-        java.environment().keySet().retainAll(Set.of("SystemRoot", "CI"));
-        // In the locale C, which is what remains, Java cannot open files whose names are not ASCII.
-        java.environment().put("LC_ALL", "C.UTF-8");
-        return java.start();
+        return ChildEnvironment.JVM.applyTo(java).start();
     }
 
     private static void finish(Process process, Path scratch, int patienceSeconds) throws IOException, Failed {

@@ -1,5 +1,6 @@
 package dev.assay.grader.intake;
 
+import dev.assay.grader.io.ChildEnvironment;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -235,9 +235,7 @@ final class GitRepository implements AutoCloseable {
                         "cat-file",
                         "--batch")
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
-        Map<String, String> environment = git.environment();
-        environment.keySet().retainAll(Set.of("PATH", "Path", "SystemRoot"));
-        environment.putAll(Map.of(
+        ChildEnvironment.TOOL.applyTo(git).environment().putAll(Map.of(
                 "GIT_CONFIG_NOSYSTEM", "1",
                 "GIT_CONFIG_GLOBAL", nowhere,
                 "GIT_ATTR_NOSYSTEM", "1",

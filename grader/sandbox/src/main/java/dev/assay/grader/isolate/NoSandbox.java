@@ -1,5 +1,6 @@
 package dev.assay.grader.isolate;
 
+import dev.assay.grader.io.ChildEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -13,9 +14,6 @@ import java.util.Set;
  * @param reason why there are none
  */
 record NoSandbox(Path folder, String reason) implements SandboxPlatform {
-    /** Windows cannot start a process without this one. */
-    private static final Set<String> NEEDED = Set.of("SystemRoot");
-
     @Override
     public Map<SandboxLayer, SandboxStatus.Wall> ruledOut(List<Path> readable) {
         Map<SandboxLayer, SandboxStatus.Wall> all = new EnumMap<>(SandboxLayer.class);
@@ -29,7 +27,6 @@ record NoSandbox(Path folder, String reason) implements SandboxPlatform {
     public Process start(Set<SandboxLayer> layers, List<String> command, List<Path> readable, ProcessLimits limits)
             throws IOException {
         ProcessBuilder java = new ProcessBuilder(command).directory(folder.toFile());
-        java.environment().keySet().retainAll(NEEDED);
-        return java.start();
+        return ChildEnvironment.TESTS.applyTo(java).start();
     }
 }

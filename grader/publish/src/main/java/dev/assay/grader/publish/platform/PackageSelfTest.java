@@ -3,6 +3,7 @@ package dev.assay.grader.publish.platform;
 import dev.assay.grader.Grader;
 import dev.assay.grader.UserFacingException;
 import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.io.ChildEnvironment;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -151,7 +151,7 @@ public final class PackageSelfTest {
                 .directory(scratch.toFile())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(log.toFile());
-        builder.environment().keySet().retainAll(Set.of("PATH", "TMPDIR"));
+        ChildEnvironment.TOOL.applyTo(builder);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("ASSAY_ONCE", "yes");
         Process process = builder.start();
