@@ -1,5 +1,6 @@
 package dev.assay.labs.shards.testbed;
 
+import dev.assay.simulator.Lease;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.PortCall;
@@ -22,13 +23,13 @@ public final class Participant<T> {
     private final Instance process;
     private final T role;
     private final Deque<PlannedFault> planned = new ArrayDeque<>();
-    private boolean hasDied;
+    private final Lease firstLife;
 
     Participant(ShardedSystem system, Instance process, T role) {
         this.system = system;
         this.process = process;
         this.role = role;
-        process.whenDead(() -> hasDied = true);
+        firstLife = process.lease();
     }
 
     /** Begins something now. It runs when time passes. */
@@ -87,7 +88,7 @@ public final class Participant<T> {
 
     /** Whether it is alive, has nothing to do, and has no planned fault left. */
     public boolean isAvailable() {
-        return !hasDied && process.isIdle() && planned.isEmpty();
+        return !firstLife.isOver() && process.isIdle() && planned.isEmpty();
     }
 
     /** Drops the planned faults that have not been injected. */
