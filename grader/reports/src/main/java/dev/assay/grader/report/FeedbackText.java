@@ -33,6 +33,16 @@ public final class FeedbackText {
      * @param page what the file with the whole report is called
      */
     public static String of(Scorecard card, List<String> remarks, Optional<FinalGrade> grade, String page) {
+        return render(card, remarks, grade, Optional.of(page));
+    }
+
+    /** Like {@link #of}, for a student who receives neither the report nor traces. */
+    public static String withoutAttachments(Scorecard card, List<String> remarks, Optional<FinalGrade> grade) {
+        List<TestScore> tests = card.tests().stream().map(test -> test.isHidden() ? test.withoutTrace() : test).toList();
+        return render(card.withTests(tests), remarks, grade, Optional.empty());
+    }
+
+    private static String render(Scorecard card, List<String> remarks, Optional<FinalGrade> grade, Optional<String> page) {
         FeedbackText feedback = new FeedbackText(card);
         String title = Sentences.line(card.lab().title());
         if (!remarks.isEmpty()) {
@@ -52,7 +62,7 @@ public final class FeedbackText {
         return String.join("\n", lines) + "\n";
     }
 
-    private void write(String page) {
+    private void write(Optional<String> page) {
         if (card.status() == Scorecard.Status.GRADED) {
             paragraph(Sentences.passed(card) + Advice.aboutPoints(card).map(" "::concat).orElse(""));
         }
@@ -70,11 +80,13 @@ public final class FeedbackText {
                 paragraph(work.advice());
             }
         });
-        line("");
-        paragraph("Open " + page + " in a browser for the full report.");
+        page.ifPresent(name -> {
+            line("");
+            paragraph("Open " + name + " in a browser for the full report.");
+        });
     }
 
-    private void ungradable(String page) {
+    private void ungradable(Optional<String> page) {
         List<Finding> errors =
                 Finding.of(card).stream().filter(one -> one.level() == Finding.Level.ERROR).toList();
         line("");
@@ -88,10 +100,12 @@ public final class FeedbackText {
         line("");
         paragraph("To check that your project can be graded, run this in its folder:");
         indented("./assay check");
-        line("");
-        paragraph(errors.size() > MOST_FINDINGS
-                ? "%s lists %d more; open it in a browser.".formatted(page, errors.size() - MOST_FINDINGS)
-                : "Open " + page + " in a browser to see the source lines.");
+        page.ifPresent(name -> {
+            line("");
+            paragraph(errors.size() > MOST_FINDINGS
+                    ? "%s lists %d more; open it in a browser.".formatted(name, errors.size() - MOST_FINDINGS)
+                    : "Open " + name + " in a browser to see the source lines.");
+        });
     }
 
     private void first(TestScore first, List<TestScore> failed) {

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 /**
  * Decides whether the counts for doubling sizes exceed a bound. A correct solution may have any constant factor, a fixed
  * overhead, a threshold at which it changes its method, or costs that jump when it resizes. So only growth that is both
- * large and sustained counts. The thresholds are empirical; docs/performance.md has the survey.
+ * large and sustained counts. The thresholds are empirical.
  */
 final class GrowthCurve {
     /** When n quadruples, an extra factor of n grows by 3 to 4, and the phase of a resizing by at most about 2. */

@@ -8,7 +8,6 @@ import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.score.Audience;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +79,6 @@ public record ClassFeedback(
     }
 
     private static UploadPackages.Parcel parcel(StudentFeedback feedback) {
-        byte[] text = feedback.files().items().get(StudentFeedback.TEXT).bytes();
-        return new UploadPackages.Parcel(feedback.files(), new String(text, StandardCharsets.UTF_8));
+        return new UploadPackages.Parcel(feedback.files(), feedback.standaloneText());
     }
 }

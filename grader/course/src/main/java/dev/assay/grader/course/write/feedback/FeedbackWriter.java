@@ -46,7 +46,7 @@ final class FeedbackWriter {
     private StudentFeedback withoutReport(Mark mark) {
         GradeExplanation explanation = GradeExplanation.of(mark);
         String text = FeedbackText.ofGrade(mark.lab().titleOf(mark.labId(), lab), explanation.sentences(), explanation.grade());
-        return new StudentFeedback(mark.student(), text, new Bundle().add(StudentFeedback.TEXT, text));
+        return new StudentFeedback(mark.student(), text, text, new Bundle().add(StudentFeedback.TEXT, text));
     }
 
     /** The same without the student's final grade and remarks, for a file that a whole group reads. */
@@ -68,7 +68,8 @@ final class FeedbackWriter {
                     .add(StudentFeedback.PAGE, HtmlReport.bytes(card, sources, traces, explanation.sentences(), explanation.grade()));
             card.tests().forEach(test -> test.trace().ifPresent(
                     path -> files.add(path, TraceJson.bytes(traces.get(test.id())))));
-            return new StudentFeedback(mark.student(), text, files);
+            String standalone = FeedbackText.withoutAttachments(card, explanation.sentences(), explanation.grade());
+            return new StudentFeedback(mark.student(), text, standalone, files);
         });
     }
 

@@ -7,9 +7,10 @@ import dev.assay.grader.publish.Bundle;
  * What one student gets back.
  *
  * @param text the short text, which is among the files too
+ * @param standaloneText the same without references to the other files
  * @param files all files, by their paths: the text, the report, recordings of failures
  */
-record StudentFeedback(Student student, String text, Bundle files) {
+record StudentFeedback(Student student, String text, String standaloneText, Bundle files) {
     /** The name of the short text. */
     static final String TEXT = "feedback.txt";
     /** The name of the report. */

@@ -263,7 +263,9 @@ class ClassFeedbackTest {
         assertEquals(
                 List.of("feedback.txt", "report.html"),
                 List.copyOf(unzipped(files.get("leeann_LATE_12_901_my_raft-1.zip")).keySet()));
-        assertTrue(new String(files.get("bergbo_13_902_Solution.java"), StandardCharsets.UTF_8).startsWith("Raft: 100"));
+        String summary = new String(files.get("bergbo_13_902_Solution.java"), StandardCharsets.UTF_8);
+        assertTrue(summary.startsWith("Raft: 100"), summary);
+        assertFalse(summary.contains("report.html"), summary);
     }
 
     /** By is_valid_filename_for_import in Moodle's importziplib.php: name, number, type and name of a plugin. */
