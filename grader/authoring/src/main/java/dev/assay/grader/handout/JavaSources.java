@@ -3,11 +3,13 @@ package dev.assay.grader.handout;
 import com.sun.source.doctree.DocCommentTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
+import dev.assay.grader.io.JavaLexer;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -118,7 +120,9 @@ public final class JavaSources {
         }
         String text = type.text().substring(start, end);
         if (!(declaration instanceof VariableTree)) {
-            text = text.replaceAll("(?s)/\\*.*?\\*/|//[^\n]*|@(?!interface)[\\w.]+(\\([^)]*\\))?", "")
+            boolean hasDefault = declaration instanceof MethodTree method && method.getDefaultValue() != null;
+            text = JavaLexer.replace(text, _ -> "", literal -> hasDefault ? literal.text() : "")
+                    .replaceAll("@(?!interface)[\\w.]+(\\([^)]*\\))?", "")
                     .replaceFirst("(?s)\\{.*", "");
         }
         return text.replaceAll("(?<=\\()\\s*\n\\s*|;$", "")

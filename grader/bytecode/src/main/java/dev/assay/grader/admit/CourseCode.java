@@ -2,6 +2,7 @@ package dev.assay.grader.admit;
 
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.intake.SourceOutline;
+import dev.assay.grader.io.JavaLexer;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestLibraries;
@@ -15,11 +16,11 @@ import java.lang.classfile.MethodModel;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The code that a JUnit lab gives to students: its libraries and supplied sources. Names are internal names. */
@@ -143,8 +144,7 @@ final class CourseCode {
             if (!compiled.isGiven(name) || !setup.supplied().contains(path)) {
                 return;
             }
-            Set<String> words = new HashSet<>();
-            SourceOutline.tokens(givenSources.get(path), words::add);
+            Set<String> words = JavaLexer.words(givenSources.get(path)).collect(Collectors.toSet());
             ClassReferences.of(bytes).stream()
                     .map(ClassNameForms::binary)
                     .filter(used -> compiled.bytes().containsKey(used)

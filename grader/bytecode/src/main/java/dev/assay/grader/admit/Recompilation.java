@@ -1,6 +1,6 @@
 package dev.assay.grader.admit;
 
-import dev.assay.grader.intake.SourceOutline;
+import dev.assay.grader.io.JavaLexer;
 import dev.assay.grader.junit.ClassReferences;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.Opcode;
@@ -20,8 +20,7 @@ import java.util.Set;
 record Recompilation(String source, Map<String, byte[]> before, Map<String, byte[]> after) {
     /** Whether no name in the source has come to mean something of the submission, whose classes are given. */
     boolean meansTheSame(Set<String> submission) {
-        Set<String> words = new HashSet<>();
-        SourceOutline.tokens(source, words::add);
+        Set<String> words = new HashSet<>(JavaLexer.words(source).toList());
         Set<String> newlyNamed = named(after);
         newlyNamed.removeAll(named(before));
         newlyNamed.retainAll(submission);

@@ -1,5 +1,7 @@
 package dev.assay.grader.compile;
 
+import dev.assay.grader.io.JavaLexer;
+import dev.assay.grader.io.JavaLexer.Token;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -20,65 +22,41 @@ final class Braces {
      */
     static String flaw(String text) {
         Deque<Open> open = new ArrayDeque<>();
-        int line = 1;
-        int lineStart = 0;
+        int[] indents = text.lines().mapToInt(Braces::indent).toArray();
         int statementIndent = -1;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '\n') {
-                line++;
-                lineStart = i + 1;
-                continue;
-            }
-            if (Character.isWhitespace(c)) {
-                continue;
-            }
-            int end = Nesting.endOfTextAt(text, i);
-            if (end > i) {
-                for (; i < end; i++) {
-                    if (text.charAt(i) == '\n') {
-                        line++;
-                        lineStart = i + 1;
-                    }
-                }
-                continue;
-            }
-            int indent = indent(text, lineStart);
+        Token previous = null;
+        for (Token token : (Iterable<Token>) JavaLexer.tokens(text)::iterator) {
+            int line = token.line();
+            int indent = indents[line - 1];
+            char c = token.decoded().charAt(0);
             if (c == '}') {
-                boolean isFirst = text.substring(lineStart, i).isBlank();
                 if (open.isEmpty()) {
                     return "the } in line %d has no matching {".formatted(line);
                 }
                 Open partner = open.pop();
+                boolean isFirst = previous.line() < line && previous.text().isBlank();
                 if (isFirst && indent != partner.lineIndent() && indent != partner.statementIndent()) {
                     return indent > partner.statementIndent()
                             ? "the } in line %d seems to have no matching {".formatted(line)
                             : "the { in line %d seems to have no matching }".formatted(partner.line());
                 }
                 statementIndent = -1;
-            } else {
+            } else if (token.isCode() && token.kind() != JavaLexer.Kind.LITERAL) {
                 statementIndent = statementIndent < 0 ? indent : statementIndent;
                 if (c == '{') {
                     open.push(new Open(line, indent, statementIndent));
                 }
-                if (c == '{' || c == ';') {
-                    statementIndent = -1;
-                }
+                statementIndent = c == '{' || c == ';' ? -1 : statementIndent;
             }
+            previous = token;
         }
         return open.isEmpty() ? "" : "the { in line %d has no matching }".formatted(open.peek().line());
     }
 
-    private static int indent(String text, int lineStart) {
+    private static int indent(String line) {
         int columns = 0;
-        for (int i = lineStart; i < text.length(); i++) {
-            switch (text.charAt(i)) {
-                case ' ' -> columns++;
-                case '\t' -> columns += 4 - columns % 4;
-                default -> {
-                    return columns;
-                }
-            }
+        for (int i = 0; line.startsWith(" ", i) || line.startsWith("\t", i); i++) {
+            columns += line.charAt(i) == ' ' ? 1 : 4 - columns % 4;
         }
         return columns;
     }

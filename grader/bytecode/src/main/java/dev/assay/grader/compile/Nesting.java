@@ -4,6 +4,8 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
+import dev.assay.grader.io.JavaLexer;
+import dev.assay.grader.io.JavaLexer.Token;
 import java.util.OptionalInt;
 
 /**
@@ -28,53 +30,14 @@ final class Nesting {
      */
     static OptionalInt lineOfTooManyBrackets(String text) {
         int depth = 0;
-        int line = 1;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '\n' -> line++;
-                case '(', '[', '{' -> {
-                    if (++depth > MOST_BRACKETS) {
-                        return OptionalInt.of(line);
-                    }
-                }
-                case ')', ']', '}' -> depth = Math.max(0, depth - 1);
-                default -> {
-                    int end = endOfTextAt(text, i);
-                    for (; i < end; i++) {
-                        line += text.charAt(i) == '\n' ? 1 : 0;
-                    }
-                }
+        for (Token token : (Iterable<Token>) JavaLexer.tokens(text)::iterator) {
+            if ("([{".contains(token.decoded()) && ++depth > MOST_BRACKETS) {
+                return OptionalInt.of(token.line());
+            } else if (")]}".contains(token.decoded())) {
+                depth = Math.max(0, depth - 1);
             }
         }
         return OptionalInt.empty();
-    }
-
-    /** If a comment or a literal begins here, where its last character is; otherwise here. */
-    static int endOfTextAt(String text, int at) {
-        if (text.startsWith("//", at)) {
-            int end = text.indexOf('\n', at);
-            return end < 0 ? text.length() - 1 : end - 1;
-        }
-        if (text.startsWith("/*", at)) {
-            int end = text.indexOf("*/", at + 2);
-            return end < 0 ? text.length() - 1 : end + 1;
-        }
-        String quote = text.startsWith("\"\"\"", at) ? "\"\"\"" : text.substring(at, at + 1);
-        if (!quote.equals("'") && !quote.startsWith("\"")) {
-            return at;
-        }
-        for (int i = at + quote.length(); i < text.length(); i++) {
-            if (text.charAt(i) == '\\') {
-                i++;
-            } else if (text.startsWith(quote, i)) {
-                return i + quote.length() - 1;
-            } else if (text.charAt(i) == '\n' && quote.length() == 1) {
-                // Never closed: the compiler will say so.
-                return i - 1;
-            }
-        }
-        return text.length() - 1;
     }
 
     /**

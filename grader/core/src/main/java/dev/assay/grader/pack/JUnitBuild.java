@@ -4,7 +4,7 @@ import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SourceFile;
-import dev.assay.grader.intake.SourceOutline;
+import dev.assay.grader.io.JavaLexer;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestLibraries;
@@ -242,7 +242,7 @@ public record JUnitBuild(
     private static String neededClasses(TestJar tests, Map<String, byte[]> reference) {
         Set<String> words = new HashSet<>();
         for (String text : tests.sources().values()) {
-            SourceOutline.tokens(text, words::add);
+            JavaLexer.words(text).forEach(words::add);
             reference.keySet().stream()
                     .filter(name -> text.contains('"' + name + '"'))
                     .forEach(name -> words.add(name.replaceFirst(".*\\.", "")));

@@ -1,5 +1,6 @@
 package dev.assay.grader.stub;
 
+import dev.assay.grader.io.JavaLexer;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -13,8 +14,6 @@ import java.util.regex.Pattern;
  * @param statements the code of the body so far, without comments and literals
  */
 record MethodBody(String name, boolean returnsValue, String statements) {
-    private static final Pattern COMMENT_OR_LITERAL = Pattern.compile(
-            "//[^\\n]*|(?s:/\\*.*?\\*/|\"\"\".*?\"\"\")|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]++|\\\\.)++'");
     private static final Pattern ANNOTATION = Pattern.compile("@[\\w.]+(\\s*\\([^()]*\\))?");
     private static final Pattern HEADER =
             Pattern.compile("(?:^|(\\S+)\\s)\\s*(\\w+)\\s*\\([^()]*\\)\\s*(?:throws [\\w.,\\s]+)?$");
@@ -24,10 +23,12 @@ record MethodBody(String name, boolean returnsValue, String statements) {
 
     /** The method whose body a source text ends in; empty if it ends in a class body or in a nested block. */
     static Optional<MethodBody> atEndOf(String source) {
-        String code = ANNOTATION
-                .matcher(COMMENT_OR_LITERAL.matcher(source).replaceAll(" "))
-                .replaceAll(" ");
-        int open = unclosedBrace(code);
+        String code = JavaLexer.replace(source, _ -> " ", _ -> " ");
+        code = ANNOTATION.matcher(code).replaceAll(" ");
+        int open = code.length();
+        for (int depth = 1; depth > 0 && --open >= 0; ) {
+            depth += code.charAt(open) == '}' ? 1 : code.charAt(open) == '{' ? -1 : 0;
+        }
         if (open < 0) {
             return Optional.empty();
         }
@@ -49,17 +50,5 @@ record MethodBody(String name, boolean returnsValue, String statements) {
     /** Whether the last statement is a {@code return} or a {@code throw}, so that no other may follow. */
     boolean hasEnded() {
         return statements.matches("(?s)(.*[;}]\\s*)?(return|throw)\\b[^;]*;");
-    }
-
-    private static int unclosedBrace(String code) {
-        int depth = 0;
-        for (int i = code.length() - 1; i >= 0; i--) {
-            if (code.charAt(i) == '}') {
-                depth++;
-            } else if (code.charAt(i) == '{' && depth-- == 0) {
-                return i;
-            }
-        }
-        return -1;
     }
 }

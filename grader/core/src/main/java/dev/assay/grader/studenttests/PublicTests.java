@@ -1,29 +1,23 @@
 package dev.assay.grader.studenttests;
 
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.io.JavaLexer;
+import dev.assay.grader.io.JavaLexer.Token;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.junit.TestMethods;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Recognizes the lab's public test files among a student's, whatever their comments and white space. */
 final class PublicTests {
-    /** Comments, literals, words and single characters. Possessive, so that a long literal needs no deep stack. */
-    private static final Pattern TOKEN = Pattern.compile(
-            "//[^\\n]*+|/\\*.*?\\*/|\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]++|\\\\.)*+'"
-                    + "|\\p{javaJavaIdentifierPart}++|\\S",
-            Pattern.DOTALL);
-
     private final TestJar jar;
     private final Map<List<String>, String> pathsByTokens = new HashMap<>();
 
@@ -78,12 +72,6 @@ final class PublicTests {
     }
 
     private static List<String> tokens(String text) {
-        List<String> tokens = new ArrayList<>();
-        for (Matcher found = TOKEN.matcher(text); found.find(); ) {
-            if (!found.group().startsWith("//") && !found.group().startsWith("/*")) {
-                tokens.add(found.group());
-            }
-        }
-        return tokens;
+        return JavaLexer.tokens(text).filter(Token::isCode).map(Token::text).toList();
     }
 }

@@ -1,6 +1,7 @@
 package dev.assay.grader.intake;
 
 import dev.assay.grader.intake.Project.Source;
+import dev.assay.grader.io.JavaLexer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -99,12 +100,10 @@ final class SourceChoice {
         Set<String> used = new HashSet<>();
         project.sources().forEach(source -> foreignPackages.add(firstName(source)));
         for (Source source : ofLab) {
-            SourceSearch.peek(project.tree(), source.entry(), limits)
-                    .ifPresent(bytes -> SourceOutline.tokens(new String(bytes, StandardCharsets.UTF_8), token -> {
-                        if (foreignTypes.contains(token) || foreignPackages.contains(token)) {
-                            used.add(token);
-                        }
-                    }));
+            SourceSearch.peek(project.tree(), source.entry(), limits).stream()
+                    .flatMap(bytes -> JavaLexer.words(new String(bytes, StandardCharsets.UTF_8)))
+                    .filter(word -> foreignTypes.contains(word) || foreignPackages.contains(word))
+                    .forEach(used::add);
         }
         List<Source> kept = new ArrayList<>();
         Map<String, List<Source>> unusedByFolder = new TreeMap<>();

@@ -1,9 +1,9 @@
 package dev.assay.grader.intake;
 
+import dev.assay.grader.io.JavaLexer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -30,7 +30,7 @@ public record SourceOutline(String packageName, Set<String> types, int placehold
     /** Outlines the source at a path with slashes. A compact source file declares one class, which has the file's name. */
     public static SourceOutline of(String path, String text) {
         Declarations found = new Declarations();
-        tokens(text, found);
+        JavaLexer.words(text).forEach(found::accept);
         long placeholders = text.lines()
                 .map(String::strip)
                 .filter(line -> !line.startsWith("//")
@@ -50,42 +50,7 @@ public record SourceOutline(String packageName, Set<String> types, int placehold
                 .toList();
     }
 
-    /** Reports each word and each punctuation character outside comments and literals. */
-    public static void tokens(String text, Consumer<String> consumer) {
-        int at = 0;
-        while (at < text.length()) {
-            char c = text.charAt(at);
-            int end = at + 1;
-            if (text.startsWith("//", at)) {
-                while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {
-                    end++;
-                }
-            } else if (text.startsWith("/*", at)) {
-                int close = text.indexOf("*/", at + 2);
-                end = close < 0 ? text.length() : close + 2;
-            } else if (c == '"' || c == '\'') {
-                end = endOfLiteral(text, at, text.startsWith("\"\"\"", at) ? "\"\"\"" : String.valueOf(c));
-            } else if (!Character.isWhitespace(c) && c != '\uFEFF') {
-                while (Character.isJavaIdentifierPart(c)
-                        && end < text.length()
-                        && Character.isJavaIdentifierPart(text.charAt(end))) {
-                    end++;
-                }
-                consumer.accept(text.substring(at, end));
-            }
-            at = end;
-        }
-    }
-
-    private static int endOfLiteral(String text, int start, String quote) {
-        int at = start + quote.length();
-        while (at < text.length() && !text.startsWith(quote, at) && (quote.length() > 1 || text.charAt(at) != '\n')) {
-            at += text.charAt(at) == '\\' ? 2 : 1;
-        }
-        return at + quote.length();
-    }
-
-    private static final class Declarations implements Consumer<String> {
+    private static final class Declarations {
         private final StringBuilder packageName = new StringBuilder();
         private final Set<String> types = new HashSet<>();
         private String previous = "";
@@ -93,8 +58,7 @@ public record SourceOutline(String packageName, Set<String> types, int placehold
         private boolean hasMain;
         private int depth;
 
-        @Override
-        public void accept(String token) {
+        void accept(String token) {
             if (isInPackageName) {
                 // A name ends at its semicolon, or at the next word if the semicolon is missing.
                 isInPackageName = token.equals(".") || previous.equals(".") || previous.equals("package");
@@ -105,7 +69,7 @@ public record SourceOutline(String packageName, Set<String> types, int placehold
                 isInPackageName = packageName.isEmpty();
             } else if (depth == 0
                     && TYPE_KEYWORDS.contains(previous)
-                    && Character.isJavaIdentifierStart(token.charAt(0))
+                    && Character.isJavaIdentifierStart(token.codePointAt(0))
                     && types.size() < MAX_TYPES) {
                 types.add(token);
             }

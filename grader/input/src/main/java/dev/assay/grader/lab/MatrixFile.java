@@ -36,7 +36,7 @@ public final class MatrixFile {
     /** A folder of another lab that a pom compiles into its own lab. */
     private static final Pattern BORROWED = Pattern.compile("dir=\"\\$\\{project\\.basedir}/(\\.\\./[^\"]+)\"");
 
-    /** Javadoc and comments on lines of their own, which can be edited without minutes of recomputing. */
+    /** Comment lines, which can be edited without recomputing. Saved digests depend on exactly this pattern. */
     private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*(//.*|/\\*\\*(?s:.*?)\\*/)");
 
     /** How the file relates to the lab's sources. */

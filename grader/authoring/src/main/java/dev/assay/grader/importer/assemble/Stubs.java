@@ -19,7 +19,7 @@ import com.sun.source.tree.VariableTree;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
 import dev.assay.grader.compile.ParsedSource;
-import dev.assay.grader.intake.SourceOutline;
+import dev.assay.grader.io.JavaLexer;
 import dev.assay.grader.pack.JUnitSources.Source;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
@@ -210,13 +211,11 @@ final class Stubs {
 
     /** Where a member begins, with the comment before it. */
     private int startWithComment(Tree member) {
-        String before = text.substring(0, start(member)).stripTrailing();
-        while (before.endsWith("*/")
-                || before.substring(before.lastIndexOf('\n') + 1).strip().startsWith("//")) {
-            before = before.substring(0, before.endsWith("*/") ? before.lastIndexOf("/*") : before.lastIndexOf('\n'))
-                    .stripTrailing();
-        }
-        return before.length();
+        return JavaLexer.tokens(text.substring(0, start(member)))
+                .filter(token -> token.isCode() || token.text().startsWith("//"))
+                .reduce((last, next) -> next.isCode() || next.line() == last.line() ? next : last)
+                .map(JavaLexer.Token::end)
+                .orElse(0);
     }
 
     private boolean isRemoved(Tree member) {
@@ -311,8 +310,7 @@ final class Stubs {
 
     /** Annotations and the labels of a switch need the values of constants, such as {@code 2 * SIZE}. */
     private static boolean isConstant(VariableTree field) {
-        StringBuilder tokens = new StringBuilder();
-        SourceOutline.tokens(field.getInitializer().toString(), tokens::append);
+        String tokens = JavaLexer.words(field.getInitializer().toString()).collect(Collectors.joining());
         return (field.getType() instanceof PrimitiveTypeTree
                         || field.getType().toString().equals("String"))
                 && !CALL.matcher(tokens).find();
@@ -341,9 +339,7 @@ final class Stubs {
     }
 
     private static Set<String> words(String code) {
-        Set<String> words = new HashSet<>();
-        SourceOutline.tokens(code, words::add);
-        return words;
+        return JavaLexer.words(code).collect(Collectors.toSet());
     }
 
     private void replace(int start, int end, String replacement) {

@@ -5,6 +5,7 @@ import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import dev.assay.grader.compile.ParsedSource;
 import dev.assay.grader.importer.files.JavaFile;
+import dev.assay.grader.io.JavaLexer;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
 import java.util.List;
@@ -66,9 +67,10 @@ public record UnselectedTests(List<String> unselected, List<String> selected) {
             if (member instanceof MethodTree method
                     && !method.getModifiers().getFlags().contains(Modifier.STATIC)
                     && isOnlyUnselected(name, "#" + method.getName(), heirs)) {
-                String before = new String(text, 0, (int) parsed.positions().getStartPosition(parsed.unit(), method))
-                        .stripTrailing();
-                int start = before.endsWith("*/") ? before.lastIndexOf("/*") : before.length();
+                String before = new String(text, 0, (int) parsed.positions().getStartPosition(parsed.unit(), method));
+                int start = JavaLexer.tokens(before.stripTrailing())
+                        .map(token -> token.text().startsWith("/*") ? token.start() : token.end())
+                        .reduce(0, (_, last) -> last);
                 for (int i = start; i < parsed.positions().getEndPosition(parsed.unit(), method); i++) {
                     text[i] = text[i] == '\n' ? '\n' : '\0';
                 }

@@ -1,6 +1,7 @@
 package dev.assay.grader.importer.files;
 
 import dev.assay.grader.intake.SourceOutline;
+import dev.assay.grader.io.JavaLexer;
 import dev.assay.grader.pack.JUnitSources.Source;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -8,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A source of a project, and what its words say about it before anything is compiled. */
 public final class JavaFile {
@@ -31,7 +33,7 @@ public final class JavaFile {
 
     private final Source source;
     private final SourceOutline outline;
-    private final Set<String> words = new HashSet<>();
+    private final Set<String> words;
 
     /** The tokens outside comments and literals, each between two spaces. */
     private final String code;
@@ -45,12 +47,8 @@ public final class JavaFile {
     /** A source that is at {@code place}, which ends with its file name. */
     public JavaFile(String place, String text) {
         outline = SourceOutline.of(place, text);
-        StringBuilder tokens = new StringBuilder(" ");
-        SourceOutline.tokens(text, token -> {
-            words.add(token);
-            tokens.append(token).append(' ');
-        });
-        code = tokens.toString();
+        words = JavaLexer.words(text).collect(Collectors.toSet());
+        code = JavaLexer.words(text).map(word -> word + " ").collect(Collectors.joining("", " ", ""));
         surface = upToDepth(1).replaceAll(" (class|interface) \\w+ extends [^{]*(?=\\{)", " ");
         head = upToDepth(0);
         String folder =

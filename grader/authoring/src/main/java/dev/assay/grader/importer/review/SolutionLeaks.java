@@ -2,6 +2,7 @@ package dev.assay.grader.importer.review;
 
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.io.JavaLexer;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,6 @@ import javax.lang.model.SourceVersion;
 final class SolutionLeaks {
     private static final int WINDOW_TOKENS = 20;
     private static final Pattern TOKEN = Pattern.compile("[\\w$]+|[^\\s\\w/*]");
-    private static final Pattern COMMENT_OR_IMPORT = Pattern.compile("(?s:/\\*.*?\\*/)|//.*|(?m:^import .*)");
     private static final Pattern MARKED = Pattern.compile("(?s)// BEGIN SOLUTION.*?// END SOLUTION");
     private static final Set<String> LOGIC = Set.of("return", "if", "while", "switch", "%");
 
@@ -70,7 +70,7 @@ final class SolutionLeaks {
     }
 
     private static String code(Source source) {
-        return COMMENT_OR_IMPORT.matcher(source.text()).replaceAll(" ");
+        return JavaLexer.replace(source.text(), _ -> " ", JavaLexer.Token::text).replaceAll("(?m)^import .*", " ");
     }
 
     /** Each run of tokens that has some logic, with its variables numbered in the order of their first use. */

@@ -26,6 +26,8 @@ class StubsTest {
                 "sealed interface A { int N = 2 * 3; private int f() { return 42; } record B(int x) implements A { public B { x = 42; } B() { this(1); } } }",
                 "class A { sealed interface S {} private record R() implements S {} int f() { return 42; } }",
                 "enum A { X { int f() { return 42; } }; final Runnable r = () -> System.exit(42); abstract int f(); }",
+                "class A { /* 42, as in src/*.txt */ private int n; }",
+                "class A { // not a block */\n /// 42\n private int n;\n}",
                 "private int n = 1, m; int twice(int k) { return 42; } void main() { IO.println(twice(42)); }"
             })
     void aSkeletonCompilesAndLacksTheSolution(String solution) {

@@ -1,16 +1,13 @@
 package dev.assay.grader.publish.site;
 
-import java.util.regex.Matcher;
+import dev.assay.grader.io.JavaLexer;
 import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 import org.jsoup.nodes.Element;
 
 /** Colours Java code while a page is built, because the offline handout may not run scripts. */
 final class JavaHighlighter {
-    private static final Pattern TOKEN = Pattern.compile("(?<comment>//.*|/\\*(?s:.*?)\\*/)"
-            + "|(?<literal>\"{3}(?s:.*?)\"{3}|\"(?:[^\"\\\\\n]|\\\\.)*+\"|'(?:[^'\\\\\n]|\\\\.)++'|\\d[\\w.]*)"
-            + "|(?<contextual>(?:record|var|yield|sealed|permits|when)(?= \\w))"
-            + "|\\p{javaJavaIdentifierPart}+");
+    private static final Pattern CONTEXTUAL = Pattern.compile("(record|var|yield|sealed|permits|when) \\w");
 
     private JavaHighlighter() {}
 
@@ -18,26 +15,19 @@ final class JavaHighlighter {
     static void applyTo(Element code) {
         String text = code.wholeText();
         code.empty();
-        int end = 0;
-        Matcher token = TOKEN.matcher(text);
-        while (token.find()) {
-            String style = styleOf(token);
-            if (!style.isEmpty()) {
-                code.appendText(text.substring(end, token.start()));
-                code.appendElement("span").addClass(style).text(token.group());
-                end = token.end();
-            }
-        }
-        code.appendText(text.substring(end));
+        JavaLexer.tokens(text).forEach(token -> {
+            String style = styleOf(token, text);
+            (style.isEmpty() ? code : code.appendElement("span").addClass(style)).appendText(token.text());
+        });
     }
 
-    private static String styleOf(Matcher token) {
-        if (token.group("comment") != null) {
-            return "comment";
-        }
-        if (token.group("literal") != null) {
-            return "literal";
-        }
-        return token.group("contextual") != null || SourceVersion.isKeyword(token.group()) ? "keyword" : "";
+    private static String styleOf(JavaLexer.Token token, String text) {
+        boolean isKeyword = SourceVersion.isKeyword(token.text())
+                || CONTEXTUAL.matcher(text).region(token.start(), text.length()).lookingAt();
+        return switch (token.kind()) {
+            case COMMENT -> "comment";
+            case LITERAL -> "literal";
+            default -> isKeyword ? "keyword" : Character.isDigit(token.text().charAt(0)) ? "literal" : "";
+        };
     }
 }

@@ -1,5 +1,6 @@
 package dev.assay.grader.publish.student;
 
+import dev.assay.grader.io.JavaLexer;
 import dev.assay.grader.publish.Bundle;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -13,7 +14,7 @@ import java.util.regex.Pattern;
 /** Chooses the sources of the kit that a lab's students need to read. */
 final class ContractSources {
     private static final String PORTS = "/port/";
-    private static final Pattern COMMENT_OR_TYPE = Pattern.compile("(?s)/\\*.*?\\*/|//[^\\n]*|\\b[A-Z]\\w*");
+    private static final Pattern TYPE = Pattern.compile("\\b([A-Z]\\w*)");
     private static final Pattern TYPE_IN_COMMENT =
             Pattern.compile("(?:\\{@link(?:plain)?|@throws)\\s+(?:\\*\\s+)?(?:[a-z.]+\\.)?([A-Z]\\w*)");
 
@@ -36,14 +37,9 @@ final class ContractSources {
         }
         Deque<Bundle.Item> unread = new ArrayDeque<>(lab);
         while (!unread.isEmpty()) {
-            String source = new String(unread.pop().bytes(), StandardCharsets.UTF_8);
-            COMMENT_OR_TYPE
-                    .matcher(source)
-                    .results()
-                    .<String>mapMulti((found, names) -> {
-                        names.accept(found.group());
-                        TYPE_IN_COMMENT.matcher(found.group()).results().forEach(link -> names.accept(link.group(1)));
-                    })
+            JavaLexer.tokens(new String(unread.pop().bytes(), StandardCharsets.UTF_8))
+                    .map(token -> (token.isCode() ? TYPE : TYPE_IN_COMMENT).matcher(token.decoded()))
+                    .flatMap(types -> types.results().map(type -> type.group(1)))
                     .filter(ports::containsKey)
                     .map(ports::get)
                     .forEach(path -> {

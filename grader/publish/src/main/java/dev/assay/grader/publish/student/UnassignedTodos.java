@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** Removes the TODOs of omitted steps from a skeleton. The stubs stay, so that it compiles and fits later checkpoints. */
 final class UnassignedTodos {
-    private static final Pattern TODO = Pattern.compile("// ?TODO.*(?:\\n[ \\t]*//(?! ?TODO).*)*");
+    private static final Pattern TODO = Pattern.compile("// ?TODO.*(?:\\n[ \\t]*//(?! ?TODO).*)*+");
     private static final Pattern SENTENCE_END = Pattern.compile("(?<=[.?])(?=\\s)");
     private static final Pattern STEP = Pattern.compile("\\b[Ss]tep[\\s/]+([A-Z0-9]\\w*)");
 

@@ -2,13 +2,13 @@ package dev.assay.grader.questions.recording;
 
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.io.JavaLexer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -17,12 +17,6 @@ import java.util.stream.Collectors;
  * brace, or the end of a header such as {@code if (...)}.
  */
 public final class SourceText {
-    private static final String TEXT_BLOCK = "\"\"\"(?:[^\"\\\\]++|\\\\.|\"(?!\"\"))*+\"\"\"";
-    private static final String STRING = "\"(?:[^\"\\\\\\n]++|\\\\.)*+\"";
-    private static final String CHARACTER = "'(?:[^'\\\\\\n]++|\\\\.)*+'";
-    private static final String COMMENT = "//[^\\n\\r]*+|/\\*.*?\\*/";
-    private static final Pattern LITERAL_OR_COMMENT =
-            Pattern.compile("(%s|%s|%s)|%s".formatted(TEXT_BLOCK, STRING, CHARACTER, COMMENT), Pattern.DOTALL);
     private static final Pattern COMPLETE = Pattern.compile(".*[;{}]|(case\\b.*|default ?):|@.*|(\\} ?)?(else|do)");
     private static final Pattern HEADER = Pattern.compile("(\\} ?)?(else )?(if|for|while)\\b.*\\)");
     private static final Pattern KEYWORD =
@@ -92,10 +86,10 @@ public final class SourceText {
     }
 
     private static List<Statement> divide(SourceFile file, Set<String> supplied) {
-        List<String> code = LITERAL_OR_COMMENT
-                .matcher(file.text())
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        (found.group(1) == null ? " " : "0") + found.group().replaceAll("[^\\n\\r]", "")))
+        List<String> code = JavaLexer.replace(
+                        file.text(),
+                        comment -> " " + comment.text().replaceAll("[^\\n\\r]", ""),
+                        literal -> "0" + literal.text().replaceAll("[^\\n\\r]", ""))
                 .lines()
                 .toList();
         List<Statement> all = new ArrayList<>();
