@@ -1,10 +1,8 @@
 package dev.assay.grader;
 
-import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.design.Review;
 import dev.assay.grader.examine.ExaminationResult.Outcomes;
 import dev.assay.grader.intake.Diagnostic;
-import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.lab.Goal;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -27,13 +25,12 @@ record GoalGrading(List<GoalResult> results, List<Diagnostic> warnings) {
     static final GoalGrading NONE = new GoalGrading(List.of(), List.of());
 
     /** Runs the tests. In a lab without goals, they are only checked for forbidden calls. */
-    static GoalGrading of(
-            StudentTestRuns runs, Lab lab, List<SourceFile> tests, Compiled.Classes program, Review review)
+    static GoalGrading of(StudentTestRuns runs, Lab lab, SubmissionBuild.Ready build, Review review)
             throws StudentTestRuns.Trouble {
         LabManifest manifest = lab.manifest();
-        GoalScorer scorer = new GoalScorer(
-                runs.run(lab, tests, program, Set.copyOf(manifest.bugs()), manifest.measuresCoverage()),
-                CoverageScope.of(lab, program));
+        Set<String> bugs = Set.copyOf(manifest.bugs());
+        var findings = runs.run(lab, build.sources().tests(), build.compiled(), bugs, manifest.measuresCoverage());
+        GoalScorer scorer = new GoalScorer(findings, CoverageScope.of(lab, build.compiled()));
         return new GoalGrading(
                 manifest.goals().stream()
                         .map(goal -> withheld(goal, scorer.score(goal), review))

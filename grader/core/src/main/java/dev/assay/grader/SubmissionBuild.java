@@ -5,6 +5,7 @@ import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,14 @@ public sealed interface SubmissionBuild {
             implements SubmissionBuild {
         private static final int MAX_PROBLEMS = 20;
         private static final int MAX_PROBLEM_CHARS = 1_000;
+
+        /** The result for an unreadable submission. Rethrows a usage error, which is not the student's fault. */
+        static Failed of(Rejected rejected) throws Rejected {
+            if (rejected.kind() == Rejected.Kind.USAGE) {
+                throw rejected;
+            }
+            return new Failed(Optional.empty(), rejected.diagnostics(), List.of());
+        }
 
         /** The first 20 reasons, with their files and lines, safe to print. */
         public List<String> problems() {

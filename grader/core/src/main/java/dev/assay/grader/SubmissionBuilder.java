@@ -2,6 +2,7 @@ package dev.assay.grader;
 
 import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.AdmissionCheck;
+import dev.assay.grader.admit.ReferenceSolution;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.intake.Rejected;
@@ -12,23 +13,15 @@ import dev.assay.grader.lab.Lab;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 
 /** Reads, compiles and checks a student's code, for every command that runs it. Safe for use by several threads. */
 public final class SubmissionBuilder {
-    /** Runs a named step. The grader uses it to report progress and to measure time. */
-    interface Steps {
-        Steps UNOBSERVED = new Steps() {};
-
-        default <T> T in(String step, Supplier<T> work) {
-            return work.get();
-        }
-    }
-
     private final Installation installation;
     private final Compiler compiler;
     private final Map<String, AdmissionCheck> admissionChecks = new ConcurrentHashMap<>();
+    private final Map<String, SortedMap<String, byte[]>> references = new ConcurrentHashMap<>();
 
     /** A builder for one version of each lab. The caller closes the compiler. */
     public SubmissionBuilder(Installation installation, Compiler compiler) {
@@ -43,27 +36,28 @@ public final class SubmissionBuilder {
      */
     public SubmissionBuild build(Lab lab, String path) throws Rejected {
         try {
-            return build(lab, LabIntake.of(lab).read(path), Steps.UNOBSERVED);
+            return build(lab, LabIntake.of(lab).read(path), new StepTimer(_ -> {}));
         } catch (Rejected rejected) {
-            if (rejected.kind() == Rejected.Kind.USAGE) {
-                throw rejected;
-            }
-            return new SubmissionBuild.Failed(Optional.empty(), rejected.diagnostics(), List.of());
+            return SubmissionBuild.Failed.of(rejected);
         }
     }
 
-    SubmissionBuild build(Lab lab, SubmittedSources sources, Steps steps) {
-        return switch (steps.in(
+    SubmissionBuild build(Lab lab, SubmittedSources sources, StepTimer timer) {
+        return switch (timer.in(
                 "compile", () -> compiler.compile(sources.program(), Compiler.Contract.of(lab, installation)))) {
             case Compiled.Diagnostics errors ->
                 new SubmissionBuild.Failed(Optional.of(sources), errors.diagnostics(), List.of());
             case Compiled.Classes classes ->
-                switch (steps.in("admit", () -> admissionCheck(lab).admit(classes))) {
+                switch (timer.in("admit", () -> admissionCheck(lab).admit(classes))) {
                     case Admission.Refused refused ->
                         new SubmissionBuild.Failed(Optional.of(sources), classes.warnings(), refused.refusals());
                     case Admission.Admitted admitted -> new SubmissionBuild.Ready(sources, classes, admitted);
                 };
         };
+    }
+
+    SortedMap<String, byte[]> reference(Lab lab) {
+        return references.computeIfAbsent(lab.manifest().id(), _ -> ReferenceSolution.of(lab, admissionCheck(lab)));
     }
 
     AdmissionCheck admissionCheck(Lab lab) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonParser;
+import dev.assay.grader.GradeRequest;
 import dev.assay.grader.Grader;
 import dev.assay.grader.TestChoice;
 import dev.assay.grader.compile.Compiler;
@@ -173,8 +174,8 @@ class GoalsIT {
             """;
         Grader.Graded.Verdict graded = grade(methods);
         Scorecard card = graded.card();
-        Scorecard checked = verdict(
-                        grader.check(lab, submission(methods), TestChoice.ALL, Optional.empty(), Grader.Watcher.NOBODY))
+        var check = new GradeRequest.Check(lab, TestChoice.ALL, Optional.empty(), false);
+        Scorecard checked = verdict(grader.grade(check, submission(methods), Grader.Watcher.NOBODY))
                 .card();
 
         assertEquals(List.of(20_00, 20_00, 20_00, 5_00), scores(card));

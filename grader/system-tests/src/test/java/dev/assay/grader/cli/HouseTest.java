@@ -190,8 +190,7 @@ class HouseTest {
     @DisplayName("only who starts children knows the sandbox, and who reports on it")
     void wallsAreKnownToFew() {
         noClasses().that().resideOutsideOfPackages(room("isolate"), room("examine"), room("report"), room("cli"))
-                .and().doNotHaveFullyQualifiedName("dev.assay.grader.Grader")
-                .and().doNotHaveFullyQualifiedName("dev.assay.grader.Grader$Walk")
+                .and().doNotHaveFullyQualifiedName("dev.assay.grader.Stages")
                 .should().dependOnClassesThat().resideInAPackage(room("isolate"))
                 .check(GRADER);
     }

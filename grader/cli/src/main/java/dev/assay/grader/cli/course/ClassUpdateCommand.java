@@ -139,7 +139,7 @@ final class ClassUpdateCommand extends LabCommand {
                 reason);
         ProgressLine line = new ProgressLine(terminal, execution.isVerbose);
         try (Grader grader = graderForClass(program, line::announce)) {
-            Optional<String> tooLow = level.shortfall(grader::sandboxStatus);
+            Optional<String> tooLow = level.shortfall(grader.examiner()::sandboxStatus);
             if (tooLow.isPresent()) {
                 terminal.say("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;

@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.GradeRequest;
 import dev.assay.grader.Grader;
 import dev.assay.grader.Grader.Graded;
 import dev.assay.grader.cli.startup.BackgroundPreparation;
@@ -241,14 +242,15 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
             System.setProperty(Examiner.SINGLE_USE_PROPERTY, "true");
         }
         try (Grader grader = grader(program, line::announce)) {
-            Optional<String> tooLow = level.shortfall(grader::sandboxStatus);
+            Optional<String> tooLow = level.shortfall(grader.examiner()::sandboxStatus);
             if (tooLow.isPresent()) {
                 line.announce("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
-            graded = grader.grade(lab, path, afterDueDate ? Audience.STUDENT_FULL : audience, line.watcher());
-            isCacheMissing = grader.lacksFastStarts();
-            refusal = grader.refusal(lab);
+            var request = new GradeRequest.Grade(lab, afterDueDate ? Audience.STUDENT_FULL : audience);
+            graded = grader.grade(request, path, line.watcher());
+            isCacheMissing = grader.resources().lacksFastStarts();
+            refusal = grader.examiner().refusal(lab);
         } catch (Rejected rejected) {
             throw usage(rejected.getMessage());
         } finally {

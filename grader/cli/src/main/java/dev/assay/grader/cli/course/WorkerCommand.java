@@ -78,7 +78,7 @@ public final class WorkerCommand extends LabCommand {
         Installation program = program();
         try (Gradebook grades = store.openForWorker();
                 Grader grader = new Grader(program, terminal::say)) {
-            Optional<String> tooLow = level.shortfall(grader::sandboxStatus);
+            Optional<String> tooLow = level.shortfall(grader.examiner()::sandboxStatus);
             if (tooLow.isPresent()) {
                 terminal.say("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;

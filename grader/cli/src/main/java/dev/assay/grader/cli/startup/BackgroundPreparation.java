@@ -86,7 +86,7 @@ public final class BackgroundPreparation {
     private static void prepare(Installation program, String labId, String sample, Consumer<String> announce) {
         Lab lab = program.labFolders().lab(labId);
         try (Grader grader = new Grader(program, announce)) {
-            grader.buildCaches(lab);
+            grader.resources().buildCaches(lab);
         }
         OwnStart.prepare(program, lab, sample, announce);
     }

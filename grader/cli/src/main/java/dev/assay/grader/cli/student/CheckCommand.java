@@ -1,6 +1,7 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.EarlierSolution;
+import dev.assay.grader.GradeRequest;
 import dev.assay.grader.Grader;
 import dev.assay.grader.Grader.Graded;
 import dev.assay.grader.OwnTests;
@@ -125,9 +126,6 @@ public final class CheckCommand extends LabCommand {
         ProgressLine line = new ProgressLine(terminal, verbose);
         try (Grader grader = grader(program, AotCaches.postponedIn(program.cache(), line::announce), line::announce)) {
             if (watch) {
-                grader.expectRepeatedChecks();
-            }
-            if (watch) {
                 return watch(grader, program, subject, folder, line);
             }
             int exitCode = check(grader, subject, folder, line);
@@ -163,9 +161,8 @@ public final class CheckCommand extends LabCommand {
         OwnTests own;
         try {
             own = noOwnTests ? OwnTests.NONE : OwnTests.in(subject.path(), subject.program(), subject.lab());
-            graded = grader.check(
-                    subject.lab(), subject.path(), choice(own, subject.lab()), subject.earlier(),
-                    line.watcher());
+            var request = new GradeRequest.Check(subject.lab(), choice(own, subject.lab()), subject.earlier(), watch);
+            graded = grader.grade(request, subject.path(), line.watcher());
         } finally {
             line.clear();
         }
@@ -190,7 +187,7 @@ public final class CheckCommand extends LabCommand {
     /** When all is said: who has checked once, will check again. */
     private void prepareStarts(Grader grader, Installation program, Subject subject, ProgressLine line) {
         BackgroundPreparation.afterCommand(
-                program, compilers, subject.lab(), grader.lacksFastStarts(), subject.path(), line::announce);
+                program, compilers, subject.lab(), grader.resources().lacksFastStarts(), subject.path(), line::announce);
     }
 
     private TerminalCard.Style style(Subject subject) {

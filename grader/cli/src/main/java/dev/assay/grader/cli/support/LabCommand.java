@@ -53,8 +53,9 @@ public abstract class LabCommand extends AssayCommand {
     /** A grader for a class. Closing it prepares the caches that the next command will need. */
     protected final Grader graderForClass(Installation program, Consumer<String> announce) {
         Grader grader = grader(program, announce);
-        grader.afterClose(lab -> BackgroundPreparation.afterCommand(
-                program, compilers, lab, grader.lacksFastStarts(), BackgroundPreparation.NO_SUBMISSION, announce));
+        var resources = grader.resources();
+        resources.afterClose(lab -> BackgroundPreparation.afterCommand(
+                program, compilers, lab, resources.lacksFastStarts(), BackgroundPreparation.NO_SUBMISSION, announce));
         return grader;
     }
 

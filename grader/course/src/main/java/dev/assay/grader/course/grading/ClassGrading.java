@@ -138,7 +138,7 @@ public final class ClassGrading {
      * @throws StoreException if the store fails; what is in it by then stays
      */
     public List<Result> grade(List<Result> submissions, int threads, boolean isAnew, Watcher watcher) {
-        grader.expect(submissions.stream().filter(one -> isAnew || grading.needsGrading(one)));
+        grader.resources().expect(submissions.stream().filter(one -> isAnew || grading.needsGrading(one)));
         ProgressCount count = new ProgressCount(watcher);
         return Parallel.map(submissions, threads,
                 one -> count.tell(one.orTrouble(() -> grading.grade(one, isAnew))));

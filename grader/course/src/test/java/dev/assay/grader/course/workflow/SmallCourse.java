@@ -1,6 +1,7 @@
 package dev.assay.grader.course.workflow;
 
 import dev.assay.grader.Grader;
+import dev.assay.grader.GraderResources;
 import dev.assay.grader.course.FakeCourse;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Term;
@@ -65,6 +66,7 @@ final class SmallCourse {
             Mockito.mock(Grader.class, Mockito.withSettings().stubOnly().defaultAnswer(call -> switch (call.getMethod()
                     .getName()) {
                 case "identity" -> new GradeInputs("lab", "0.1.0+abc", "25");
+                case "resources" -> Mockito.mock(GraderResources.class);
                 case "grade" -> verdict(call.getArgument(1));
                 default -> Mockito.RETURNS_DEFAULTS.answer(call);
             }));

@@ -1,0 +1,211 @@
+package dev.assay.grader;
+
+import dev.assay.grader.GradeRequest.Check;
+import dev.assay.grader.Grader.Graded;
+import dev.assay.grader.Grader.Watcher;
+import dev.assay.grader.admit.AdmissionCheck;
+import dev.assay.grader.admit.Refusal;
+import dev.assay.grader.compile.WorkLimit;
+import dev.assay.grader.design.Review;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.examine.ExaminationResult.Outcomes;
+import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.junit.LabIntake;
+import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.junit.TestMethod;
+import dev.assay.grader.junit.TestMethods;
+import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.report.RunReport;
+import dev.assay.grader.score.Scorer;
+import dev.assay.grader.score.UnwrittenCode;
+import dev.assay.grader.stub.StubMarks;
+import dev.assay.grader.studenttests.StudentTestRuns;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+
+/**
+ * The stages of one request, in the order in which {@link Grader} calls them. Each returns what later ones need.
+ *
+ * @param lab the request's lab; for a check, only its public tests
+ */
+record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher watcher, StepTimer timer) {
+    private static final int SEED_FACTOR = 1;
+    private static final String UNCONFINED =
+            "This machine has no sandbox, so the code could use any of your files. Check only your own code here.";
+
+    /** The tests and classes to run, with the stubs and forbidden calls that a test may reach. */
+    record Plan(TestChoice.Chosen tests, UnwrittenCode unwritten, List<Refusal> trapped) {}
+
+    /** What the lab's tests and rules found. */
+    record Examined(Outcomes outcomes, Review review) {}
+
+    static Stages start(GradeRequest request, GraderResources resources, Watcher watcher) {
+        Lab lab = request instanceof Check ? request.lab().withPublicTests() : request.lab();
+        resources.warmUp(lab);
+        return new Stages(request, lab, resources, watcher, new StepTimer(watcher::enters));
+    }
+
+    SubmittedSources intake(String path) throws Rejected {
+        return timer.in("intake", () -> LabIntake.of(request.lab()).read(path));
+    }
+
+    EarlierSolution.Built buildEarlier() throws Rejected {
+        return request instanceof Check check && check.earlier().isPresent()
+                ? check.earlier().get().build(resources.builder)
+                : EarlierSolution.Built.NOTHING;
+    }
+
+    SubmissionBuild build(SubmittedSources sources, EarlierSolution.Built earlier) throws NoVerdict {
+        if (!earlier.canRun()) {
+            return new SubmissionBuild.Failed(Optional.of(sources), earlier.errors(), earlier.refusals());
+        }
+        Optional<String> refusal = request instanceof Check ? Optional.empty() : resources.examiner.refusal(lab);
+        Optional<String> obstacle = refusal.map(why -> lab.manifest().id() + " was not graded. " + why)
+                .or(() -> lab.manifest().has(Capability.LINKED_TESTS) ? missingTest() : Optional.empty());
+        if (obstacle.isPresent()) {
+            throw new NoVerdict(obstacle.get(), null, Optional.empty());
+        }
+        try {
+            return resources.builder.build(lab, sources, timer);
+        } catch (AdmissionCheck.Failure | WorkLimit.HeapFull failure) {
+            throw new NoVerdict(failure.getMessage(), failure, Optional.empty());
+        }
+    }
+
+    Plan plan(SubmissionBuild.Ready program, EarlierSolution.Built earlier) {
+        List<SourceFile> files = program.sources().program().files();
+        UnwrittenCode unwritten = UnwrittenCode.in(lab, program.compiled(), files);
+        var marked = StubMarks.addedTo(earlier.with(program.admitted()), unwritten.stubs());
+        ExaminationRequest all = ExaminationRequest.of(lab, marked)
+                .withReference(resources.builder.reference(lab))
+                .tracing(request.tracing());
+        var tests = request.choice().apply(all, program.compiled(), resources.compiler, resources.installation);
+        List<Refusal> trapped = concat(earlier.refusals(), program.admitted().trapped());
+        return new Plan(tests, unwritten, trapped);
+    }
+
+    Examined examine(SubmissionBuild.Ready program, Plan plan) throws NoVerdict {
+        ExaminationRequest tests = plan.tests().request();
+        Lab reviewed =
+                lab.manifest().rules().isEmpty() && lab.manifest().goals().isEmpty() ? lab : tests.lab();
+        Future<Review> review = resources.startReview(reviewed, program.compiled());
+        ExaminationResult result = timer.in("examine", () -> runTests(tests));
+        try {
+            return switch (result) {
+                case Outcomes outcomes -> new Examined(outcomes, review.get());
+                case ExaminationResult.Trouble error -> throw new NoVerdict(error.message(), null, Optional.of(error));
+            };
+        } catch (ExecutionException e) {
+            throw new NoVerdict(e.getCause().getMessage(), e.getCause(), Optional.of(result));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted during the design review", e);
+        }
+    }
+
+    GoalGrading measureGoals(SubmissionBuild.Ready program, Plan plan, Examined examined) throws NoVerdict {
+        Lab chosen = plan.tests().request().lab();
+        // A full check omits bug goals, but must still report the forbidden calls in the student's tests.
+        Lab asked = request.choice().only().isEmpty() ? request.lab() : chosen;
+        if (asked.manifest().goals().isEmpty()) {
+            return GoalGrading.NONE;
+        }
+        try {
+            return timer.in("examine", () -> GoalGrading.of(resources.studentTests, chosen, program, examined.review));
+        } catch (StudentTestRuns.Trouble trouble) {
+            throw new NoVerdict(trouble.getMessage(), trouble, Optional.of(examined.outcomes()));
+        }
+    }
+
+    Graded score(SubmissionBuild.Ready program, Plan plan, Examined examined, GoalGrading goals) {
+        List<Diagnostic> warnings = new ArrayList<>(program.compiled().warnings());
+        warnings.addAll(goals.warnings());
+        warnings.addAll(examined.review().advice());
+        warnings.addAll(plan.tests().warnings());
+        if (lab.manifest().has(Capability.PRIVATE_FOLDER) && !resources.examiner.confinesStandardRuntime()) {
+            warnings.add(new Diagnostic("", 0, 0, Diagnostic.Severity.WARNING, UNCONFINED));
+        }
+        SubmittedSources sources = program.sources();
+        // Coverage is of the compiled program, which includes the course's copies of its files.
+        List<SourceFile> covered = concat(program.compiled().files(), sources.tests());
+        Outcomes judged = goals.addedTo(examined.review().judged(examined.outcomes()));
+        Scorer scorer = new Scorer(plan.tests().request().lab().manifest(), resources.identity(lab), SEED_FACTOR);
+        return new Graded.Verdict(
+                scorer.graded(sources, warnings, plan.trapped(), plan.unwritten(), judged, goals.results()),
+                lab.manifest().measuresCoverage() ? covered : sources.files(),
+                scorer.traces(examined.outcomes()),
+                report(Optional.of(sources), Optional.of(examined.outcomes())));
+    }
+
+    Graded ungradable(SubmissionBuild.Failed failed) {
+        var card = new Scorer(lab.manifest(), resources.identity(lab), SEED_FACTOR)
+                .ungradable(failed.sources(), failed.diagnostics(), failed.refusals());
+        List<SourceFile> files = failed.sources().map(SubmittedSources::files).orElse(List.of());
+        return new Graded.Verdict(card, files, new TreeMap<>(), report(failed.sources(), Optional.empty()));
+    }
+
+    Graded trouble(SubmittedSources sources, NoVerdict failure) {
+        RunReport run = report(Optional.of(sources), failure.examined);
+        return new Graded.Trouble(failure.getMessage(), run, failure.getCause() instanceof Review.Failure);
+    }
+
+    /** The test process could not tell a missing test from one that the submission breaks. */
+    private Optional<String> missingTest() {
+        TestJar jar = TestJar.read(lab.publicJar()).with(TestJar.read(lab.hiddenJar()));
+        List<TestMethod> present = TestMethods.in(jar.classes().keySet(), jar.classes());
+        return lab.manifest().tests().stream()
+                .filter(test -> present.stream().map(TestMethod::method).noneMatch(test.method()::equals))
+                .findFirst()
+                .map(test -> lab.lacksHiddenTests()
+                        ? "cannot grade %s, because its hidden tests are not installed; pass the full pack to --labs"
+                                .formatted(lab.manifest().id())
+                        : "lab.json lists the test %s, which the lab no longer has; run `assay verify %s` to update it"
+                                .formatted(test.method(), lab.manifest().id()));
+    }
+
+    private ExaminationResult runTests(ExaminationRequest tests) {
+        return request instanceof Check check && check.keepsProcess()
+                ? resources.repeatedChecks.examine(tests, check.choice().own(), watcher)
+                : resources.examiner.examine(tests, watcher);
+    }
+
+    private RunReport report(Optional<SubmittedSources> sources, Optional<ExaminationResult> examined) {
+        List<RunReport.Start> starts = new ArrayList<>();
+        starts.add(new RunReport.Start("compiler", resources.compiler.cacheUse()));
+        examined.ifPresent(_ -> starts.add(new RunReport.Start("child", resources.examiner.cacheUse(lab))));
+        return new RunReport(
+                lab.manifest().id(),
+                sources.map(SubmittedSources::digest),
+                RunReport.Host.here(),
+                resources.examiner.sandboxStatus(),
+                starts,
+                lab.manifest().fuelPerTest(),
+                timer.steps(),
+                examined);
+    }
+
+    private static <T> List<T> concat(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+
+    /** A stage failed through no fault of the submission. This must never become a score. */
+    static final class NoVerdict extends Exception {
+        private static final long serialVersionUID = 1;
+        private final transient Optional<ExaminationResult> examined;
+
+        NoVerdict(String message, Throwable cause, Optional<ExaminationResult> examined) {
+            super(message, cause);
+            this.examined = examined;
+        }
+    }
+}
