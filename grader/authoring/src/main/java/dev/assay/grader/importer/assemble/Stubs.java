@@ -211,8 +211,10 @@ final class Stubs {
 
     /** Where a member begins, with the comment before it. */
     private int startWithComment(Tree member) {
+        // A comment that ends the previous line stays, unless it would swallow the code after the member.
+        boolean endsLine = text.substring(end(member)).lines().limit(1).allMatch(String::isBlank);
         return JavaLexer.tokens(text.substring(0, start(member)))
-                .filter(token -> token.isCode() || token.text().startsWith("//"))
+                .filter(token -> token.isCode() || (endsLine && token.text().startsWith("//")))
                 .reduce((last, next) -> next.isCode() || next.line() == last.line() ? next : last)
                 .map(JavaLexer.Token::end)
                 .orElse(0);

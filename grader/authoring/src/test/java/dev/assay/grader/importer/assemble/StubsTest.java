@@ -28,6 +28,7 @@ class StubsTest {
                 "enum A { X { int f() { return 42; } }; final Runnable r = () -> System.exit(42); abstract int f(); }",
                 "class A { /* 42, as in src/*.txt */ private int n; }",
                 "class A { // not a block */\n /// 42\n private int n;\n}",
+                "class A { // a remark\n private int n = 42; }",
                 "private int n = 1, m; int twice(int k) { return 42; } void main() { IO.println(twice(42)); }"
             })
     void aSkeletonCompilesAndLacksTheSolution(String solution) {
