@@ -66,7 +66,7 @@ public record OwnTests(List<SourceFile> sources, List<String> edited) {
         List<SourceFile> sources = new ArrayList<>();
         List<String> edited = new ArrayList<>();
         SuppliedTests.read(Path.of(project, "src/test/java")).forEach((path, text) -> {
-            if (supplied.isEdited(path, text)) {
+            if (supplied.isEdited(path, text) && (!packaged.contains(path) || packaged.isEdited(path, text))) {
                 edited.add(path);
             } else if (!supplied.contains(path)) {
                 boolean isExtra = packaged.contains(path) && !packaged.isEdited(path, text);

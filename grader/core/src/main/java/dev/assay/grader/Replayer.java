@@ -72,7 +72,7 @@ public final class Replayer implements AutoCloseable {
      * Whether a trace comes from this build of its lab, and of the grader's standard chance: from a grade, or from a
      * check, which knows the public tests only.
      */
-    public boolean isOfThisBuild(Lab lab, TraceFile trace) {
+    public static boolean isOfThisBuild(Lab lab, TraceFile trace) {
         return Stream.of(lab, lab.withPublicTests(), lab.withStressTests())
                 .anyMatch(build -> GradeInputs.standardLabDigest(build).equals(trace.lab().digest()));
     }

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -28,13 +28,14 @@ final class ReferenceCommand extends AssayCommand {
     private static final Pattern CODE =
             Pattern.compile("`[^`]*`|<[^>]*>|\\{ .* }|git:DIR@REF|postgresql:\\S+|(?<![\\w-])--[a-z][a-z-]*");
 
+    private static final int MIN_COMMON_USES = 4;
     private static final Pattern PAGE = Pattern.compile("docs/([\\w/-]+\\.md)");
 
     private final CommandGroups groups;
     private final StringBuilder page = new StringBuilder();
 
-    /** For each row of an option, the link to the first command that has it. */
-    private final Map<String, String> describedUnder = new HashMap<>();
+    /** The rows of the section on common options, by the options' names. */
+    private final Map<String, String> common = new TreeMap<>();
 
     ReferenceCommand(CommandGroups groups) {
         this.groups = groups;
@@ -55,6 +56,9 @@ final class ReferenceCommand extends AssayCommand {
         });
         page.append("\n## Exit codes\n\nAll commands follow this scheme. Each command's section gives the details.\n");
         exitCodes(spec.root());
+        findCommonOptions(spec.root(), new HashMap<>());
+        page.append("\n## Common options\n\nEach command's section says which of these it accepts.\n");
+        table("Option | Description", common.values());
         groups.visible().forEach((heading, commands) -> {
             page.append("\n## ").append(heading).append('\n');
             commands.forEach(this::section);
@@ -93,7 +97,17 @@ final class ReferenceCommand extends AssayCommand {
                 .toList();
     }
 
-    /** An option that an earlier command describes in the same words becomes a link to that command. */
+    /** Of an option's descriptions, the one that most commands share is the common one. */
+    private void findCommonOptions(CommandSpec command, Map<String, Integer> uses) {
+        for (OptionSpec option : command.options()) {
+            String row = row(label(option), description(option));
+            if (uses.merge(row, 1, Integer::sum) >= MIN_COMMON_USES && !option.usageHelp()) {
+                common.merge(option.longestName(), row, (old, _) -> uses.get(row) > uses.get(old) ? row : old);
+            }
+        }
+        subcommands(command).forEach(subcommand -> findCommonOptions(subcommand, uses));
+    }
+
     private void arguments(CommandSpec command) {
         List<String> rows = new ArrayList<>();
         command.positionalParameters().forEach(argument -> rows.add(row(label(argument), description(argument))));
@@ -101,17 +115,18 @@ final class ReferenceCommand extends AssayCommand {
                 .filter(option -> !option.usageHelp())
                 .sorted(Comparator.comparingInt(OptionSpec::order))
                 .toList();
-        Map<String, List<String>> repeated = new LinkedHashMap<>();
+        List<String> shared = new ArrayList<>();
         for (OptionSpec option : options) {
             String row = row(label(option), description(option));
-            String earlier = describedUnder.putIfAbsent(row, link(command));
-            if (earlier == null) {
-                rows.add(row);
+            if (common.containsValue(row)) {
+                shared.add(label(option));
             } else {
-                repeated.computeIfAbsent(earlier, _ -> new ArrayList<>()).add(label(option));
+                rows.add(row);
             }
         }
-        repeated.forEach((earlier, labels) -> rows.add(row(String.join(", ", labels), "See " + earlier + ".")));
+        if (!shared.isEmpty()) {
+            rows.add(row(String.join(", ", shared), "See [Common options](#common-options)."));
+        }
         table("Argument or option | Description", rows);
     }
 

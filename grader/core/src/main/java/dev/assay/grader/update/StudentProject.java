@@ -68,6 +68,14 @@ public final class StudentProject {
         return Files.isDirectory(folder.resolve(Edition.HOME + "/labs"));
     }
 
+    /** The absolute path of the student project that a submission is, or in whose {@code src} it is. */
+    public static Optional<Path> around(String submission) {
+        Path start = submission.startsWith("git:") ? null : Path.of(submission).toAbsolutePath().normalize();
+        return Stream.iterate(start, folder -> folder != null, Path::getParent)
+                .filter(folder -> (folder.equals(start) || start.startsWith(folder.resolve("src"))) && isProject(folder))
+                .findFirst();
+    }
+
     /**
      * Whether a submitted folder is a student project that has another version of the lab, other code rules, or lacks a public test. It
      * is false for any other submission, and does not notice changes to a handout or to the code of a test.

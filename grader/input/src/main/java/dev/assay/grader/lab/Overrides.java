@@ -86,6 +86,21 @@ public record Overrides(
         return new Gson().toJson(fields) + "\n";
     }
 
+    /**
+     * The overrides that leave a lab only the steps and public tests of a published copy; empty if it has them all.
+     *
+     * @throws InvalidLab if the copy does not fit the lab; each problem begins with {@code place}
+     */
+    public static Optional<Overrides> selecting(LabManifest lab, LabManifest copy, String place) {
+        SortedSet<String> off = lab.withPublicTests().entries().stream().map(LabManifest.Test::id)
+                .filter(id -> copy.test(id).isEmpty()).collect(Collectors.toCollection(TreeSet::new));
+        Optional<List<String>> steps = Optional.of(copy.guidance().steps().stream().map(Step::id).toList())
+                .filter(_ -> !copy.guidance().omitted().isEmpty());
+        return off.isEmpty() && steps.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Overrides(lab, new TreeMap<>(), off, steps, Optional.empty()).checked(place));
+    }
+
     private Overrides checked(String place) {
         List<String> problems = problems(place);
         if (!problems.isEmpty()) {

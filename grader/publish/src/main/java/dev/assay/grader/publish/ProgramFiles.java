@@ -47,6 +47,12 @@ public record ProgramFiles(Bundle bundle, String prefix) {
         addJars(installation, named(installation, Stream.concat(GRADES.stream(), UNPACKS.stream()).toList()));
     }
 
+    /** The same for a student's project. ArchUnit checks design rules, which only a lab with a contract can have. */
+    public void addJars(Installation installation, Lab lab) throws IOException {
+        addJars(installation, named(installation, Stream.concat(GRADES.stream(), UNPACKS.stream())
+                .filter(name -> lab.manifest().has(Capability.CONTRACT) || !name.equals("archunit")).toList()));
+    }
+
     /** The same for a place that only ever has folders and zips, and takes no large program. */
     public void addJarsForFolders(Installation installation, Lab lab) throws IOException {
         // A JUnit lab has no design rules and rarely property tests, and its own test libraries need the room.

@@ -33,6 +33,7 @@ import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.FeedbackLevel;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.trace.TraceFile;
+import dev.assay.grader.update.ContractEdits;
 import dev.assay.grader.update.StudentProject;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -300,6 +301,7 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
                 if (!path.startsWith("git:") && StudentProject.isOutdated(Path.of(path), (publicTests ? onShelf : lab).manifest())) {
                     terminal.say("this project has another edition of the lab; `./assay update PACKAGE` updates it");
                 }
+                ContractEdits.warning(path).ifPresent(terminal::say);
                 tellGitHub(content);
                 written.forEach(file -> terminal.say("wrote " + file));
                 if (card.status() == Scorecard.Status.GRADED) {

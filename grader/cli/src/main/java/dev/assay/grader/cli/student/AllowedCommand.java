@@ -5,6 +5,9 @@ import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.LabFolders;
+import dev.assay.grader.update.Edition;
+import dev.assay.grader.update.StudentProject;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,7 +38,9 @@ public final class AllowedCommand extends AssayCommand {
 
     /** Present in the student project of a JUnit lab. */
     private Optional<JUnitRuntime> runtimeOfOnlyLab() {
-        LabFolders labs = installation.get().labFolders();
+        LabFolders labs = StudentProject.around(".")
+                .map(project -> new LabFolders(List.of(project.resolve(Edition.HOME).resolve("labs"))))
+                .orElseGet(() -> installation.get().labFolders());
         return labs.ids().size() != 1
                 ? Optional.empty()
                 : labs.validLabs().stream()

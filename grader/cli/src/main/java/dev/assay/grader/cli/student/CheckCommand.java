@@ -24,6 +24,7 @@ import dev.assay.grader.report.PlotTable;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.update.ContractEdits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -92,11 +93,8 @@ public final class CheckCommand extends LabCommand {
     @Mixin
     private SelectionOptions selection;
 
-    @Option(
-            names = "--no-own-tests",
-            description = "Skip the project's own tests. Use this for a project that you do not trust, because the"
-                    + " restrictions on submissions do not apply to those tests.")
-    private boolean noOwnTests;
+    @Mixin
+    private ProjectLab project;
 
     @Option(
             names = "--watch",
@@ -111,8 +109,9 @@ public final class CheckCommand extends LabCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Installation program = program();
-        LabAndPath named = LabAndPath.named(first, second, program.labFolders(), spec);
+        Installation installed = program();
+        Installation program = project.addTo(installed, first, second);
+        LabAndPath named = LabAndPath.named(first, second, program, spec);
         Subject subject =
                 new Subject(program, named.lab(), named.path(), on.of(named.lab(), program.labFolders()));
         subject.earlier().ifPresent(own -> terminal.say(("using your own %s solution in %s; grading uses the supplied"
@@ -126,11 +125,11 @@ public final class CheckCommand extends LabCommand {
         ProgressLine line = new ProgressLine(terminal, verbose);
         try (Grader grader = grader(program, AotCaches.postponedIn(program.cache(), line::announce), line::announce)) {
             if (watch) {
-                return watch(grader, program, subject, folder, line);
+                return watch(grader, installed, subject, folder, line);
             }
             int exitCode = check(grader, subject, folder, line);
             if (exitCode != ExitCode.TROUBLE) {
-                prepareStarts(grader, program, subject, line);
+                prepareStarts(grader, installed, subject, line);
             }
             return exitCode;
         } catch (Rejected rejected) {
@@ -160,7 +159,7 @@ public final class CheckCommand extends LabCommand {
         Graded graded;
         OwnTests own;
         try {
-            own = noOwnTests ? OwnTests.NONE : OwnTests.in(subject.path(), subject.program(), subject.lab());
+            own = project.ownTests(subject.path(), subject.program(), subject.lab());
             var request = new GradeRequest.Check(subject.lab(), choice(own, subject.lab()), subject.earlier(), watch);
             graded = grader.grade(request, subject.path(), line.watcher());
         } finally {
@@ -178,6 +177,7 @@ public final class CheckCommand extends LabCommand {
                 own.sources().forEach(test -> sources.add(SourceFile.of("src/test/java/" + test.path(), test.text())));
                 tell(verdict.card(), plots, sources, subject);
                 pointToOutput(verdict, subject);
+                ContractEdits.warning(subject.path()).ifPresent(terminal::say);
                 new FailurePage(terminal, folder, out, PAGE).write(verdict.card(), verdict.sources(), verdict.traces(), style(subject), plots);
                 yield exitCode(verdict.card());
             }
@@ -186,8 +186,11 @@ public final class CheckCommand extends LabCommand {
 
     /** When all is said: who has checked once, will check again. */
     private void prepareStarts(Grader grader, Installation program, Subject subject, ProgressLine line) {
-        BackgroundPreparation.afterCommand(
-                program, compilers, subject.lab(), grader.resources().lacksFastStarts(), subject.path(), line::announce);
+        // Grading shares these caches, so they are never trained on a project's copy of the lab.
+        if (program.labFolders().ids().contains(subject.lab().manifest().id())) {
+            boolean isMissing = program.equals(subject.program()) && grader.resources().lacksFastStarts();
+            BackgroundPreparation.afterCommand(program, compilers, subject.lab(), isMissing, subject.path(), line::announce);
+        }
     }
 
     private TerminalCard.Style style(Subject subject) {

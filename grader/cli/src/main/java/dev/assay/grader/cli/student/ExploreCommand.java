@@ -14,12 +14,14 @@ import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.update.ContractEdits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -97,16 +99,20 @@ public final class ExploreCommand extends LabCommand {
                     + " requires. The browser must still use the printed address or localhost.")
     private boolean allInterfaces;
 
+    @Mixin
+    private ProjectLab project;
+
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         if (port < 0 || port > MAX_PORT) {
             throw usage("--port must be a number from 1 to %d, but is %d".formatted(MAX_PORT, port));
         }
-        Installation program = program();
+        Installation program = project.addTo(program(), isFile(first) ? null : first, second);
         OutputFolder.asked(spec, out);
         return PlayErrors.explaining(terminal, spec, () -> {
             Optional<PlaySource> file = file(program.labFolders());
-            LabAndPath subject = subject(program.labFolders(), file);
+            LabAndPath subject = subject(program, file);
+            ContractEdits.warning(subject.path()).ifPresent(terminal::say);
             try (PlayRunners runners = new PlayRunners(program, terminal::say);
                     SourceWatch sources = watch ? SourceWatch.of(Path.of(subject.path())) : null) {
                 serve(runners, subject, file, sources);
@@ -129,12 +135,10 @@ public final class ExploreCommand extends LabCommand {
                 .map(name -> PlaySource.read(Path.of(name), labFolders, spec));
     }
 
-    private LabAndPath subject(LabFolders labFolders, Optional<PlaySource> file) throws IOException {
+    private LabAndPath subject(Installation program, Optional<PlaySource> file) throws IOException {
         LabAndPath subject = isFile(first)
-                ? new LabAndPath(
-                        file.orElseThrow().lab(),
-                        second == null ? new LabGuess(labFolders).wayToProject(Path.of("")) : second)
-                : LabAndPath.named(first, second, labFolders, spec);
+                ? new LabAndPath(file.orElseThrow().lab(), LabAndPath.path(null, second, program))
+                : LabAndPath.named(first, second, program, spec);
         subject.requireSimulation(spec);
         String labId = subject.lab().manifest().id();
         if (file.isPresent() && !file.get().lab().manifest().id().equals(labId)) {
@@ -142,7 +146,7 @@ public final class ExploreCommand extends LabCommand {
                     .formatted(scenario, file.get().lab().manifest().id(), labId));
         }
         if (file.isPresent()) {
-            file.get().requireSameLab(subject.path(), labFolders, spec);
+            file.get().requireSameLab(subject.path(), program.labFolders(), spec);
         }
         if (watch) {
             subject.requireWatchable(spec);

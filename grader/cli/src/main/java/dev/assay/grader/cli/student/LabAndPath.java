@@ -2,6 +2,7 @@ package dev.assay.grader.cli.student;
 
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import java.io.IOException;
@@ -22,28 +23,28 @@ record LabAndPath(Lab lab, String path) {
      *
      * @throws ParameterException if nobody can tell the lab
      */
-    static LabAndPath named(String first, String second, LabFolders labFolders,
-            CommandSpec command) throws IOException {
-        if (second != null) {
-            return new LabAndPath(labFolders.lab(first).withPublicTests(), second);
-        }
-        if (first == null) {
-            return guessed(labFolders, new LabGuess(labFolders).wayToProject(Path.of("")), command);
-        }
-        // A skeleton's folder is called like its lab, so whether something lies there is asked first.
-        boolean isPath = first.startsWith("git:") || Files.exists(Path.of(first));
-        if (!isPath) {
-            return new LabAndPath(labFolders.lab(first).withPublicTests(), ".");
-        }
-        return labFolders.ids().contains(first) && !(
-                new LabGuess(labFolders).of(first) instanceof LabGuess.Answer.Found)
-                ? new LabAndPath(labFolders.lab(first).withPublicTests(), first)
-                : guessed(labFolders, first, command);
+    static LabAndPath named(String first, String second, Installation program, CommandSpec command) throws IOException {
+        LabFolders labs = program.labFolders();
+        String path = path(first, second, program);
+        boolean namesLab = first != null && (second != null || !first.equals(path)
+                || (labs.ids().contains(first) && !(new LabGuess(labs).of(first) instanceof LabGuess.Answer.Found)));
+        String labId = namesLab ? first : guessed(labs, path, command);
+        return new LabAndPath(ProjectLab.assigned(program, labId, path).withPublicTests(), path);
     }
 
-    private static LabAndPath guessed(LabFolders labFolders, String path, CommandSpec command) throws IOException {
+    /** The path among the same two arguments, or else the way to the project that the current folder is in. */
+    static String path(String first, String second, Installation program) throws IOException {
+        if (second != null) {
+            return second;
+        }
+        // A skeleton's folder is called like its lab, so whether something lies there is asked first.
+        boolean isPath = first != null && (first.startsWith("git:") || Files.exists(Path.of(first)));
+        return isPath ? first : new LabGuess(program.labFolders()).wayToProject(Path.of(""));
+    }
+
+    private static String guessed(LabFolders labFolders, String path, CommandSpec command) throws IOException {
         return switch (new LabGuess(labFolders).of(path)) {
-            case LabGuess.Answer.Found(String labId) -> new LabAndPath(labFolders.lab(labId).withPublicTests(), path);
+            case LabGuess.Answer.Found(String labId) -> labId;
             case LabGuess.Answer.Unknown(String why) -> throw new ParameterException(
                     command.commandLine(),
                     "cannot tell which lab %s belongs to: %s".formatted(

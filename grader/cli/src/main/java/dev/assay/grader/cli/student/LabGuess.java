@@ -6,6 +6,7 @@ import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.update.StudentProject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -72,7 +73,7 @@ final class LabGuess {
         if (project.startsWith("git:") || !Files.isDirectory(folder)) {
             return unknown("the lab can only be detected in a project folder");
         }
-        Optional<String> marked = mark(folder.resolve("pom.xml"));
+        Optional<String> marked = mark(StudentProject.around(project).orElse(folder).resolve("pom.xml"));
         if (marked.isPresent()) {
             return labFolders.ids().contains(marked.get())
                     ? new Answer.Found(marked.get())

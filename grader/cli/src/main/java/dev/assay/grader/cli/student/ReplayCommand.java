@@ -22,10 +22,12 @@ import dev.assay.grader.trace.ReplayAnswer;
 import dev.assay.grader.trace.RunFingerprint;
 import dev.assay.grader.trace.TraceFile;
 import dev.assay.grader.trace.TraceJson;
+import dev.assay.grader.update.ContractEdits;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -98,11 +100,14 @@ public final class ReplayCommand extends LabCommand {
                     + " budget, so use this only for code that you trust.")
     private boolean debug;
 
+    @Mixin
+    private ProjectLab project;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (allSteps) {
             steps = true;
-            path = path == null ? "." : path;
+            path = LabAndPath.path(null, path, installation.get());
         }
         byte[] bytes = bytes();
         if (PlayFile.isOne(bytes)) {
@@ -120,7 +125,7 @@ public final class ReplayCommand extends LabCommand {
             print(trace.run());
             return ExitCode.HOLDS;
         }
-        Installation program = program();
+        Installation program = programFor(trace);
         Lab lab = course.on(program.labFolders().lab(trace.lab().id()));
         if (debug && !lab.manifest().has(Capability.SIMULATED_SERVERS)) {
             throw usage("--debug is not available for simulated threads; use --all-steps to see what each thread did");
@@ -128,7 +133,16 @@ public final class ReplayCommand extends LabCommand {
         return answer(trace, replay(program, lab, trace));
     }
 
-    private int replayPlay() throws InterruptedException {
+    /** Uses the project's copy of the lab only for a trace that it recorded, and so never for the trace of a grade. */
+    private Installation programFor(TraceFile trace) throws IOException {
+        Predicate<Installation> hasRecorded = program -> program.labFolders().validLabs().stream()
+                .anyMatch(lab -> lab.manifest().id().equals(trace.lab().id()) && Replayer.isOfThisBuild(lab, trace));
+        Installation installed = program();
+        Installation withCopy = project.addTo(installed, null, path);
+        return !withCopy.equals(installed) && hasRecorded.test(withCopy) && !hasRecorded.test(installed) ? withCopy : installed;
+    }
+
+    private int replayPlay() throws IOException, InterruptedException {
         if (spec.commandLine().getParseResult().hasMatchedOption("--on")) {
             throw usage("%s is an explore session, which always uses the supplied solution; remove --on"
                     .formatted(file));
@@ -138,15 +152,15 @@ public final class ReplayCommand extends LabCommand {
                     "%s is an explore session; to debug it, run the test that was saved next to it in your IDE"
                             .formatted(file));
         }
-        Installation program = program();
+        Installation program = project.addTo(program(), null, path);
         PlaySource.Saved saved = (PlaySource.Saved) PlaySource.read(file, program.labFolders(), spec);
         PlayReplay replay = new PlayReplay(terminal, saved);
-        String project = path == null ? "." : path;
+        String code = LabAndPath.path(null, path, program);
         return path == null && steps
                 ? replay.list()
                 : PlayErrors.explaining(terminal, spec, () -> {
-                    saved.requireSameLab(project, program.labFolders(), spec);
-                    return replay.run(program, project, steps);
+                    saved.requireSameLab(code, program.labFolders(), spec);
+                    return replay.run(program, code, steps);
                 });
     }
 
@@ -185,12 +199,13 @@ public final class ReplayCommand extends LabCommand {
 
     private ReplayResult replay(Installation program, Lab lab, TraceFile trace) throws IOException {
         ProgressLine line = new ProgressLine(terminal, false);
-        String code = path == null ? "." : path;
+        String code = LabAndPath.path(null, path, program);
+        ContractEdits.warning(code).ifPresent(terminal::say);
         try (Replayer replayer = new Replayer(program, compilers, on.of(lab, program.labFolders()), line::announce)) {
             LabManifest.Test test = OwnTests.isOwn(trace.test().id())
-                    ? replayer.ownTest(OwnTests.in(code, program, lab), trace)
+                    ? replayer.ownTest(project.ownTests(code, program, lab), trace)
                     : test(lab, trace);
-            if (!replayer.isOfThisBuild(lab, trace)) {
+            if (!Replayer.isOfThisBuild(lab, trace)) {
                 line.announce(("the trace was recorded with a different build of %s, or with a course key or"
                         + " overrides that are not given now; that alone can make the run differ")
                         .formatted(trace.lab().id()));

@@ -11,6 +11,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.update.ContractEdits;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -120,13 +122,17 @@ public final class RunCommand extends LabCommand {
             description = "Output folder (default: ${DEFAULT-VALUE}). Logs and data files go to its run/ subfolder.")
     private Path out;
 
+    @Mixin
+    private ProjectLab project;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         Map<String, Object> options = checkedOptions();
-        Installation program = program();
-        LabFolders labs = program.labFolders();
         Stream.of(first, second, earlierPath).forEach(this::refuseRemote);
-        LabAndPath subject = LabAndPath.named(first, second, labs, spec);
+        Installation program = project.addTo(program(), first, second);
+        LabFolders labs = program.labFolders();
+        LabAndPath subject = LabAndPath.named(first, second, program, spec);
+        ContractEdits.warning(subject.path()).ifPresent(terminal::say);
         requireRunnable(subject.lab(), program);
         List<LabAndPath> solutions = new ArrayList<>(List.of(subject));
         Optional<EarlierSolution> earlier = EarlierSolutionOption.of(earlierPath, subject.lab(), labs, spec);

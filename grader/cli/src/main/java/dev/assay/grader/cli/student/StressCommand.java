@@ -32,6 +32,7 @@ import dev.assay.grader.score.Scorer;
 import dev.assay.grader.score.UnwrittenCode;
 import dev.assay.grader.score.WorkOrder;
 import dev.assay.grader.stub.StubMarks;
+import dev.assay.grader.update.ContractEdits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -113,13 +114,17 @@ public final class StressCommand extends LabCommand {
     @Mixin
     private SelectionOptions selection;
 
+    @Mixin
+    private ProjectLab project;
+
     @Override
     public Integer call() throws IOException {
         if (runs < 1 || runs > MAX_RUNS) {
             throw usage("--runs is %d; it must be from 1 to %d".formatted(runs, MAX_RUNS));
         }
-        Installation program = program();
-        LabAndPath named = LabAndPath.named(first, second, program.labFolders(), spec);
+        Installation program = project.addTo(program(), first, second);
+        LabAndPath named = LabAndPath.named(first, second, program, spec);
+        ContractEdits.warning(named.path()).ifPresent(terminal::say);
         if (!named.lab().manifest().has(Capability.SEEDED_SCHEDULES)) {
             named.requireSimulation(spec);
         }

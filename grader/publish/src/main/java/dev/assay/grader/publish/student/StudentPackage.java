@@ -255,7 +255,7 @@ public final class StudentPackage {
         ProgramFiles program = new ProgramFiles(bundle, HOME + "/");
         program.addRunner(installation, lab);
         program.addTestLibraries(installation, List.of(lab));
-        program.addJars(installation);
+        program.addJars(installation, lab);
         bundle.addProgram("assay", launcher("assay", "\n", bundle));
         bundle.add("assay.cmd", launcher("assay.cmd", "\r\n", bundle));
         program.addPublic(lab, manifest, tests);

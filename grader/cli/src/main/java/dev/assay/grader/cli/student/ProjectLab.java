@@ -1,0 +1,71 @@
+package dev.assay.grader.cli.student;
+
+import dev.assay.grader.OwnTests;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.LabPack;
+import dev.assay.grader.lab.Overrides;
+import dev.assay.grader.update.Edition;
+import dev.assay.grader.update.StudentProject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/**
+ * Lets an installed Assay use the lab that was published with a student's project, as the project's launcher does.
+ * Students can change that copy, so no command that grades may use this class.
+ */
+final class ProjectLab {
+    @Option(
+            names = "--no-own-tests",
+            description = "Run no test code from the project: skip its own tests, and use the installed lab instead of"
+                    + " the project's copy. Use this for a project that you do not trust, because the restrictions on"
+                    + " submissions do not apply to tests.")
+    private boolean noOwnTests;
+
+    /** The tests that the student has added, unless they are to be skipped. */
+    OwnTests ownTests(String path, Installation program, Lab lab) throws IOException {
+        return noOwnTests ? OwnTests.NONE : OwnTests.in(path, program, lab);
+    }
+
+    /** Puts the labs of the project that {@code [LAB] [PATH]} means first, if they are complete and may run. */
+    Installation addTo(Installation installed, String first, String second) throws IOException {
+        Optional<Path> labs = labs(installed, LabAndPath.path(first, second, installed));
+        if (noOwnTests || labs.isEmpty()) {
+            return installed;
+        }
+        try (Stream<Path> walk = Files.walk(labs.get(), 2)) {
+            List<Path> files = walk.toList();
+            // A link could open an installed hidden.jar to the sandbox. Many repositories leave out all jars.
+            if (files.stream().anyMatch(Files::isSymbolicLink) || files.stream().noneMatch(file -> file.endsWith("public.jar"))) {
+                return installed;
+            }
+        }
+        LabPack copy = new LabPack(labs.get(), Optional.empty());
+        return installed.with(Stream.concat(Stream.of(copy), installed.packs().stream()).toList());
+    }
+
+    /** An installed lab, reduced to the steps and tests that the project lists. The project's own copy is unchanged. */
+    static Lab assigned(Installation program, String labId, String path) {
+        Lab lab = program.labFolders().lab(labId);
+        return labs(program, path)
+                .map(labs -> labs.resolve(labId).resolve(Lab.MANIFEST))
+                .filter(file -> Files.isRegularFile(file) && !file.startsWith(lab.folder()))
+                .flatMap(file -> Overrides.selecting(lab.manifest(), LabManifest.read(file), file.toString()))
+                .map(lab::with)
+                .orElse(lab);
+    }
+
+    /** The labs of the project at the path, or else of the current one. A project's launcher keeps to its own. */
+    private static Optional<Path> labs(Installation program, String path) {
+        return StudentProject.around(path)
+                .or(() -> StudentProject.around("."))
+                .map(project -> project.resolve(Edition.HOME).resolve("labs"))
+                .filter(labs -> program.root().isPresent() && !labs.equals(program.labs()));
+    }
+}
