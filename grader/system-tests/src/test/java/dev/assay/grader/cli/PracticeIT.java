@@ -2,9 +2,12 @@ package dev.assay.grader.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.student.StudentPackage;
 import java.io.IOException;
@@ -14,6 +17,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -118,6 +123,39 @@ class PracticeIT {
                 new Program(folder)
                         .run("grade", LAB, ".", "--fail-under", "100")
                         .exitCode());
+    }
+
+    @Test
+    void anInstalledAssayChecksTheProjectsAssignmentButNeverGradesWithIt() throws Exception {
+        Lab whole = BUILT.labFolders().lab(LAB);
+        Overrides firstStep = new Overrides(
+                whole.manifest(), new TreeMap<>(), new TreeSet<>(), Optional.of(List.of("A")), Optional.empty());
+        Path project = folder.resolve("in/ada");
+        new StudentPackage(BUILT, whole.with(firstStep)).bundle().writeFolder(project);
+        Program inside = new Program(project.resolve("src/main"));
+        String store = "src/main/java/keyvalue/VersionedStore.java";
+        Path reference = Checkout.root().resolve("solutions/" + LAB + "/reference");
+        Files.writeString(project.resolve(store), Files.readString(reference.resolve(store)));
+        Files.writeString(project.resolve("contract/Mine.java"), "class Mine {}");
+
+        Program.Result stress = inside.run("stress", "--runs", "1");
+        assertEquals(0, stress.exitCode(), stress.toString());
+
+        // Any command that uses the project's copy of the tests now fails.
+        Files.write(project.resolve(".assay/labs/" + LAB + "/public.jar"), new Bundle().zipped());
+        assertNotEquals(0, inside.run("check").exitCode());
+        Program installed = new Program(folder);
+        Program.Result check = installed.run("check", "in/ada", "--no-own-tests");
+        assertTrue(check.out().contains("1 of 1 passed") && !check.out().contains("differ"), check.toString());
+        assertTrue(check.err().contains("added contract/Mine.java"), check.err());
+
+        // Step A is worth 8 points in the whole lab, and 100 in the project's manifest.
+        Program.Result grade = new Program(project).run("grade", LAB, ".");
+        assertTrue(grade.out().contains(" 8 / 100"), grade.toString());
+        assertTrue(grade.err().contains("added contract/Mine.java"), grade.err());
+        installed.run("class", "grade", "--lab", LAB, "--submissions", "in");
+        Program.Result export = installed.run("class", "export", "--lab", LAB);
+        assertTrue(export.out().contains(LAB + ",8,100,"), export.toString());
     }
 
     @Test

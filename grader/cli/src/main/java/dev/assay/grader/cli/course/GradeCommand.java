@@ -299,7 +299,8 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
                             + " This score depends on the machine, so an instructor should review it.");
                 }
                 if (!path.startsWith("git:") && StudentProject.isOutdated(Path.of(path), (publicTests ? onShelf : lab).manifest())) {
-                    terminal.say("this project has another edition of the lab; `./assay update PACKAGE` updates it");
+                    terminal.say("this project has another edition of the lab; `./assay update PACKAGE` updates it."
+                            + " If it was published with fewer steps or tests, grade it with the same --course or --overrides");
                 }
                 ContractEdits.warning(path).ifPresent(terminal::say);
                 tellGitHub(content);
