@@ -2,6 +2,7 @@ package dev.assay.exam.child.loading;
 
 import dev.assay.kit.Entry;
 import dev.assay.simulator.fuel.Fuel;
+import java.net.URI;
 import java.security.CodeSource;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +18,7 @@ public final class SubmissionClassLoader extends ClassLoader {
     private static final String COPIES = "dev.assay.lib.";
 
     private final ClassLoader beyond;
-    private final Set<CodeSource> open;
+    private final Set<String> open;
 
     /**
      * @param solutionType the lab's solution interface: what lies in the same jar is the contract
@@ -48,7 +49,9 @@ public final class SubmissionClassLoader extends ClassLoader {
         throw new ClassNotFoundException(name);
     }
 
-    private static CodeSource origin(Class<?> type) {
-        return type.getProtectionDomain().getCodeSource();
+    /** The decoded location, because classes from a start-up cache escape a name such as "Jürgen" differently. */
+    private static String origin(Class<?> type) {
+        CodeSource source = type.getProtectionDomain().getCodeSource();
+        return source == null ? type.getName() : URI.create(source.getLocation().toString()).getSchemeSpecificPart();
     }
 }
