@@ -487,7 +487,7 @@ public final class ProjectImport {
     }
 
     private InvalidLab tooLarge(String what) {
-        return new InvalidLab(List.of("%s has %s. Import a part of it, for example with --tests 'sorting/**'"
+        return new InvalidLab(List.of("%s has %s. Import a part of it, for example with --tests \"sorting/**\""
                 .formatted(description.named(), what)));
     }
 }

@@ -8,6 +8,7 @@ import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.compile.CompilerPool;
 import dev.assay.grader.examine.DiscoveryFailed;
 import dev.assay.grader.intake.DiskFailure;
+import dev.assay.grader.io.UserPath;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.MissingSources;
@@ -18,6 +19,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -146,6 +149,9 @@ public final class Assay {
         return all.setOut(writer(terminal.out()))
                 .setErr(writer(terminal.err()))
                 .setColorScheme(CommandLine.Help.defaultColorScheme(terminal.colour() ? Ansi.ON : Ansi.OFF))
+                .registerConverter(Path.class, UserPath::of)
+                // Many arguments are either a path or something else, such as a lab's id or a URL.
+                .registerConverter(String.class, text -> text.equals("~") ? text : UserPath.expanded(text))
                 .setUsageHelpAutoWidth(false)
                 .setUsageHelpWidth(100)
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -170,7 +176,8 @@ public final class Assay {
     /** A line that says what is wrong, near names if there are any, and where to read on: not the whole help. */
     private static int explainUsage(ParameterException wrong, String[] arguments, PrintStream err) {
         CommandLine command = wrong.getCommandLine();
-        err.println("assay: " + withoutUrls(wrong.getMessage(), arguments));
+        String message = wrong.getCause() instanceof InvalidPathException path ? invalid(path) : wrong.getMessage();
+        err.println("assay: " + withoutUrls(message, arguments));
         if (wrong.getCause() instanceof UserFacingException) {
             return ExitCode.USAGE; // The message has the remedy, and the help does not.
         }
@@ -179,6 +186,11 @@ public final class Assay {
         err.println("See: " + Terminal.program() + words.substring(command.getCommandSpec().root().name().length())
                 + " --help");
         return ExitCode.USAGE;
+    }
+
+    private static String invalid(InvalidPathException path) {
+        return "%s is not a valid path on this system (%s); %s".formatted(path.getInput(), path.getReason(),
+                path.getInput().contains("\"") ? "remove any backslash before a closing quote" : "use another path");
     }
 
     /** Picocli quotes the arguments that it cannot place, and a server's URL may contain a password. */
@@ -200,6 +212,10 @@ public final class Assay {
         switch (trouble) {
             case UnknownLab unknown -> {
                 err.println("assay: " + unknown.getMessage());
+                return ExitCode.USAGE;
+            }
+            case InvalidPathException path -> {
+                terminal.say(withoutUrls(invalid(path), new String[] {path.getInput()}));
                 return ExitCode.USAGE;
             }
             case InvalidLab invalid -> {

@@ -1,5 +1,6 @@
 package dev.assay.grader.intake;
 
+import dev.assay.grader.io.UnpackedNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,7 +17,9 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A folder on the disk. */
@@ -27,6 +30,7 @@ final class FolderTree implements FileTree {
     private final Path root;
     private final IntakeLimits limits;
     private final UnpackBudget budget;
+    private final Map<Entry, Path> files = new HashMap<>();
 
     FolderTree(Path root, IntakeLimits limits, UnpackBudget budget) {
         this.root = root;
@@ -37,14 +41,14 @@ final class FolderTree implements FileTree {
     /** Walks with a list of its own instead of recursion, so that no tree is deep or wide enough to hurt. */
     @Override
     public List<Entry> entries() throws IOException, Rejected {
-        record Folder(Path path, int depth) {}
+        record Folder(Path path, String name, int depth) {}
         List<Entry> entries = new ArrayList<>();
-        Deque<Folder> toVisit = new ArrayDeque<>(List.of(new Folder(root, 0)));
+        Deque<Folder> toVisit = new ArrayDeque<>(List.of(new Folder(root, "", 0)));
         while (!toVisit.isEmpty()) {
             Folder folder = toVisit.removeLast();
             try (DirectoryStream<Path> children = Files.newDirectoryStream(folder.path())) {
                 for (Path child : children) {
-                    String path = relative(child);
+                    String path = (folder.depth() == 0 ? "" : folder.name() + "/") + UnpackedNames.of(child);
                     budget.list(path);
                     boolean isNeeded = SubmissionPaths.isSource(path) || Archives.isNamedLikeOne(path);
                     if (isNeeded && path.indexOf('\uFFFD') >= 0 && !SEES_UTF8) {
@@ -64,10 +68,11 @@ final class FolderTree implements FileTree {
                         if (SubmissionPaths.skipsFolder(path) || folder.depth() >= limits.searchDepth()) {
                             entries.add(new Entry(path + "/", Kind.SKIPPED));
                         } else {
-                            toVisit.add(new Folder(child, folder.depth() + 1));
+                            toVisit.add(new Folder(child, path, folder.depth() + 1));
                         }
                     } else {
                         entries.add(new Entry(path, is.isRegularFile() ? Kind.FILE : Kind.OTHER));
+                        files.put(entries.getLast(), child);
                     }
                 }
             } catch (DirectoryIteratorException e) {
@@ -76,29 +81,22 @@ final class FolderTree implements FileTree {
                 if (folder.depth() == 0) {
                     throw e;
                 }
-                entries.add(new Entry(relative(folder.path()), Kind.UNREADABLE));
+                entries.add(new Entry(folder.name(), Kind.UNREADABLE));
             }
         }
         return entries;
     }
 
-    private String relative(Path path) {
-        Path relative = root.relativize(path);
-        List<String> names = new ArrayList<>();
-        relative.forEach(part -> names.add(part.toString()));
-        return String.join("/", names);
-    }
-
     @Override
     public boolean copy(Entry entry, long maxBytes, OutputStream out) throws IOException {
-        try (InputStream in = Files.newInputStream(root.resolve(entry.path()), LinkOption.NOFOLLOW_LINKS)) {
+        try (InputStream in = Files.newInputStream(files.get(entry), LinkOption.NOFOLLOW_LINKS)) {
             return FileTree.transfer(in, maxBytes, out) <= maxBytes;
         }
     }
 
     @Override
     public Optional<SeekableByteChannel> open(Entry entry, long maxBytes, UnpackBudget unused) throws Rejected {
-        Path file = root.resolve(entry.path());
+        Path file = files.get(entry);
         try {
             return Files.size(file) > maxBytes
                     ? Optional.empty()

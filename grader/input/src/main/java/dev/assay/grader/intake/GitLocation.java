@@ -1,5 +1,6 @@
 package dev.assay.grader.intake;
 
+import dev.assay.grader.io.UserPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -23,7 +24,7 @@ record GitLocation(String folder, String ref, Path top, List<String> below) {
         for (int at = text.lastIndexOf('@'); at > 0; at = text.lastIndexOf('@', at - 1)) {
             String folder = text.substring(0, at);
             String ref = text.substring(at + 1);
-            if (Files.isDirectory(Path.of(folder))) {
+            if (Files.isDirectory(UserPath.of(folder))) {
                 if (ref.isEmpty() || ref.startsWith("-") || ref.chars().anyMatch(Character::isISOControl)) {
                     throw Rejected.usage("%s does not specify a revision; use git:DIR@REF, like git:%s@HEAD"
                             .formatted(name, folder));
@@ -38,7 +39,7 @@ record GitLocation(String folder, String ref, Path top, List<String> below) {
     }
 
     private static GitLocation inRepository(String folder, String ref) {
-        Path start = Path.of(folder);
+        Path start = UserPath.of(folder);
         boolean isBare = Files.isDirectory(start.resolve("objects")) && Files.exists(start.resolve("HEAD"));
         List<String> below = new ArrayList<>();
         for (Path top = start.toAbsolutePath().normalize(); top != null && !isBare; top = top.getParent()) {

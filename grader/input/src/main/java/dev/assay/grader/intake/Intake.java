@@ -1,5 +1,6 @@
 package dev.assay.grader.intake;
 
+import dev.assay.grader.io.UnpackedNames;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
@@ -226,13 +227,13 @@ public final class Intake {
         if (!Files.isRegularFile(file)) {
             throw notThere(path);
         }
-        if (Archives.isNamedLikeOne(path)) {
+        if (Archives.isNamedLikeOne(UnpackedNames.of(file))) {
             if (Files.size(file) > limits.archiveBytes()) {
                 throw Rejected.archiveTooLarge(limits);
             }
             return Archives.open(Files.newByteChannel(file), limits, budget);
         }
-        if (SubmissionPaths.isSource(path)) {
+        if (SubmissionPaths.isSource(UnpackedNames.of(file))) {
             return new SingleFile(file);
         }
         throw Rejected.usage("%s is not a folder, an archive or a Java source file; give the path of the project folder"
@@ -248,7 +249,7 @@ public final class Intake {
     private record SingleFile(Path file) implements FileTree {
         @Override
         public List<Entry> entries() {
-            return List.of(new Entry(file.getFileName().toString(), Kind.FILE));
+            return List.of(new Entry(UnpackedNames.of(file), Kind.FILE));
         }
 
         @Override

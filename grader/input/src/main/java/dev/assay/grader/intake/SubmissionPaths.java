@@ -67,7 +67,7 @@ final class SubmissionPaths {
     static boolean leadsOut(String path) {
         String slashed = path.replace('\\', '/');
         return slashed.startsWith("/")
-                || slashed.matches("[A-Za-z]:.*")
+                || slashed.matches("[A-Za-z]:(?! ).*")
                 || Arrays.asList(slashed.split("/", -1)).contains("..");
     }
 

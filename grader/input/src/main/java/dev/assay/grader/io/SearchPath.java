@@ -17,7 +17,7 @@ public final class SearchPath {
         String folders = Objects.requireNonNullElse(System.getenv("PATH"), "");
         return Stream.of(folders.replace("\"", "").split(File.pathSeparator))
                 .filter(folder -> !folder.isBlank())
-                .map(folder -> Path.of(folder, program))
+                .flatMap(folder -> UserPath.ifValid(folder + File.separator + program).stream())
                 .filter(Files::isExecutable)
                 .findFirst();
     }

@@ -1,5 +1,6 @@
 package dev.assay.grader.lab;
 
+import dev.assay.grader.io.Shell;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -49,8 +50,9 @@ public final class CourseKey {
      * @throws Unfit if there is no such file, or it is too short, too long, or everybody on the machine can read it
      */
     public static CourseKey read(Path file) throws Unfit {
+        String word = Shell.SH.quote(file);
         String remedy = "create one with `openssl rand -hex %d > %s && chmod 600 %s`"
-                .formatted(LEAST_BYTES, file, file);
+                .formatted(LEAST_BYTES, word, word);
         if (!Files.exists(file)) {
             throw new Unfit(file, "does not exist; " + remedy);
         }
@@ -59,7 +61,7 @@ public final class CourseKey {
             if (view != null && view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_READ)) {
                 throw new Unfit(file,
                         "is readable by every user of this machine; run `chmod 600 %s`, and create a new key if "
-                        .formatted(file) + "others may have read it");
+                        .formatted(word) + "others may have read it");
             }
             if (!Files.isRegularFile(file) || Files.size(file) > MOST_BYTES) {
                 throw new Unfit(file, "must be a regular file of at most %d bytes; %s".formatted(MOST_BYTES, remedy));

@@ -3,10 +3,10 @@ package dev.assay.grader.lab;
 import dev.assay.grader.io.InvalidJson;
 import dev.assay.grader.io.JsonSyntax;
 import dev.assay.grader.io.JsonValue;
+import dev.assay.grader.io.UserPath;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
@@ -62,17 +62,8 @@ final class ManifestReader {
             return new Overrides(
                     lab, weights, new TreeSet<>(optionalList(json.get("off"), JsonValue::string)),
                     json.get("steps").ifPresent().map(steps -> steps.list(JsonValue::stringOrNumber)),
-                    json.get("notes").ifPresent().map(notes -> fileBeside(file, notes)));
+                    json.get("notes").ifPresent().map(notes -> UserPath.beside(file, notes, notes.string().replace('\\', '/'))));
         });
-    }
-
-    private static Path fileBeside(Path file, JsonValue name) {
-        try {
-            return file.resolveSibling(name.string().replace('\\', '/'));
-        } catch (InvalidPathException e) {
-            name.expected("the path of a file");
-            return file;
-        }
     }
 
     /** The last three names of a path ({@code labs/chat/lab.json}): enough to find it, the same on every machine. */

@@ -1,5 +1,6 @@
 package dev.assay.grader.lab;
 
+import dev.assay.grader.io.UserPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -45,7 +46,7 @@ record UserCache(Map<String, String> environment, String home, Path temporary) {
 
     /** What is relative would lie wherever the program happens to be started. */
     private static Path inside(String folder, String name) {
-        return folder == null || !Path.of(folder).isAbsolute() ? null : Path.of(folder, name);
+        return folder == null ? null : UserPath.ifValid(folder).filter(Path::isAbsolute).map(path -> path.resolve(name)).orElse(null);
     }
 
     private static boolean canBeWritten(Path folder) {

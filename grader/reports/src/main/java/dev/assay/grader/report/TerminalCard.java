@@ -5,6 +5,7 @@ import static dev.assay.grader.report.TerminalPage.safe;
 import static dev.assay.grader.report.TerminalPage.safeLines;
 
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.io.Shell;
 import dev.assay.grader.report.TerminalPage.Colour;
 import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
@@ -12,7 +13,6 @@ import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -24,7 +24,6 @@ public final class TerminalCard {
     private static final int LEAST_BAR = 8;
     private static final int MOST_DIAGNOSTICS = 20;
     private static final String HERE = ".";
-    private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9._/\\\\:+-]+");
 
     /**
      * How a terminal is.
@@ -113,8 +112,8 @@ public final class TerminalCard {
         }
 
         /** A path or another argument, quoted for a shell if necessary. */
-        public static String word(String path) {
-            return PLAIN_WORD.matcher(path).matches() ? path : "'" + path.replace("'", "'\\''") + "'";
+        private static String word(String path) {
+            return Shell.ofUser().quote(path);
         }
     }
 

@@ -74,7 +74,7 @@ final class Audit implements AutoCloseable {
         for (SourceFile source :
                 sources.stream().sorted(Comparator.comparing(SourceFile::path)).toList()) {
             String path = SOURCES + pathByPackage(source);
-            if (submitted.containsKey(path)) {
+            if (submitted.keySet().stream().anyMatch(path::equalsIgnoreCase)) {
                 path = submitted.size() + "/" + path;
             }
             submitted.put(path, source.path());
@@ -91,7 +91,7 @@ final class Audit implements AutoCloseable {
     private static String pathByPackage(SourceFile source) {
         String packageName = SourceOutline.of(source.text()).packageName();
         return (packageName + ".").replace('.', '/').replaceFirst("^/+", "")
-                + source.path().substring(source.path().lastIndexOf('/') + 1);
+                + source.path().substring(source.path().lastIndexOf('/') + 1).replaceAll("[<>:\"|?*]", "-");
     }
 
     private void write(String path, byte[] bytes) throws IOException {

@@ -1,5 +1,6 @@
 package dev.assay.grader.isolate;
 
+import dev.assay.grader.io.UserPath;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ record Bubblewrap(Path program) {
     static Optional<Bubblewrap> onPath(String path) {
         return Stream.of(path.split(File.pathSeparator))
                 .filter(folder -> folder.startsWith("/"))
-                .map(folder -> Path.of(folder, "bwrap"))
+                .flatMap(folder -> UserPath.ifValid(folder + "/bwrap").stream())
                 .filter(Files::isExecutable)
                 .findFirst()
                 .map(Bubblewrap::new);

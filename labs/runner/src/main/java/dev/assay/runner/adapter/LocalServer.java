@@ -99,7 +99,7 @@ public final class LocalServer implements AutoCloseable {
     private static Stream<Path> searchPath() {
         String path = Objects.requireNonNullElse(System.getenv("PATH"), "").replace("\"", "");
         return Arrays.stream(path.split(File.pathSeparator, -1))
-                .filter(entry -> !entry.isBlank())
+                .filter(entry -> new File(entry).isDirectory() && !entry.isBlank())
                 .map(entry -> Path.of(entry).toAbsolutePath());
     }
 

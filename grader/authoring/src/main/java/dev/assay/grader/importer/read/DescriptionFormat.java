@@ -9,10 +9,10 @@ import dev.assay.grader.importer.description.Setting;
 import dev.assay.grader.importer.description.Surefire;
 import dev.assay.grader.importer.files.FileTree;
 import dev.assay.grader.io.JsonValue;
+import dev.assay.grader.io.UserPath;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSetup;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,16 +136,11 @@ record DescriptionFormat(Path root) {
     }
 
     private Path path(JsonValue json, Predicate<Path> test, String kind) {
-        try {
-            Path path = root.resolve(json.string()).normalize();
-            if (!test.test(path)) {
-                json.expected("%s that exists, relative to %s".formatted(kind, root));
-            }
-            return path;
-        } catch (InvalidPathException e) {
-            json.expected("a valid path");
-            return root;
+        Optional<Path> path = UserPath.ifValid(json.string()).map(root::resolve).map(Path::normalize);
+        if (path.filter(test).isEmpty()) {
+            json.expected(path.isEmpty() ? "a valid path" : "%s that exists, relative to %s".formatted(kind, root));
         }
+        return path.orElse(root);
     }
 
     private ResourceRule rule(JsonValue json) {

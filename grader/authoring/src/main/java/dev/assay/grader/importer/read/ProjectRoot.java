@@ -3,6 +3,7 @@ package dev.assay.grader.importer.read;
 import dev.assay.grader.importer.files.FileTree;
 import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.gradle.GradleBuild;
+import dev.assay.grader.io.Shell;
 import dev.assay.grader.lab.InvalidLab;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,7 @@ final class ProjectRoot {
                                                     .limit(MAX_SHOWN)
                                                     .map(project -> FileTree.relative(named, project))
                                                     .toList()),
-                                    folder.resolve(FileTree.relative(named, projects.getFirst())))));
+                                    Shell.ofUser().quote(folder.resolve(FileTree.relative(named, projects.getFirst()))))));
         }
         return projects.isEmpty() ? named : projects.getFirst();
     }

@@ -164,7 +164,7 @@ public final class Candidate {
                 .forEach((type, methods) -> unsupportedCourseCode.add(type + ": " + String.join(", ", methods)));
         if (Math.max(admitted.classes().size(), tests.methods().size()) > MAX_CLASSES_AND_TESTS) {
             obstacles.addFirst(
-                    "The project has more than %d tests, or classes and lambdas. Import a part of it, for example with --tests 'sorting/**'"
+                    "The project has more than %d tests, or classes and lambdas. Import a part of it, for example with --tests \"sorting/**\""
                             .formatted(MAX_CLASSES_AND_TESTS));
             return Optional.empty();
         }

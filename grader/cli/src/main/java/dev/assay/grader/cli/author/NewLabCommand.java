@@ -4,6 +4,7 @@ import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.importer.ProjectImport;
 import dev.assay.grader.importer.read.ImportOptions;
+import dev.assay.grader.io.Shell;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -45,7 +46,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  assay new-lab gossip --template cluster --dir my-labs   # in your own lab pack",
             "  assay verify gossip --labs my-labs",
-            "  assay new-lab deque --from ../deque --dir my-labs --hidden '*Grading*'",
+            "  assay new-lab deque --from ../deque --dir my-labs --hidden \"*Grading*\"",
             "  assay new-lab lamport-clock                             # in a clone of Assay's repository"
         })
 public final class NewLabCommand extends AssayCommand {
@@ -87,7 +88,7 @@ public final class NewLabCommand extends AssayCommand {
             told.forEach(terminal.out()::println);
             terminal.out().println();
             terminal.out().println(
-                    "Next, run: assay verify %s%s".formatted(id, pack == null ? "" : " --labs " + quoted(pack)));
+                    "Next, run: assay verify %s%s".formatted(id, pack == null ? "" : " --labs " + Shell.ofUser().quote(pack)));
             return ExitCode.HOLDS;
         } catch (FileSystemException e) {
             String why = Optional.ofNullable(e.getReason()).orElse(e.getClass().getSimpleName());
@@ -125,13 +126,8 @@ public final class NewLabCommand extends AssayCommand {
         int exitCode = new ImportRun(program, terminal, compilers, pack).run(options, start);
         if (exitCode == ExitCode.HOLDS) {
             terminal.out().printf(
-                    Locale.ROOT, "%nNext, grade a submission: assay grade %s PATH --labs %s%n", id, quoted(pack));
+                    Locale.ROOT, "%nNext, grade a submission: assay grade %s PATH --labs %s%n", id, Shell.ofUser().quote(pack));
         }
         return exitCode;
-    }
-
-    /** As a shell takes it for one word. */
-    private static String quoted(Path path) {
-        return path.toString().contains(" ") ? "\"%s\"".formatted(path) : path.toString();
     }
 }

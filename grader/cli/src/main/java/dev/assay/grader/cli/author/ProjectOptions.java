@@ -46,7 +46,7 @@ final class ProjectOptions {
     @Option(
             names = "--hidden",
             paramLabel = "GLOB",
-            description = "Hide the test files and resources that match, such as '*Grading*' or 'secret/**'. You can"
+            description = "Hide the test files and resources that match, such as \"*Grading*\" or \"secret/**\". You can"
                     + " repeat the option. Files with @GradedTest are hidden by default.")
     private List<String> hidden = List.of();
 

@@ -17,6 +17,7 @@ import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.workflow.CourseDatabase;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.io.UserPath;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.NearName;
 import dev.assay.grader.report.WorkflowCommands;
@@ -144,7 +145,7 @@ final class StoreOption implements LabPacks.OfCourse {
         if (ofEnvironment.isPresent() && ofCourse.isPresent() && !ofCourse.equals(ofEnvironment)) {
             say("using the grade database from %s instead of the one in the course file".formatted(VARIABLE));
         }
-        return ofEnvironment
+        return ofEnvironment.map(UserPath::expanded)
                 .or(() -> ofCourse)
                 .orElseGet(() -> course().map(file -> file.file().resolveSibling(DEFAULT).toString()).orElse(DEFAULT));
     }

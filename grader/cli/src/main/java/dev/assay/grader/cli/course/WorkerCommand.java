@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
             ExitCode.USAGE_HELP,
             "4:The grade database or the sandbox failed."
         },
-        footer = "  assay worker --store 'postgresql://grades.example.org/class?user=assay&password=...'")
+        footer = "  assay worker --store \"postgresql://grades.example.org/class?user=assay&password=...\"")
 public final class WorkerCommand extends LabCommand {
     private static final int LOOK_MILLIS = 1_000;
 

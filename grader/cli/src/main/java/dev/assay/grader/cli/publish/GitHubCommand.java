@@ -8,6 +8,8 @@ import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.io.Shell;
+import dev.assay.grader.io.UserPath;
 import dev.assay.grader.lab.CourseKey;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
@@ -149,7 +151,7 @@ final class GitHubCommand extends LabCommand implements LabPacks.OfCourse {
         Optional<Path> key = Optional.ofNullable(courseKey)
                 .or(() -> Optional.ofNullable(System.getenv("ASSAY_COURSE_KEY"))
                         .filter(name -> !name.isBlank())
-                        .map(Path::of))
+                        .map(UserPath::of))
                 .or(() -> original.flatMap(CourseFile::courseKey));
         if (key.isPresent()) {
             CourseKey.read(key.get());
@@ -259,8 +261,8 @@ final class GitHubCommand extends LabCommand implements LabPacks.OfCourse {
         Optional<String> named =
                 course.labs().get(ids.getFirst()).github().orElseThrow().organization();
         String owner = named.orElse("ORGANIZATION") + "/";
-        terminal.say("wrote the repositories to %s. Run these commands to put them online%s:"
-                .formatted(out, named.isPresent() ? "" : ", with your organization's name for ORGANIZATION"));
+        terminal.say("wrote the repositories to %s. Run these commands%s to put them online%s:"
+                .formatted(out, Shell.ofUser() == Shell.SH ? "" : " in Git Bash", named.isPresent() ? "" : ", with your organization's name for ORGANIZATION"));
         for (String id : ids) {
             String name = owner + LabRepositories.prefix(course, id) + "template";
             if (printUpload(template(course, id), name)) {
@@ -281,7 +283,7 @@ final class GitHubCommand extends LabCommand implements LabPacks.OfCourse {
                 + " hidden tests.");
         ids.forEach(id -> terminal.say(
                 "then give each student a copy of the template: assay class repositories --lab %s --course %s"
-                        .formatted(id, quoted(grading()))));
+                        .formatted(id, Shell.ofUser().quote(grading()))));
     }
 
     /** Returns whether the commands create the repository, and do not just update it. */
@@ -296,9 +298,6 @@ final class GitHubCommand extends LabCommand implements LabPacks.OfCourse {
     }
 
     private static String quoted(Path path) {
-        String text = path.toString();
-        return text.matches("[\\w./][\\w./-]*")
-                ? text
-                : "'" + path.toAbsolutePath().toString().replace("'", "'\\''") + "'";
+        return Shell.SH.quote(path.toString().matches("[\\w./][\\w./-]*") ? path : path.toAbsolutePath());
     }
 }

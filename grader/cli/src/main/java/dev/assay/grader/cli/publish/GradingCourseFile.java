@@ -11,6 +11,7 @@ import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.GitHubSettings;
 import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.io.UserPath;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.TextFile;
@@ -172,7 +173,7 @@ final class GradingCourseFile {
                 JsonParser.parseString(TextFile.read(original).text()).getAsJsonObject();
         if (overrides.get("notes") instanceof JsonPrimitive notes) {
             // Grading needs no notes, but publishing again without --course does.
-            AssignedHandout.copyOfNotes(original.resolveSibling(notes.getAsString()), "notes.md")
+            AssignedHandout.copyOfNotes(original.resolveSibling(UserPath.of(notes.getAsString())), "notes.md")
                     .forEach((path, bytes) -> bundle.add(folder + path, bytes));
             overrides.addProperty("notes", "notes.md");
             bundle.add(folder + "overrides.json", text(overrides));

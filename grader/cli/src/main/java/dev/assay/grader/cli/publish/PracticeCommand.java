@@ -2,6 +2,7 @@ package dev.assay.grader.cli.publish;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.io.Shell;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.publish.Bundle;
@@ -72,7 +73,7 @@ final class PracticeCommand extends LabCommand {
         program.items().forEach((path, item) -> pack.add(path.substring("labs/".length()), item.bytes()));
         folder.write(pack);
         terminal.out().println(out);
-        terminal.say("to run its tests, pass `--labs %s --public` to `assay grade`".formatted(out));
+        terminal.say("to run its tests, pass `--labs %s --public` to `assay grade`".formatted(Shell.ofUser().quote(out)));
         return ExitCode.HOLDS;
     }
 }

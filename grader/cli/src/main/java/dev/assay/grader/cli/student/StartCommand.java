@@ -2,10 +2,10 @@ package dev.assay.grader.cli.student;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.io.Shell;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.student.StudentPackage;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,8 +49,8 @@ public final class StartCommand extends LabCommand {
                 .bundle()
                 .writeFolder(project);
         terminal.out().println("Created %s. Read README.md in it, then run:".formatted(project));
-        terminal.out().println("  cd " + (project.toString().contains(" ") ? "\"" + project + "\"" : project));
-        terminal.out().println(File.separatorChar == '/' ? "  ./assay check" : "  .\\assay.cmd check");
+        terminal.out().println("  cd " + Shell.ofUser().quote(project));
+        terminal.out().println(Shell.ofUser() == Shell.SH ? "  ./assay check" : "  .\\assay.cmd check");
         return ExitCode.HOLDS;
     }
 

@@ -21,6 +21,7 @@ import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.io.Shell;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -293,7 +294,7 @@ public final class StressCommand extends LabCommand {
         Stream<String> packs =
                 spec.findOption("--labs").originalStringValues().stream().flatMap(pack -> Stream.of("--labs", pack));
         return Stream.concat(Stream.of(first, second).filter(Objects::nonNull), packs)
-                .map(word -> " " + TerminalCard.Style.word(word))
+                .map(word -> " " + Shell.ofUser().quote(word))
                 .collect(Collectors.joining());
     }
 }

@@ -1,6 +1,7 @@
 package dev.assay.grader.cli.support;
 
 import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.io.UserPath;
 import dev.assay.grader.lab.CourseKey;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -62,7 +63,7 @@ public final class CourseChoices {
         return Optional.ofNullable(courseKey)
                 .or(() -> Optional.of(System.getenv().getOrDefault(VARIABLE, ""))
                         .filter(name -> !name.isBlank())
-                        .map(Path::of));
+                        .map(UserPath::of));
     }
 
     /**

@@ -2,6 +2,8 @@ package dev.assay.grader.cli.support;
 
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.io.Shell;
+import dev.assay.grader.io.UserPath;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.LabPack;
 import dev.assay.grader.pack.PackBuild;
@@ -56,7 +58,7 @@ public final class LabPacks {
                 continue;
             }
             LabPack pack = LabPack.in(place).orElseThrow(() -> new ParameterException(spec.commandLine(),
-                    "no labs found in %s; create one with `assay new-lab ID --dir %s`".formatted(place, place)
+                    "no labs found in %s; create one with `assay new-lab ID --dir %s`".formatted(place, Shell.ofUser().quote(place))
                             + (packs.contains(place) || fromEnvironment().contains(place) ? "" : ", or fix packs in the course file")));
             new PackBuild(program, compiler, terminal::say).update(pack, labIds);
             found.add(pack);
@@ -86,7 +88,7 @@ public final class LabPacks {
     private static List<Path> fromEnvironment() {
         return Stream.of(System.getenv().getOrDefault(VARIABLE, "").split(File.pathSeparator))
                 .filter(place -> !place.isBlank())
-                .map(Path::of)
+                .map(UserPath::of)
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.terminal;
 
+import dev.assay.grader.io.Shell;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.report.WorkflowCommands;
 import java.io.Console;
@@ -100,12 +101,12 @@ public record Terminal(PrintStream out, PrintStream err, boolean colour, int col
 
     /** How a scorecard is to look on standard output. */
     public TerminalCard.Style style() {
-        return new TerminalCard.Style(colour, columns, isPlain(out)).startedAs(program());
+        return new TerminalCard.Style(colour, columns, isPlain(out)).startedAs(System.getProperty("assay.name", "assay"));
     }
 
     /** What the reader types to start Assay: {@code assay}, or the launcher in a student's project. */
     public static String program() {
-        return System.getProperty("assay.name", "assay");
+        return Shell.ofUser().quote(System.getProperty("assay.name", "assay"));
     }
 
     /** What a text that is cut short ends with on standard error. */

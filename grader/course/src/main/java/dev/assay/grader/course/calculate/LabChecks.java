@@ -18,6 +18,7 @@ import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.io.Shell;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -180,9 +181,9 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
     }
 
     private void adviseWithdrawal(ProblemType type, Mark mark, Attempt submission) {
-        String command = "assay class withdraw '%s' --lab %s --submission %s%s --reason Outdated"
+        String command = "assay class withdraw %s --lab %s --submission %s%s --reason Outdated"
                 .formatted(
-                        mark.student().id().replace("'", "'\\''"),
+                        Shell.ofUser().quote(mark.student().id()),
                         labId,
                         Submission.abbreviate(submission.digest()),
                         submission

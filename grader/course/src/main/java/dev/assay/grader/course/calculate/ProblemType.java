@@ -12,7 +12,7 @@ public enum ProblemType {
     DOUBTFUL_ROW(
             Kind.INCOMPLETE,
             Reach.OWNER,
-            "a row of the roster, groups or class list is unusable or unclear; fix it, and run `assay class update`"),
+            "an entry of a download, roster, groups file or class list is unusable or unclear; fix it, and run `assay class update`"),
     INVALID_POINTS(
             Kind.INCOMPLETE,
             Reach.POINTS,

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param fileName what the student called the file; empty for a text or a link
  */
 public record CanvasName(String name, boolean isLate, String user, long fileNumber, String fileName) {
-    private static final String UPLOAD = "(?:(\\d{1,18})_(.+)|(?:text|link)\\.html)";
+    private static final String UPLOAD = "(?s:(\\d{1,18})_(.+)|(?:text|link)\\.html)";
     private static final Pattern AFTER_NAME = Pattern.compile("(_LATE)?_(\\d+)_" + UPLOAD);
     private static final Pattern ANONYMOUS = Pattern.compile("(LATE_anon|anon_LATE|anon)_([^_]+)_" + UPLOAD);
 

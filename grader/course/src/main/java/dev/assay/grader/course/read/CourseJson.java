@@ -10,6 +10,7 @@ import dev.assay.grader.course.model.RubricItem;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.io.JsonValue;
+import dev.assay.grader.io.UserPath;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
@@ -157,9 +158,9 @@ public final class CourseJson {
                 text(all, "store")
                         .map(store -> store.matches("(jdbc|postgres|postgresql):.*")
                                 ? store
-                                : file.resolveSibling(store).toString()),
+                                : UserPath.beside(file, all.get("store"), store).toString()),
                 zone,
-                text(all, "courseKey").map(file::resolveSibling),
+                text(all, "courseKey").map(path -> UserPath.beside(file, all.get("courseKey"), path)),
                 all.get("feedback")
                         .optional()
                         .map(level -> level.oneOf("standard", "full").equals("full"))
@@ -212,7 +213,7 @@ public final class CourseJson {
         }
         List<Path> submissions = paths(file, lab, "submissions");
         List<Path> rubric = paths(file, lab, "rubric");
-        Optional<Path> worksheet = text(lab, "worksheet").map(file::resolveSibling);
+        Optional<Path> worksheet = text(lab, "worksheet").map(path -> UserPath.beside(file, lab.get("worksheet"), path));
         if (worksheet.isPresent()
                 && submissions.stream()
                                 .filter(path -> !DelimitedTable.isNamedLikeOne(path))
@@ -232,9 +233,9 @@ public final class CourseJson {
                         .map(json -> json.string(ONE_LINE, "one line of text").strip()),
                 texts(lab, "formerly"),
                 steps,
-                text(lab, "notes").map(path -> file.resolveSibling(path.replace('\\', '/'))),
+                text(lab, "notes").map(path -> UserPath.beside(file, lab.get("notes"), path.replace('\\', '/'))),
                 sectionDue,
-                text(lab, "overrides").map(file::resolveSibling),
+                text(lab, "overrides").map(path -> UserPath.beside(file, lab.get("overrides"), path)),
                 paths(file, lab, "groups"),
                 testPoints,
                 maxPoints.orElse(LabManifest.MAX_POINTS),
@@ -336,7 +337,7 @@ public final class CourseJson {
     }
 
     private static List<Path> paths(Path file, JsonValue object, String name) {
-        return texts(object, name).stream().map(file::resolveSibling).distinct().toList();
+        return texts(object, name).stream().map(path -> UserPath.beside(file, object.get(name), path)).distinct().toList();
     }
 
     /** One text or a list of them. */

@@ -13,6 +13,7 @@ import dev.assay.grader.io.Folders;
 import dev.assay.grader.io.InvalidJson;
 import dev.assay.grader.io.JsonSyntax;
 import dev.assay.grader.io.JsonValue;
+import dev.assay.grader.io.UnpackedNames;
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -145,7 +146,10 @@ public final class JPlag {
         Bundle sources = new Bundle();
         for (int i = 0; i < programs.size(); i++) {
             String folder = name(firstIndex + i) + "/";
-            programs.get(i).files().forEach(file -> sources.add(folder + file.path(), file.text()));
+            programs.get(i).files().forEach(file -> {
+                boolean isLegal = Stream.of(file.path().split("/")).allMatch(UnpackedNames::isLegal);
+                sources.add(folder + (isLegal ? file.path() : "file-" + sources.items().size() + ".java"), file.text());
+            });
         }
         sources.writeFolder(root);
     }

@@ -2,6 +2,7 @@ package dev.assay.grader.course.read.submissions;
 
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.read.table.TimeText;
+import dev.assay.grader.io.UnpackedNames;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ import java.util.stream.IntStream;
  */
 final class Blackboard implements Platform {
     private static final Pattern FILE = Pattern.compile(
-            "(?i)(.+?)_(?:attempt|poging|versuch|tentative|intento|tentativ[ao])_(\\d{4}(?:-\\d{2}){5})(?:_(.+)|\\.txt)");
+            "(?is)(.+?)_(?:attempt|poging|versuch|tentative|intento|tentativ[ao])_(\\d{4}(?:-\\d{2}){5})(?:_(.+)|\\.txt)");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd-HH-mm-ss", Locale.ROOT);
     /** "Name: Anna Berg (aberg)", with a label in any language. */
     private static final Pattern NAME =
@@ -52,7 +53,7 @@ final class Blackboard implements Platform {
         Map<String, Student> students = new HashMap<>();
         Map<String, Instant> times = new HashMap<>();
         for (Path entry : folder.rest()) {
-            Matcher file = FILE.matcher(entry.getFileName().toString());
+            Matcher file = FILE.matcher(UnpackedNames.of(entry));
             if (file.matches() && file.group(3) == null && Files.isRegularFile(entry) && Files.size(entry) < MOST_BYTES) {
                 String summary = TextFile.read(entry).text();
                 NAME.matcher(summary).results().filter(name -> file.group(1).endsWith("_" + name.group(2))).findFirst()
@@ -63,10 +64,10 @@ final class Blackboard implements Platform {
                 }
             }
         }
-        SortedSet<String> stems = folder.rest().stream().map(entry -> FILE.matcher(entry.getFileName().toString()))
+        SortedSet<String> stems = folder.rest().stream().map(entry -> FILE.matcher(UnpackedNames.of(entry)))
                 .filter(Matcher::matches).map(file -> file.group(1)).collect(Collectors.toCollection(TreeSet::new));
         for (Path entry : folder.rest()) {
-            Matcher file = FILE.matcher(entry.getFileName().toString());
+            Matcher file = FILE.matcher(UnpackedNames.of(entry));
             if (file.matches()) {
                 Student student = students.computeIfAbsent(file.group(1), stem -> Student.of(user(stem, stems)));
                 Optional<Instant> time = Optional.ofNullable(times.get(file.group(1) + file.group(2)))

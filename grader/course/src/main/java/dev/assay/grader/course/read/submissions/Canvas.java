@@ -6,6 +6,7 @@ import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.read.ClassListFile;
+import dev.assay.grader.io.UnpackedNames;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,7 +39,7 @@ final class Canvas implements Platform {
         Map<String, Set<String>> namesByUser = new HashMap<>();
         Set<Integer> usualDigits = new HashSet<>();
         for (Path entry : folder.rest()) {
-            List<CanvasName> readings = CanvasName.readings(entry.getFileName().toString());
+            List<CanvasName> readings = CanvasName.readings(UnpackedNames.of(entry));
             files.put(entry, readings);
             readings.forEach(one -> namesByUser.computeIfAbsent(one.user(), unused -> new HashSet<>()).add(one.name()));
             if (readings.size() == 1) {
@@ -58,7 +59,7 @@ final class Canvas implements Platform {
             CanvasName file = preferring(readings, one -> one.user().length() >= MIN_LIKELY_DIGITS).getFirst();
             if (isGuess) {
                 folder.remarks().say(
-                        "%s (as user %s)".formatted(entry.getFileName(), file.user()),
+                        "%s (as user %s)".formatted(UnpackedNames.of(entry), file.user()),
                         "several numbers in the file name could be the Canvas user id; import the Canvas gradebook"
                                 + " with `assay class import` to resolve this");
             }
@@ -66,7 +67,7 @@ final class Canvas implements Platform {
                     && known.people().stream().anyMatch(Person::isListed)
                     && known.with(Identifier.parse(Identifier.canvas(file.user()))).stream().noneMatch(Person::isListed)) {
                 folder.take(entry);
-                folder.remarks().say(entry.getFileName().toString(), "skipped, because it is from Canvas's Test Student");
+                folder.remarks().say(UnpackedNames.of(entry), "skipped, because it is from Canvas's Test Student");
             } else {
                 take(folder, entry, file);
             }

@@ -2,23 +2,23 @@ package dev.assay.grader.course.read.submissions;
 
 import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.io.UnpackedNames;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Enumeration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -26,12 +26,14 @@ import java.util.zip.ZipFile;
 /** The archive that a platform gives for a whole class: larger than any submission, so it is unpacked to the disk. */
 final class ClassArchive {
     private static final long MOST_BYTES = 8L << 30;
-    private static final int MOST_NAME_BYTES = 255;
     /** Google Drive divides what is large: {@code drive-download-20261009T201533Z-001.zip}, {@code ...-002.zip}. */
     static final Pattern PART = Pattern.compile("(.+-\\d{8}T\\d{6}Z-(?:\\d+-)?)\\d{3}\\.zip");
 
     private final TemporaryFolder temporary;
     private final Remarks remarks;
+    private final Map<Path, UnpackedNames> unpacked = new HashMap<>();
+    private final Map<Path, Long> checksums = new HashMap<>();
+    private final Map<Path, String> conflicts = new HashMap<>();
     private long left = MOST_BYTES;
 
     ClassArchive(TemporaryFolder temporary, Remarks remarks) {
@@ -40,17 +42,33 @@ final class ClassArchive {
     }
 
     /**
-     * Unpacks it, with all its parts if it has several.
+     * Unpacks it once, with all its parts if it has several.
      *
-     * @return the folder that it was unpacked into
+     * @param entry a file or folder in it; empty for its top folder
+     * @return where that entry is, or would be
      * @throws UnusableDataException if it cannot be read
      */
-    Path unpack(Path archive) throws IOException, UnusableDataException {
-        Path folder = temporary.folder();
-        for (Path part : parts(archive)) {
-            unpack(part, folder);
+    Path unpack(Path archive, String entry) throws IOException, UnusableDataException {
+        if (!unpacked.containsKey(archive)) {
+            unpacked.put(archive, new UnpackedNames(temporary.folder()));
+            for (Path part : parts(archive)) {
+                unpackPart(part, unpacked.get(archive));
+            }
         }
-        return folder;
+        Path file = unpacked.get(archive).place(inside(entry));
+        return Files.exists(file) ? file : unpacked.get(archive).place(inside(entry + "/"));
+    }
+
+    /** A doubt for each source or archive of an upload that occurs twice, with different contents. */
+    List<Fact> doubts(String account, Path upload) {
+        String text = " is in the archive twice, and the first was graded; check it, then accept this problem";
+        return conflicts.keySet().stream().filter(file -> file.startsWith(upload)).map(conflicts::get).sorted()
+                .map(name -> new Fact(account, Fact.Kind.DOUBTFUL_ROW, name + text)).toList();
+    }
+
+    /** Drops the parts of a path that could lead out of its folder, and NUL, which PostgreSQL cannot store. */
+    private static String inside(String path) {
+        return path.replace('\0', '\uFFFD').replaceAll("(?<![^/])\\.{0,2}(/|\\z)", "");
     }
 
     private List<Path> parts(Path archive) throws IOException {
@@ -71,24 +89,13 @@ final class ClassArchive {
         }
     }
 
-    private void unpack(Path archive, Path folder) throws IOException, UnusableDataException {
+    private void unpackPart(Path archive, UnpackedNames names) throws IOException, UnusableDataException {
         try (ZipFile file = opened(archive)) {
             for (Enumeration<? extends ZipEntry> all = file.entries(); all.hasMoreElements(); ) {
                 ZipEntry entry = all.nextElement();
                 // Some tools of Windows write backslashes throughout.
                 String name = entry.getName().indexOf('/') < 0 ? entry.getName().replace('\\', '/') : entry.getName();
-                Path target;
-                try {
-                    target = folder.resolve(name).normalize();
-                } catch (InvalidPathException e) {
-                    remarks.say(name, "skipped, because the file name is not valid on this system");
-                    continue;
-                }
-                if (!target.startsWith(folder) || isTooLong(target)) {
-                    remarks.say(name, "skipped, because the file name is not valid on this system");
-                } else if (!target.equals(folder)) {
-                    unpack(file, entry, name.endsWith("/"), target);
-                }
+                unpackEntry(file, entry, inside(name), names);
             }
         } catch (ZipException e) {
             throw new UnusableDataException(
@@ -97,31 +104,29 @@ final class ClassArchive {
         }
     }
 
-    private void unpack(ZipFile file, ZipEntry entry, boolean isFolder, Path target) throws IOException {
-        try {
-            if (isFolder) {
-                temporary.write(() -> Files.createDirectories(target));
-                return;
-            }
-            temporary.write(() -> {
-                Files.createDirectories(target.getParent());
-                Files.createFile(target);
-            });
-        } catch (FileAlreadyExistsException e) {
-            remarks.say(entry.getName(), "in the archive twice; the first entry is used");
+    private void unpackEntry(ZipFile file, ZipEntry entry, String name, UnpackedNames names) throws IOException {
+        temporary.write(() -> names.place(name)); // The first call may write a file.
+        Path target = names.place(name);
+        if (name.isEmpty() || name.endsWith("/")) {
+            temporary.write(() -> Files.createDirectories(target));
             return;
         }
+        if (checksums.putIfAbsent(target, entry.getCrc()) != null) {
+            remarks.say(name, "in the archive twice; the first entry is used");
+            if (checksums.get(target) != entry.getCrc() && (FileNames.isSource(name) || FileNames.isArchive(name))) {
+                conflicts.put(target, name);
+            }
+            return;
+        }
+        temporary.write(() -> {
+            Files.createDirectories(target.getParent());
+            Files.createFile(target);
+        });
         // Without the option to create it: if the folder is being deleted, the file must not come back.
         try (InputStream in = new Bounded(file.getInputStream(entry));
                 OutputStream out = Files.newOutputStream(target, StandardOpenOption.WRITE)) {
             in.transferTo(out);
         }
-    }
-
-    /** Whether a disk cannot have such a name. Students choose names, and one is no reason to grade nobody. */
-    private static boolean isTooLong(Path path) {
-        return StreamSupport.stream(path.spliterator(), false)
-                .anyMatch(name -> name.toString().getBytes(StandardCharsets.UTF_8).length > MOST_NAME_BYTES);
     }
 
     /** Names are in UTF-8, or as Windows packs them. */

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -85,7 +86,7 @@ public final class ContentDigest {
     private void addFolder(Path folder, int depth, boolean isGitData) throws IOException {
         List<Path> entries;
         try (Stream<Path> listed = Files.list(folder)) {
-            entries = listed.sorted().toList();
+            entries = listed.sorted(Comparator.comparing(Path::toString)).toList();
         }
         boolean isRepository =
                 Stream.of("HEAD", "objects", "refs").map(folder::resolve).allMatch(entries::contains);

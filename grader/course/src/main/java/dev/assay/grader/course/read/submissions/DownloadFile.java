@@ -1,6 +1,7 @@
 package dev.assay.grader.course.read.submissions;
 
 import dev.assay.grader.course.model.Student;
+import dev.assay.grader.io.UnpackedNames;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -20,6 +21,6 @@ record DownloadFile(Student student, Path path, String name, Optional<Instant> s
 
     /** One of which the platform says neither when it came nor after which other. */
     static DownloadFile of(Student student, Path path) {
-        return new DownloadFile(student, path, path.getFileName().toString(), Optional.empty(), 0);
+        return new DownloadFile(student, path, UnpackedNames.of(path), Optional.empty(), 0);
     }
 }

@@ -2,6 +2,7 @@ package dev.assay.grader.course.read.submissions;
 
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Student;
+import dev.assay.grader.io.UnpackedNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ final class DownloadFolder {
     static List<Path> entries(Path folder) throws IOException {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.filter(entry -> !FileNames.isIgnored(entry))
-                    .sorted(Comparator.comparing((Path entry) -> entry.getFileName().toString(), FileNames.NATURAL_ORDER))
+                    .sorted(Comparator.comparing(UnpackedNames::of, FileNames.NATURAL_ORDER))
                     .toList();
         }
     }

@@ -2,6 +2,7 @@ package dev.assay.grader.course.read.submissions;
 
 import dev.assay.grader.intake.Archives;
 import dev.assay.grader.intake.IgnoredNames;
+import dev.assay.grader.io.UnpackedNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -28,8 +29,10 @@ final class FileNames {
 
     /** Whether a system or an editor has put it there. */
     static boolean isIgnored(Path entry) {
-        String name = entry.getFileName().toString();
-        return Files.isDirectory(entry) ? IgnoredNames.isFolder(name) : IgnoredNames.isFile(name);
+        String name = UnpackedNames.of(entry);
+        // Google Forms puts the student's own file name first, as in "#1 - Anna Berg.zip".
+        boolean isUpload = name.startsWith("#") && isArchive(name);
+        return Files.isDirectory(entry) ? IgnoredNames.isFolder(name) : IgnoredNames.isFile(name) && !isUpload;
     }
 
     static boolean isArchive(String name) {

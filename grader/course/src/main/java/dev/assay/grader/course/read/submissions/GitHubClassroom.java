@@ -4,6 +4,7 @@ import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.io.UnpackedNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,9 +31,9 @@ final class GitHubClassroom implements Platform {
         if (clones.isEmpty()) {
             return;
         }
-        String common = commonPrefix(clones.stream().map(one -> one.getFileName().toString()).toList());
+        String common = commonPrefix(clones.stream().map(UnpackedNames::of).toList());
         for (Path clone : clones) {
-            String name = clone.getFileName().toString();
+            String name = UnpackedNames.of(clone);
             String prefix = statedPrefix(folder.path(), name).orElseGet(() -> {
                 explain(common, name, folder.remarks());
                 return common;
@@ -47,7 +48,7 @@ final class GitHubClassroom implements Platform {
 
     /** A prefix that does not depend on the other repositories in the folder. */
     private Optional<String> statedPrefix(Path folder, String name) {
-        String parent = folder.toAbsolutePath().normalize().getFileName() + "";
+        String parent = UnpackedNames.of(folder.toAbsolutePath().normalize());
         String lab = options.labId() + "-";
         int labAt = options.labId().isEmpty() ? -1 : name.indexOf(lab);
         return Stream.of(

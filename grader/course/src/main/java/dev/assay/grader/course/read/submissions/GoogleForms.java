@@ -3,6 +3,7 @@ package dev.assay.grader.course.read.submissions;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.Student;
+import dev.assay.grader.io.UnpackedNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -19,7 +20,7 @@ final class GoogleForms implements Platform {
     /** Ends the name of the folder. */
     private static final String RESPONSES = "(File responses)";
     private static final Pattern FILE =
-            Pattern.compile("(.+) - (.+?)(?: ?\\((\\d{1,9})\\))?((?i:\\.tar)?\\.[A-Za-z0-9]+)");
+            Pattern.compile("(?s)(.+) - (.+?)(?: ?\\((\\d{1,9})\\))?((?i:\\.tar)?\\.[A-Za-z0-9]+)");
 
     private final DownloadOptions options;
 
@@ -31,18 +32,18 @@ final class GoogleForms implements Platform {
     public void read(DownloadFolder folder) {
         Map<Path, Matcher> files = new LinkedHashMap<>();
         for (Path entry : folder.rest()) {
-            Matcher file = FILE.matcher(entry.getFileName().toString());
+            Matcher file = FILE.matcher(UnpackedNames.of(entry));
             if (Files.isRegularFile(entry) && file.matches()) {
                 files.put(entry, file);
-            } else if (Files.isDirectory(entry) || FileNames.isArchive(entry.getFileName().toString())) {
+            } else if (Files.isDirectory(entry) || FileNames.isArchive(UnpackedNames.of(entry))) {
                 return; // Somebody has called these so who had other rules.
             }
         }
-        boolean hasSources = files.keySet().stream().anyMatch(file -> FileNames.isSource(file.toString()));
+        boolean hasSources = files.keySet().stream().anyMatch(file -> FileNames.isSource(UnpackedNames.of(file)));
         boolean isSameInFront = files.values().stream().map(file -> file.group(1)).distinct().count() == 1;
         boolean isSameBehind = files.values().stream().map(file -> file.group(2)).distinct().count() == 1;
         // Whoever collects files by hand writes the assignment behind the name as well.
-        boolean isOfForm = folder.path().toString().contains(RESPONSES) || hasSources;
+        boolean isOfForm = (folder.path() + UnpackedNames.of(folder.path())).contains(RESPONSES) || hasSources;
         boolean isNameInFront = isSameBehind && !isSameInFront && !isOfForm && files.values().stream()
                 .allMatch(file -> options.known().find(file.group(2).strip(), options.labId()).isEmpty());
         if (!isOfForm && isSameInFront == isSameBehind) {
@@ -55,7 +56,7 @@ final class GoogleForms implements Platform {
             String name = file.group(isNameInFront ? 2 : 1).strip() + file.group(4);
             long number = file.group(3) == null ? 0 : Long.parseLong(file.group(3));
             folder.note(new Fact(student, Fact.Kind.ALIAS, Identifier.file(
-                    options.labId(), FileNames.stem(entry.getFileName().toString()))));
+                    options.labId(), FileNames.stem(UnpackedNames.of(entry)))));
             folder.take(entry, new DownloadFile(Student.of(student), entry, name, Optional.empty(), number));
         });
     }

@@ -3,12 +3,14 @@ package dev.assay.grader.course.read.submissions;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.read.table.TimeText;
+import dev.assay.grader.io.UnpackedNames;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,10 +52,11 @@ final class Gradescope implements Platform {
                 .flatMap(one -> submitters(fields(one)).stream())
                 .filter(student -> !student.email().isEmpty())
                 .collect(Collectors.groupingBy(Student::id, Collectors.mapping(Student::email, Collectors.toSet())));
+        Map<String, Path> entries = new HashMap<>();
+        folder.rest().forEach(entry -> entries.put(UnpackedNames.of(entry), entry));
         for (Map.Entry<String, Node> one : submissions.entrySet()) {
             Map<String, Node> submission = fields(one.getValue());
-            Path path = folder.path().resolve(one.getKey());
-            boolean isThere = folder.has(path);
+            Path path = entries.get(one.getKey());
             for (Student submitter : submitters(submission)) {
                 Student student = submitter;
                 if (addresses.getOrDefault(submitter.id(), Set.of()).size() > 1 && !submitter.email().isEmpty()) {
@@ -62,7 +65,7 @@ final class Gradescope implements Platform {
                             "identified by e-mail address, because several students have the id " + submitter.id());
                 }
                 folder.note(student);
-                if (isThere) {
+                if (path != null) {
                     Optional<Instant> time = time(text(submission, ":created_at"), folder);
                     folder.take(path, new DownloadFile(student, path, one.getKey(), time, 0));
                 } else {

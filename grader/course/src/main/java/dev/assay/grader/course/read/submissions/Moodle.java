@@ -1,6 +1,7 @@
 package dev.assay.grader.course.read.submissions;
 
 import dev.assay.grader.course.model.Student;
+import dev.assay.grader.io.UnpackedNames;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -19,9 +20,9 @@ final class Moodle implements Platform {
     @Override
     public void read(DownloadFolder folder) {
         for (Path entry : folder.rest()) {
-            MoodleName.parse(entry.getFileName().toString()).ifPresent(parsed -> {
+            MoodleName.parse(UnpackedNames.of(entry)).ifPresent(parsed -> {
                 String name = parsed.isTyped() ? DownloadFile.BY_PLATFORM
-                        : parsed.fileName().isEmpty() ? entry.getFileName().toString() : parsed.fileName();
+                        : parsed.fileName().isEmpty() ? UnpackedNames.of(entry) : parsed.fileName();
                 String key = parsed.key(labId);
                 Student student = new Student(key, parsed.name().isEmpty() ? key : parsed.name(), "");
                 folder.take(entry, new DownloadFile(student, entry, name, Optional.empty(), 0));

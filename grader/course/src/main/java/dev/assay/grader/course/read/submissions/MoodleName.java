@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  */
 public record MoodleName(String name, String number, String folder, boolean isTyped, String fileName) {
     private static final Pattern ENTRY =
-            Pattern.compile("((.+?)(?:_(\\d+))?_assignsubmission_)(?:file_?|([a-z]+)_?)(.*)");
+            Pattern.compile("(?s)((.+?)(?:_(\\d+))?_assignsubmission_)(?:file_?|([a-z]+)_?)(.*)");
     private static final Set<String> ANONYMOUS = Set.of("participant", "teilnehmerin");
 
     /** The replacement character, and the box drawings that UTF-8 becomes when it is read in a DOS code page. */

@@ -4,6 +4,7 @@ import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.Student;
+import dev.assay.grader.io.UnpackedNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -27,7 +28,7 @@ record OtherPlatforms(DownloadOptions options) implements Platform {
     @Override
     public void read(DownloadFolder folder) throws IOException, UnusableDataException {
         for (Path entry : folder.rest()) {
-            String name = entry.getFileName().toString();
+            String name = UnpackedNames.of(entry);
             if (BRIGHTSPACE.matcher(name).matches()) {
                 throw UnusableDataException.withoutSubject(
                         ("is a Brightspace download (%s), which Assay cannot read; put each student's files into a"

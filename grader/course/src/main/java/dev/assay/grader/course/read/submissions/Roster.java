@@ -11,6 +11,8 @@ import dev.assay.grader.course.read.table.Columns;
 import dev.assay.grader.course.read.table.CsvRow;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.TimeText;
+import dev.assay.grader.io.UnpackedNames;
+import dev.assay.grader.io.UserPath;
 import dev.assay.grader.lab.NearName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +26,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,6 +53,7 @@ public final class Roster {
     private static final List<String> COMMIT = List.of("commit", "revision", "commit id", "commit hash", "sha");
     private static final List<String> COLUMNS =
             List.of("student", "path", "name", "email", "submitted_at", "commit", "group");
+    private static final Pattern INTO_ZIP = Pattern.compile("(?i)\\.zip(?=[/\\\\].)");
     private static final Pattern GIT_PATH = Pattern.compile("git:(.+?)((?:@[^@]*)?)");
 
     private final Path file;
@@ -61,7 +63,6 @@ public final class Roster {
     private final List<Upload> deliveries = new ArrayList<>();
     private final List<Fact> facts = new ArrayList<>();
     private final ClassArchive archives;
-    private final Map<Path, Path> unpacked = new HashMap<>();
     private final Map<Path, List<DownloadFile>> downloads = new HashMap<>();
     private final Map<Path, String> assembled = new HashMap<>();
     private final DownloadOptions options;
@@ -111,7 +112,11 @@ public final class Roster {
                 continue;
             }
             String text = row.text(column).replaceAll("\\p{Cntrl}", "").strip();
+            text = text.substring(0, endOnDisk(file, text));
             Matcher git = GIT_PATH.matcher(text);
+            if (UserPath.ifValid(git.matches() ? git.group(1) : text).isEmpty()) {
+                continue; // Reading the row reports it.
+            }
             Path path = git.matches() ? repository(file, git.group(1)) : existing(file, text);
             looseFiles(path).forEach(upload -> uploads.add(upload.path()));
             uploads.add(Stream.iterate(path, Objects::nonNull, Path::getParent).filter(Files::exists).findFirst()
@@ -213,7 +218,7 @@ public final class Roster {
             try {
                 if (!DelimitedTable.value(row, path).isEmpty()
                         || !DelimitedTable.cell(row, path).isEmpty() && Files.exists(existing(file, DelimitedTable.cell(row, path)))) {
-                    String place = place(row, path, DelimitedTable.cell(row, commit));
+                    String place = place(student, row, path, DelimitedTable.cell(row, commit));
                     Optional<Instant> submittedAt = DelimitedTable.cell(row, time).isEmpty()
                             ? Optional.empty()
                             : Optional.of(TimeText.read(DelimitedTable.cell(row, time), options.zone(), order).toInstant());
@@ -269,14 +274,19 @@ public final class Roster {
     }
 
     /** Paths of a roster begin where the roster lies. */
-    private String place(CsvRow row, int column, String commit) throws IOException, UnusableDataException {
+    private String place(String student, CsvRow row, int column, String commit) throws IOException, UnusableDataException {
         // As it stands there: a cell for people has other blanks and other umlauts.
         String path = row.text(column).replaceAll("\\p{Cntrl}", "").strip();
         Matcher git = GIT_PATH.matcher(path);
         if (git.matches()) {
             return "git:" + repository(file, git.group(1)) + git.group(2);
         }
-        Path resolved = unpacked(existing(file, path));
+        int end = endOnDisk(file, path);
+        Path resolved = existing(file, path.substring(0, end));
+        if (end < path.length()) {
+            resolved = archives.unpack(resolved, path.substring(end).replace('\\', '/'));
+            facts.addAll(archives.doubts(student, resolved));
+        }
         if (!commit.isEmpty()) {
             return "git:" + resolved + "@" + commit;
         }
@@ -284,7 +294,7 @@ public final class Roster {
         if (!loose.isEmpty()) {
             return choice.of(loose).getLast();
         }
-        if (FileNames.isSource(resolved.toString()) && Files.isRegularFile(resolved)) {
+        if (FileNames.isSource(UnpackedNames.of(resolved)) && Files.isRegularFile(resolved)) {
             if (!assembled.containsKey(resolved)) {
                 List<DownloadFile> together = uploadedWith(resolved);
                 assembled.put(resolved, together.isEmpty() ? resolved.toString() : choice.of(together).getLast());
@@ -316,31 +326,25 @@ public final class Roster {
     }
 
     /** A path may lead into a download that is still packed: {@code download.zip/ada/project.zip}. */
-    private Path unpacked(Path path) throws IOException, UnusableDataException {
-        for (Path above = path.getParent(); above != null && !Files.isDirectory(above); above = above.getParent()) {
-            if (Files.isRegularFile(above) && above.toString().toLowerCase(Locale.ROOT).endsWith(".zip")) {
-                if (!unpacked.containsKey(above)) {
-                    unpacked.put(above, archives.unpack(above));
-                }
-                return unpacked.get(above).resolve(above.relativize(path));
-            }
-        }
-        return path;
+    private static int endOnDisk(Path file, String path) {
+        return INTO_ZIP.matcher(path).results().map(zip -> path.substring(0, zip.end()))
+                .filter(zip -> UserPath.ifValid(zip).isPresent() && Files.isRegularFile(existing(file, zip)))
+                .findFirst().orElse(path).length();
     }
 
     /**
      * In a Moodle download without folders, the name that the folder would have stands for all of a student's files.
      */
     private static List<DownloadFile> looseFiles(Path path) throws IOException {
-        if (Files.exists(path) || MoodleName.parse(String.valueOf(path.getFileName())).isEmpty()
+        if (Files.exists(path) || MoodleName.parse(UnpackedNames.of(path)).isEmpty()
                 || !Files.isDirectory(path.getParent())) {
             return List.of();
         }
-        String prefix = path.getFileName() + "_";
+        String prefix = UnpackedNames.of(path) + "_";
         return DownloadFolder.entries(path.getParent()).stream()
-                .filter(file -> file.getFileName().toString().startsWith(prefix))
+                .filter(file -> UnpackedNames.of(file).startsWith(prefix))
                 .map(file -> new DownloadFile(
-                        Student.of(prefix), file, file.getFileName().toString().substring(prefix.length()),
+                        Student.of(prefix), file, UnpackedNames.of(file).substring(prefix.length()),
                         Optional.empty(), 0))
                 .toList();
     }
@@ -357,6 +361,6 @@ public final class Roster {
     }
 
     private static Path resolved(Path file, String path) {
-        return file.toAbsolutePath().resolveSibling(path).normalize();
+        return file.toAbsolutePath().resolveSibling(UserPath.of(path)).normalize();
     }
 }

@@ -4,6 +4,7 @@ import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.intake.DiskFailure;
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.io.UnpackedNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -59,7 +60,7 @@ final class SubmissionChoice {
         }
         for (DownloadFile file : files) {
             if (!chosen.contains(file) && !file.name().equals(DownloadFile.BY_PLATFORM)) {
-                remarks.say(file.path().getFileName().toString(),
+                remarks.say(UnpackedNames.of(file.path()),
                         "skipped, because another file from the same student is the submission");
             }
         }
@@ -79,7 +80,7 @@ final class SubmissionChoice {
         if (path.toString().indexOf('\uFFFD') < 0) {
             return path;
         }
-        Path copy = folder.folder().resolve(path.getFileName().toString().replace('\uFFFD', '_'));
+        Path copy = folder.folder().resolve(UnpackedNames.of(path).replace('\uFFFD', '_'));
         try (Stream<Path> files = Files.walk(path)) {
             for (Path file : files.toList()) {
                 folder.write(() -> Files.copy(file, copy.resolve(path.relativize(file)), LinkOption.NOFOLLOW_LINKS));
@@ -89,7 +90,7 @@ final class SubmissionChoice {
     }
 
     private static boolean isProject(DownloadFile upload) {
-        return Files.isDirectory(upload.path()) || FileNames.isArchive(upload.path().getFileName().toString());
+        return Files.isDirectory(upload.path()) || FileNames.isArchive(UnpackedNames.of(upload.path()));
     }
 
     private static boolean hasSources(DownloadFile upload) {
@@ -110,15 +111,15 @@ final class SubmissionChoice {
         List<Path> inside = DownloadFolder.entries(upload.path());
         boolean hasArchive = inside.stream()
                 // A link could lead to somebody else's.
-                .anyMatch(one -> FileNames.isArchive(one.getFileName().toString()) && !Files.isSymbolicLink(one));
+                .anyMatch(one -> FileNames.isArchive(UnpackedNames.of(one)) && !Files.isSymbolicLink(one));
         boolean hasSources = inside.stream()
-                .anyMatch(one -> Files.isDirectory(one) || FileNames.isSource(one.getFileName().toString()));
+                .anyMatch(one -> Files.isDirectory(one) || FileNames.isSource(UnpackedNames.of(one)));
         return hasSources || !hasArchive
                 ? List.of(upload)
                 : inside.stream()
                         .filter(one -> !Files.isSymbolicLink(one))
                         .map(one -> new DownloadFile(
-                                upload.student(), one, one.getFileName().toString(), upload.submittedAt(),
+                                upload.student(), one, UnpackedNames.of(one), upload.submittedAt(),
                                 upload.number()))
                         .toList();
     }
@@ -129,10 +130,11 @@ final class SubmissionChoice {
      */
     private Path putTogether(List<DownloadFile> files) throws IOException {
         Path target = folder.folder();
+        UnpackedNames names = new UnpackedNames(target);
         for (DownloadFile file : files) {
             String name = FileNames.original(file.name().isEmpty() ? "text.html" : file.name());
-            Path copy = target.resolve(name.replaceAll("[/\\\\]", "_"));
             folder.write(() -> {
+                Path copy = names.place(name.replaceAll("[/\\\\]", "_"));
                 Files.deleteIfExists(copy);
                 if (FileNames.isSource(name)) {
                     Files.copy(file.path(), copy, LinkOption.NOFOLLOW_LINKS);

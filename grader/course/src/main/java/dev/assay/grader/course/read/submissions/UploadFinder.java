@@ -12,6 +12,7 @@ import dev.assay.grader.course.people.Account;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.TableFile;
 import dev.assay.grader.intake.DiskFailure;
+import dev.assay.grader.io.UnpackedNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +53,7 @@ public final class UploadFinder implements AutoCloseable {
     private final Remarks remarks = new Remarks();
     private final TemporaryFolder temporary = new TemporaryFolder();
     private final SubmissionChoice choice = new SubmissionChoice(temporary, remarks);
+    private final ClassArchive archives = new ClassArchive(temporary, remarks);
     private final List<Platform> platforms;
     private final DownloadOptions options;
     private final GitAttempts git;
@@ -92,14 +94,14 @@ public final class UploadFinder implements AutoCloseable {
         if (Files.isDirectory(place)) {
             folder(place, "");
         } else if (Files.isRegularFile(place) && FileNames.isArchive(name)) {
-            folder(new ClassArchive(temporary, remarks).unpack(place), FileNames.stem(place.getFileName().toString()));
+            folder(archives.unpack(place, ""), FileNames.stem(place.getFileName().toString()));
         } else if (TableFile.of(place).exists() && DelimitedTable.isNamedLikeOne(place)) {
             if (options.worksheet().isPresent()) {
                 throw new UnusableDataException(
                         "%s is a table; with --worksheet, pass Moodle's download of the submissions instead"
                                 .formatted(place));
             }
-            Roster roster = new Roster(place, options, choice, new ClassArchive(temporary, remarks), remarks);
+            Roster roster = new Roster(place, options, choice, archives, remarks);
             isRoster = true;
             rowError = roster.firstError();
             students.putAll(roster.students());
@@ -214,7 +216,7 @@ public final class UploadFinder implements AutoCloseable {
                 }
             }
             for (Path entry : download.rest()) {
-                String name = entry.getFileName().toString();
+                String name = UnpackedNames.of(entry);
                 if (Files.isDirectory(entry) || FileNames.isArchive(name)) {
                     String id = Files.isDirectory(entry) ? name : FileNames.stem(name);
                     download.take(entry, DownloadFile.of(Student.of(id), entry));
@@ -240,7 +242,7 @@ public final class UploadFinder implements AutoCloseable {
     }
 
     private void passOver(Path entry) {
-        String name = entry.getFileName().toString();
+        String name = UnpackedNames.of(entry);
         remarks.say(name, TABLES.stream().anyMatch(name.toLowerCase(Locale.ROOT)::endsWith)
                 ? "skipped, because it is not a submission; if it is a roster, pass it with --submissions"
                 : "skipped, because it is not a submission");
@@ -258,6 +260,7 @@ public final class UploadFinder implements AutoCloseable {
                 .findFirst();
         Map<Moment, List<DownloadFile>> attempts = new LinkedHashMap<>();
         for (DownloadFile upload : uploads) {
+            facts.addAll(archives.doubts(upload.student().id(), upload.path()));
             students.putIfAbsent(upload.student().id(), upload.student());
             attempts.computeIfAbsent(
                     new Moment(upload.student().id(), upload.submittedAt()), unused -> new ArrayList<>()).add(upload);
@@ -273,7 +276,7 @@ public final class UploadFinder implements AutoCloseable {
                         upload.student(),
                         path,
                         upload.submittedAt(),
-                        upload.path().getFileName().toString(),
+                        UnpackedNames.of(upload.path()),
                         upload.number(),
                         0));
             }
@@ -305,19 +308,19 @@ public final class UploadFinder implements AutoCloseable {
         List<Path> entries = DownloadFolder.entries(folder);
         List<Path> folders = entries.stream().filter(Files::isDirectory).filter(Files::isReadable).toList();
         if (folders.size() != 1 || isProject(folders.getFirst())
-                || entries.stream().anyMatch(one -> FileNames.isArchive(one.getFileName().toString()))) {
+                || entries.stream().anyMatch(one -> FileNames.isArchive(UnpackedNames.of(one)))) {
             return Optional.empty();
         }
         Path inner = folders.getFirst();
         List<Path> inside = DownloadFolder.entries(inner);
         boolean hasLabFolder = !options.labId().isEmpty() && isProject(inner.resolve(options.labId()));
-        if (hasLabFolder || inside.stream().anyMatch(one -> FileNames.isSource(one.getFileName().toString()))) {
+        if (hasLabFolder || inside.stream().anyMatch(one -> FileNames.isSource(UnpackedNames.of(one)))) {
             return Optional.empty();
         }
         long submissions = inside.stream()
-                .filter(one -> Files.isDirectory(one) || FileNames.isArchive(one.getFileName().toString()))
+                .filter(one -> Files.isDirectory(one) || FileNames.isArchive(UnpackedNames.of(one)))
                 .count();
-        boolean isPackedFolder = inner.getFileName().toString().equals(archive) && submissions > 0;
+        boolean isPackedFolder = UnpackedNames.of(inner).equals(archive) && submissions > 0;
         boolean isWrapper = submissions > 1 || isPackedFolder || !probe(inner).isEmpty()
                 || inner(inner, archive).isPresent();
         return isWrapper ? Optional.of(inner) : Optional.empty();

@@ -8,6 +8,7 @@ import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.read.table.TimeText;
+import dev.assay.grader.io.UnpackedNames;
 import java.text.Normalizer;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -54,7 +55,7 @@ final class WorksheetJoin {
         List<DownloadFile> unmatched = new ArrayList<>();
         for (DownloadFile upload : download.uploads()) {
             List<MoodleWorksheet.Participant> rows = MoodleName.parse(
-                            upload.path().getFileName().toString())
+                            UnpackedNames.of(upload.path()))
                     .map(name -> rowsOf(name, byEntry))
                     .orElse(List.of());
             if (rows.isEmpty()) {
@@ -70,7 +71,7 @@ final class WorksheetJoin {
         }
         unmatched.forEach(upload -> download.remarks()
                 .say(
-                        upload.path().getFileName().toString(),
+                        UnpackedNames.of(upload.path()),
                         "matches no row of the worksheet, so it has no submission time and its grade cannot be"
                                 + " exported to Moodle; download the worksheet again, or use `assay class link`"));
         uploads.addAll(unmatched);

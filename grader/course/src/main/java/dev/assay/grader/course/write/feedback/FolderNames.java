@@ -1,5 +1,6 @@
 package dev.assay.grader.course.write.feedback;
 
+import dev.assay.grader.io.UnpackedNames;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
@@ -11,8 +12,6 @@ import java.util.regex.Pattern;
  */
 public final class FolderNames {
     private static final Pattern UNFIT = Pattern.compile("[^\\p{L}\\p{N}@+._-]+");
-    private static final Pattern RESERVED_BY_WINDOWS =
-            Pattern.compile("(?i)(con|prn|aux|nul|com\\d|lpt\\d)(\\..*)?");
     private static final int MOST_CHARS = 60;
 
     private final Set<String> taken = new HashSet<>();
@@ -21,11 +20,11 @@ public final class FolderNames {
     public String of(String studentId) {
         String name = UNFIT.matcher(studentId).replaceAll("_");
         name = name.substring(0, Math.min(name.length(), MOST_CHARS)).replaceAll("^\\.+|\\.+$", "_");
-        if (name.isEmpty() || RESERVED_BY_WINDOWS.matcher(name).matches()) {
-            name = "_" + name;
+        if (!UnpackedNames.isLegal(name)) {
+            name = "_" + name.replaceAll("\\P{ASCII}", "_");
         }
         String free = name;
-        for (int i = 2; !taken.add(free.toLowerCase(Locale.ROOT)); i++) {
+        for (int i = 2; !taken.add(free.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT)); i++) {
             free = name + "-" + i;
         }
         return free;

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -54,7 +55,7 @@ final class PlatformNames {
         String name = submissions.toString().toLowerCase(Locale.ROOT);
         if (Files.isDirectory(submissions)) {
             try (Stream<Path> files = Files.walk(submissions, DEPTH)) {
-                files.sorted().forEach(file -> names.take(submissions.relativize(file).toString(), Optional.empty()));
+                files.sorted(Comparator.comparing(Path::toString)).forEach(file -> names.take(submissions.relativize(file).toString(), Optional.empty()));
             }
         } else if (!TableFile.of(submissions).exists()) {
             throw new UnusableDataException("%s does not exist".formatted(submissions));

@@ -105,8 +105,8 @@ class UploadFinderTest {
                 zip, Charset.forName("IBM850"),
                 List.of("Jörg.zip", "eve_1_2_" + "x".repeat(250) + ".zip", "Zoë.zip", "class\\Max.zip"));
         try (UploadFinder finder = in(zip)) {
-            assertEquals(List.of("Jörg", "Zoë", "class"), ids(finder));
-            assertEquals(1, finder.remarks().size());
+            assertEquals(List.of("1", "Jörg", "Zoë", "class"), ids(finder));
+            assertEquals(List.of(), finder.remarks());
         }
     }
 
@@ -130,8 +130,8 @@ class UploadFinderTest {
         ClassFiles.zip(zip, StandardCharsets.UTF_8, List.of("a_1_2_x.zip", "b_3_4_x.zip", "../../evil.zip"));
         Path unpacked;
         try (UploadFinder finder = in(zip)) {
-            assertEquals(List.of("1", "3"), ids(finder));
-            assertEquals(List.of("../../evil.zip: skipped, because the file name is not valid on this system"), finder.remarks());
+            assertEquals(List.of("1", "3", "evil"), ids(finder));
+            assertEquals(Path.of(finder.uploads().getFirst().path()).resolveSibling("evil.zip").toString(), finder.uploads().getLast().path());
             unpacked = Path.of(finder.uploads().getFirst().path()).getParent();
         }
         assertFalse(Files.exists(unpacked));
