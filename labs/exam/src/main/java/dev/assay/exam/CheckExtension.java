@@ -135,6 +135,7 @@ final class CheckExtension implements ParameterResolver, InvocationInterceptor {
     public void interceptDynamicTest(
             Invocation<Void> invocation, DynamicTestInvocationContext what, ExtensionContext context) throws Throwable {
         guarded(invocation::proceed);
+        Submission.testContext().plain().ifPresent(PlainTest::skipIfUnchecked);
     }
 
     @Override

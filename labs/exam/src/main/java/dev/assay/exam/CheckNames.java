@@ -8,9 +8,6 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 final class CheckNames extends DisplayNameGenerator.Standard {
     @Override
     public String generateDisplayNameForMethod(List<Class<?>> enclosing, Class<?> type, Method method) {
-        Check check = method.getAnnotation(Check.class);
-        return check == null
-                ? super.generateDisplayNameForMethod(enclosing, type, method)
-                : check.id() + " " + check.title();
+        return new ProjectTest(method).name().orElseGet(() -> super.generateDisplayNameForMethod(enclosing, type, method));
     }
 }

@@ -76,13 +76,15 @@ public final class Footprint {
      * Counts the slots that can be reached from an object, and what the static fields of its process have gained.
      *
      * @param given an object of a student's class
-     * @return the number; empty where student code uses the JDK's own collections, which do not let us look (in an IDE)
+     * @return the number; empty under plain JUnit, where the test is then skipped unless it fails
      * @throws Violation if more than two million objects can be reached
      */
     public static OptionalLong slots(Object given) {
         Object root = ProcessProxy.unwrap(given);
         // A student may also return an object of the JDK or of the contract, which must not go unmeasured.
-        if (!isSubmitted(root.getClass()) && !Submission.testContext().isJudged()) {
+        TestContext context = Submission.testContext();
+        if (context.plain().isPresent() || (!isSubmitted(root.getClass()) && !context.isJudged())) {
+            context.leavesUnchecked(PlainTest.UNMEASURED);
             return OptionalLong.empty();
         }
         long own = count(root);

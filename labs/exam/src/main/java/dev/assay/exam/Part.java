@@ -7,6 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 @DisplayNameGeneration(CheckNames.class)
-@ExtendWith(CheckExtension.class)
+@TestMethodOrder(HandoutOrder.class)
+@ExtendWith({CheckExtension.class, PlainJUnitExtension.class})
 @AddLifecycleHook(PropertyHook.class)
 public @interface Part {
     /**

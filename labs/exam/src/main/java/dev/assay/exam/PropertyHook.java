@@ -26,6 +26,7 @@ import net.jqwik.api.lifecycle.ResolveParameterHook;
 import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
 import net.jqwik.api.lifecycle.TryLifecycleContext;
+import org.opentest4j.TestAbortedException;
 
 /**
  * What {@link Part} means to jqwik: the solution is handed to a property, and everything that jqwik would leave to
@@ -65,13 +66,20 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
         TestContext testContext = Submission.testContext();
+        testContext.beginPlain(context.targetMethod());
         run = new Run(testContext.startProgress());
         Check check = context.targetMethod().getAnnotation(Check.class);
         if (check != null) {
             fix(context.attributes(), context.targetMethod(), check, testContext);
         }
         PropertyExecutionResult result = property.execute();
+        Optional<PlainTest> plain = testContext.endPlain();
         if (result.throwable().isEmpty()) {
+            try {
+                plain.ifPresent(PlainTest::skipIfUnchecked);
+            } catch (TestAbortedException unchecked) {
+                return result.mapTo(PropertyExecutionResult.Status.ABORTED, unchecked);
+            }
             return result;
         }
         Throwable thrown = result.throwable().get();
@@ -81,7 +89,7 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
             // The parameters of a falsified property include the student's objects: jqwik must not report them.
             return result.mapToSuccessful();
         }
-        return end == thrown ? result : result.mapToFailed(end);
+        return result.mapTo(result.status(), plain.map(test -> test.explained(end)).orElse(end));
     }
 
     private static void fix(PropertyAttributes attributes, Method method, Check check, TestContext testContext) {

@@ -10,6 +10,7 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.SituationLog;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.CallLog;
+import dev.assay.simulator.fuel.FailureWatch;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.MethodCall;
 import dev.assay.simulator.text.PrintLog;
@@ -28,7 +29,7 @@ import java.util.function.Function;
 /**
  * The context of a test: where the solution comes from, what chance is derived from, and what has come of the
  * test. The grader's child makes one for every test; in an IDE one serves all tests, takes solutions from the class
- * path and lets every exception pass as it is.
+ * path and has a {@link PlainTest} for the running test.
  */
 public final class TestContext {
     private static final String SEED_PROPERTY = "assay.seed";
@@ -45,7 +46,9 @@ public final class TestContext {
     private final Optional<Schedule> repeated;
 
     private final List<Reach.Situation> situations = new ArrayList<>();
-    private final PendingSeries pendingSeries = new PendingSeries();
+    private final StaticState statics = new StaticState();
+    private PendingSeries pendingSeries = new PendingSeries();
+    private Optional<PlainTest> plain = Optional.empty();
 
     /** Null in an IDE, where every test runs its workloads itself. */
     private WorkloadResults results;
@@ -131,6 +134,31 @@ public final class TestContext {
                 Optional.empty());
     }
 
+    /** Begins a test under plain JUnit. Does nothing in the grader. */
+    void beginPlain(Method test) {
+        if (!isJudged()) {
+            plain = Optional.of(new PlainTest(test, statics));
+            pendingSeries = new PendingSeries();
+            FailureWatch.set(plain.get()::observe);
+        }
+    }
+
+    /** The running test; empty in the grader. */
+    Optional<PlainTest> plain() {
+        return plain;
+    }
+
+    Optional<PlainTest> endPlain() {
+        Optional<PlainTest> ended = plain;
+        plain = Optional.empty();
+        FailureWatch.set(null);
+        return ended;
+    }
+
+    void leavesUnchecked(String reason) {
+        plain.ifPresent(test -> test.leavesUnchecked(reason));
+    }
+
     /** A new instance of the solution that is examined. */
     <S> S solution(Class<S> type) {
         return construct(type, solution);
@@ -162,7 +190,7 @@ public final class TestContext {
         return entry;
     }
 
-    private static <S> S construct(Class<S> type, ClassLoader loader) {
+    private <S> S construct(Class<S> type, ClassLoader loader) {
         Entry entry = entryOf(type);
         Class<?> found;
         try {
@@ -175,6 +203,9 @@ public final class TestContext {
         if (!type.isAssignableFrom(found)) {
             throw new IllegalStateException("%s does not implement %s; copy that class from the skeleton".formatted(
                     entry.value(), type.getName()));
+        }
+        if (!isJudged()) {
+            statics.watchSolution(found);
         }
         Constructor<?> constructor;
         try {
@@ -209,11 +240,15 @@ public final class TestContext {
 
     /** The schedules of a test. */
     Schedules schedules(Method test, Check check) {
+        leavesUnchecked(PlainTest.NO_SCHEDULE);
         ownParts = new FailureFilter(List.of(test.getAnnotationsByType(GradedIn.class)), "");
         return new Schedules(check.id(), StatedSchedules.portfolio(test, check).times(seedFactor), this, progress);
     }
 
     long rootSeed() {
+        if (rootSeed != ExaminationOrder.STANDARD_ROOT_SEED) {
+            leavesUnchecked("-D" + SEED_PROPERTY + " replaced the test's own random choices.");
+        }
         return rootSeed;
     }
 
@@ -224,7 +259,11 @@ public final class TestContext {
 
     /** Whether somebody wants to see another schedule only. */
     boolean leavesOut(int index) {
-        return only != ALL && only != index;
+        if (only == ALL || only == index) {
+            return false;
+        }
+        leavesUnchecked("-D%s=%d left out schedules; remove that option to run all.".formatted(ONLY_PROPERTY, only));
+        return true;
     }
 
     /**
@@ -239,11 +278,10 @@ public final class TestContext {
         }
         String seed = rootSeed == ExaminationOrder.STANDARD_ROOT_SEED ? "" : "-D" + SEED_PROPERTY + "=" + rootSeed + " ";
         Violation violation = schedule.violation();
-        Violation withPlace = new Violation(
-                violation.rule(),
+        Violation withPlace = violation.saying(
                 "%s (Schedule %d of %d; %s-D%s=%d runs it alone.)".formatted(
                         violation.sentence(), schedule.index() + 1, count, seed, ONLY_PROPERTY, schedule.index()));
-        withPlace.setStackTrace(violation.getStackTrace());
+        withPlace.initCause(violation.getCause());
         return withPlace;
     }
 
@@ -309,7 +347,7 @@ public final class TestContext {
 
     /** The seed of a property. */
     long seedOf(Check check) {
-        return Mix.of(rootSeed, check.id(), 0);
+        return Mix.of(rootSeed(), check.id(), 0);
     }
 
     /** Forgets how far an earlier test has come. */
@@ -356,6 +394,7 @@ public final class TestContext {
     }
 
     void running(Schedule schedule) {
+        plain.ifPresent(PlainTest::beginSchedule);
         if (firstSeed.isEmpty()) {
             firstSeed = OptionalLong.of(schedule.seed());
         }

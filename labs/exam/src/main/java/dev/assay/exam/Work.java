@@ -2,7 +2,7 @@ package dev.assay.exam;
 
 /**
  * What some work of student code cost, by the grader's counters: a measure of complexity that is the same on every
- * machine. In an IDE nothing is counted, and nothing can be said about costs.
+ * machine. Under plain JUnit nothing is counted, so a test that uses this class is skipped unless it fails.
  *
  * <p>If a test fails right after it has measured or compared work, before any more student code has run, the grader adds
  * the counts and the student's most expensive line to the details.
@@ -13,11 +13,13 @@ package dev.assay.exam;
 public record Work(long steps, long bytes) {
     /** Does it, and tells what it cost. */
     public static Work of(Runnable work) {
+        Submission.testContext().leavesUnchecked(PlainTest.UNMEASURED);
         return Submission.testContext().costs().measure(work);
     }
 
     /** Whether costs are counted here, which they are in the grader. */
     public boolean isCounted() {
+        Submission.testContext().leavesUnchecked(PlainTest.UNMEASURED);
         return steps > 0;
     }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.exam.tinylab.contract.Counter;
 import dev.assay.exam.tinylab.contract.CounterSolution;
 import dev.assay.kit.Entry;
+import dev.assay.simulator.Blame;
 import dev.assay.simulator.Trial;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
@@ -25,12 +26,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.opentest4j.TestAbortedException;
 
 @ExtendWith(Quiet.class)
 @DisplayName("In an IDE")
@@ -146,6 +150,101 @@ class OnClassPathTest {
         }
     }
 
+    @Entry("dev.assay.exam.OnClassPathTest$Careless")
+    interface CarelessSolution {
+        void swallow(Runnable callback);
+
+        void count();
+    }
+
+    /** A solution with constants and static state, which catches too much. */
+    public static class Careless implements CarelessSolution {
+        static final int[] COUNTS = {0};
+        static final List<Object> CONSTANTS = List.of(List.of(), new long[] {1_000}, Map.of("a", true));
+
+        /** For the tests. */
+        public Careless() {}
+
+        @Override
+        public void swallow(Runnable callback) {
+            assertThrows(Throwable.class, callback::run);
+        }
+
+        @Override
+        public void count() {
+            COUNTS[0]++;
+        }
+    }
+
+    @Part(id = "U", title = "Unchecked claims")
+    static class Claims {
+        @Test
+        @Check(id = "U1", title = "Work")
+        void work() {
+            Work.of(() -> {});
+        }
+
+        @Property(tries = 2)
+        @Check(id = "U2", title = "Memory")
+        void memory(@ForAll int number, GoodSolution solution) {
+            assertTrue(Footprint.slots(solution).isEmpty());
+        }
+
+        @Test
+        @Check(id = "U3", title = "Callback")
+        void callback(CarelessSolution solution) {
+            solution.swallow(() -> Require.that("M1", false, "Called twice."));
+        }
+
+        @Test
+        @Check(id = "U4", title = "State")
+        void state(CarelessSolution solution) {
+            solution.count();
+        }
+
+        @Test
+        @Check(id = "U5", title = "No schedule")
+        void idle(Schedules schedules) {}
+
+        @Test
+        @Check(id = "U6", title = "Fails", schedules = 2, hint = "Divide less.", hintFor = "API")
+        void fails(CarelessSolution solution, Schedules schedules) {
+            Work.of(solution::count);
+            schedules.forEach(_ -> Require.that("API", false, Blame.kind(new ArithmeticException())));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"work,U1,measures", "memory,U2,measures", "callback,U3,Called twice", "state,U4,COUNTS", "idle,U5,none of"})
+    @DisplayName("a test that has not checked its claim is skipped with the reason and the command")
+    void unchecked(String method, String id, String reason) {
+        String message = assertInstanceOf(TestAbortedException.class, run(Claims.class, method)).getMessage();
+        assertTrue(message.contains(reason) && message.contains("check --test " + id), message);
+    }
+
+    @Test
+    @DisplayName("a failure wins over a skip, and has its hint, its cause and the static fields that are not constants")
+    void explained() {
+        Violation failure = assertInstanceOf(Violation.class, run(Claims.class, "fails"));
+        String expected = "Hint: Divide less.\nYour code has mutable static fields: " + Careless.class.getName() + ".COUNTS. ";
+        assertTrue(failure.getMessage().contains(expected), failure.getMessage());
+        assertInstanceOf(ArithmeticException.class, failure.getCause());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,1", "9,0"})
+    @DisplayName("a test of which schedules were left out is skipped")
+    void leftOut(String only, int schedules) {
+        System.setProperty("assay.only", only);
+        try {
+            Submission.begin(TestContext.onClassPath());
+        } finally {
+            System.clearProperty("assay.only");
+        }
+        assertInstanceOf(TestAbortedException.class, run("schedules"));
+        assertEquals(schedules, SEEDS.size());
+    }
+
     @Entry("nowhere.Solution")
     interface MissingSolution {}
 
@@ -223,7 +322,7 @@ class OnClassPathTest {
         System.setProperty("assay.seed.factor", "10");
         try {
             Submission.begin(TestContext.onClassPath());
-            assertEquals(null, run("schedules"));
+            assertInstanceOf(TestAbortedException.class, run("schedules"));
         } finally {
             System.clearProperty("assay.seed");
             System.clearProperty("assay.seed.factor");
@@ -236,7 +335,9 @@ class OnClassPathTest {
     @DisplayName("a broken rule says under which schedule, and that one can be run alone")
     void onlyOne() {
         Violation violation = assertInstanceOf(Violation.class, run("failsLate"));
-        assertEquals("M1: Wrong. (Schedule 3 of 4; -Dassay.only=2 runs it alone.)", violation.getMessage());
+        assertEquals(
+                "M1: Wrong. (Schedule 3 of 4; -Dassay.only=2 runs it alone.)\nRun `./assay check --test I6` for the full report.",
+                violation.getMessage());
         assertEquals("M1", violation.rule());
         long third = SEEDS.get(2);
         SEEDS.clear();
@@ -251,10 +352,10 @@ class OnClassPathTest {
     }
 
     @Test
-    @DisplayName("a student's exception arrives as it is, so a debugger and a stack trace are of use")
+    @DisplayName("a student's exception is the cause, so a debugger and a stack trace are of use")
     void asIs() {
         Throwable thrown = run("throwsAsIs");
-        Throwable cause = thrown.getCause() == null ? thrown : thrown.getCause();
+        Throwable cause = rootOf(thrown);
         assertInstanceOf(UnsupportedOperationException.class, cause);
         assertInstanceOf(UnsupportedOperationException.class, rootOf(run("failingProperty")));
     }
@@ -279,7 +380,7 @@ class OnClassPathTest {
     @Tag("slow")
     void boundedShrinking() {
         Throwable thrown = run(Endless.class, "neverGetsSmall");
-        assertEquals("too many odd ones", thrown.getMessage());
+        assertEquals("too many odd ones", thrown.getCause().getMessage());
         assertTrue(SEEDS.size() <= 5 + PropertyHook.MOST_SHRINKING_TRIES, "" + SEEDS.size());
     }
 

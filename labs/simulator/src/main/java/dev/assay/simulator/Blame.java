@@ -2,6 +2,7 @@ package dev.assay.simulator;
 
 import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.ExceptionMessages;
+import dev.assay.simulator.fuel.FailureWatch;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -56,6 +57,7 @@ public final class Blame {
      * could be chosen to reveal hidden input.
      */
     public static String kind(Throwable thrown) {
+        FailureWatch.report(thrown);
         Class<?> type = thrown instanceof Lease.Ended ? IllegalStateException.class : thrown.getClass();
         boolean isOfContract = type.getClassLoader() == Blame.class.getClassLoader()
                 && CONTRACT_PACKAGES.stream().anyMatch(type.getName()::startsWith);
@@ -103,6 +105,7 @@ public final class Blame {
 
     /** What {@link #describe(Throwable, String)} prints after the message; empty without student code and causes. */
     public static String path(Throwable thrown, Predicate<StackTraceElement> isStudents) {
+        FailureWatch.report(thrown);
         CallPath path = new CallPath(isStudents);
         StringBuilder text = new StringBuilder();
         String calls = path.of(frames(thrown));

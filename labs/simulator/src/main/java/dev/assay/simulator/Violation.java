@@ -1,6 +1,7 @@
 package dev.assay.simulator;
 
 import dev.assay.simulator.fuel.CallPath;
+import dev.assay.simulator.fuel.FailureWatch;
 import dev.assay.simulator.fuel.Uncatchable;
 import java.util.List;
 import java.util.Objects;
@@ -58,6 +59,7 @@ public final class Violation extends AssertionError implements Uncatchable {
                 : CallPath.movedToEnd(sentence);
         this.hint = FixedText.orEmpty(hint);
         this.history = List.copyOf(history);
+        FailureWatch.report(this);
     }
 
     /** A violation without values: everyone reads the statement. */

@@ -45,6 +45,8 @@ public final class Skeleton {
     /** The built program, as seen from a project in the checkout. */
     private static final String HOME = "../../grader/cli/target/assay";
 
+    private static final String PACK_HOME = "${env.ASSAY_HOME}";
+
     private static final String CHECKOUT_SETUP =
             "In a fresh clone, run `../../assay check` before you use Maven or an IDE. It builds the jars that they need.";
     private static final String PACK_SETUP =
@@ -88,7 +90,7 @@ public final class Skeleton {
         }
         // The program of a pack lies elsewhere, and elsewhere on every machine.
         String contract = "${project.basedir}/../../target/labs/%s/contract.jar".formatted(labId);
-        return files(new Layout("${env.ASSAY_HOME}", contract, "assay", TESTS));
+        return files(new Layout(PACK_HOME, contract, "assay", TESTS));
     }
 
     /**
@@ -117,6 +119,10 @@ public final class Skeleton {
         Path tests = labFolder().resolve(TESTS);
         if (layout.tests().equals(TESTS) && Files.isDirectory(tests)) {
             read(tests).forEach((path, text) -> files.put(TESTS + "/" + path, text));
+        }
+        if (!layout.tests().equals(TESTS) && !manifest.guidance().steps().isEmpty()) {
+            // Students work in the skeletons of Assay's checkout. Other projects get their settings when they are published.
+            files.putAll(TestSettings.files(LabManifest.read(labFolder().resolve("lab.json")), layout.launcher()));
         }
         for (Map.Entry<String, String> template : TEMPLATES.entrySet()) {
             files.put(template.getKey(), filled(template.getValue(), manifest, layout));
@@ -187,6 +193,9 @@ public final class Skeleton {
         }
         int release = lab.manifest().setup().release();
         String dependencies = TestDependencies.xml(bundled, courseLibraries, folder, home);
+        if (lab.manifest().has(Capability.SIMULATED_THREADS) && !home.equals(PACK_HOME)) {
+            dependencies += TestDependencies.exam(home, installation.versionOf("assay-kit"));
+        }
         String pom = filled("junit-pom.xml.template", lab.manifest(), Layout.below("", labId, "", TESTS))
                 .replace(end, dependencies + end)
                 .replace("release>25<", "release>%d<".formatted(release == 0 ? JUnitSetup.MAX_RELEASE : release));
@@ -261,12 +270,13 @@ public final class Skeleton {
 
     /** A pack's CI must not fail after an upgrade: the program still has its jars under the earlier version numbers. */
     private boolean isPomOfEarlierRelease(String path, String present, String wanted) {
-        // Before 0.4.0, a pom trimmed stack traces and had no argLine.
-        String released = wanted.replaceFirst(" *<!--[^\\n]*-->\\n *<argLine>[^<]*</argLine>\\n", "")
+        // Before 0.6.0, a pom had no instruction for Eclipse. Before 0.4.0, it trimmed stack traces and had no argLine.
+        String recent = wanted.replaceFirst(" *<\\?m2e ignore\\?>\\n", "");
+        String early = recent.replaceFirst(" *<!--[^\\n]*-->\\n *<argLine>[^<]*</argLine>\\n", "")
                 .replace("<trimStackTrace>false", "<trimStackTrace>true");
         return path.equals("pom.xml") && !isInAssaysCheckout()
-                && Installation.EARLIER_VERSIONS.stream().anyMatch(version ->
-                        present.equals(released.replaceFirst("<assay\\.version>[^<]*", "<assay.version>" + version)));
+                && Installation.EARLIER_VERSIONS.stream().anyMatch(version -> Stream.of(recent, early).anyMatch(released ->
+                        present.equals(released.replaceFirst("<assay\\.version>[^<]*", "<assay.version>" + version))));
     }
 
     private static int firstDifference(String one, String other) {

@@ -7,6 +7,8 @@ import dev.assay.grader.pack.JUnitSources;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The Maven dependencies with which an IDE runs the tests of a JUnit lab. */
 final class TestDependencies {
@@ -69,6 +71,14 @@ final class TestDependencies {
             xml.append(DEPENDENCY.formatted("course", stem(jar).replaceAll("[^\\w.-]", "-"), "1", scope));
         }
         return xml.toString();
+    }
+
+    /** The elements for the jars that apply a project's {@link TestSettings}. */
+    static String exam(String home, String version) {
+        String scope = "<scope>system</scope>\n      <systemPath>%s/box/%s-%s.jar</systemPath>";
+        return Stream.of("assay-kit", "assay-simulator", "assay-exam")
+                .map(name -> DEPENDENCY.formatted("dev.assay", name, version, scope.formatted(home, name, version)))
+                .collect(Collectors.joining());
     }
 
     /** A project's pom with the lab's system properties, and with test libraries for all code if the lab allows that. */

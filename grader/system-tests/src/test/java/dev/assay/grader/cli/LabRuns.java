@@ -1,5 +1,6 @@
 package dev.assay.grader.cli;
 
+import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.ExaminationRequest;
@@ -44,6 +45,11 @@ final class LabRuns implements AutoCloseable {
 
     SubmittedSources reference() {
         return reference;
+    }
+
+    /** The class files as the compiler wrote them. The variant must compile. */
+    SortedMap<String, byte[]> plainClasses(SubmittedSources variant) {
+        return ((Compiled.Classes) solutions.compile(variant)).bytes();
     }
 
     SortedMap<String, byte[]> classes(SubmittedSources variant) {

@@ -20,6 +20,7 @@ import dev.assay.grader.publish.site.Course;
 import dev.assay.grader.publish.site.OfflineHandout;
 import dev.assay.grader.publish.site.SubmissionText;
 import dev.assay.grader.skeleton.Skeleton;
+import dev.assay.grader.skeleton.TestSettings;
 import dev.assay.grader.update.Edition;
 import java.io.IOException;
 import java.io.InputStream;
@@ -247,6 +248,7 @@ public final class StudentPackage {
 
     /** Adds Assay with the lab, once the tests' sources are in the bundle. */
     private void addProgram(Bundle bundle, LabManifest manifest, byte[] tests) throws IOException {
+        TestSettings.files(manifest, "./assay").forEach(bundle::add);
         bundle.add(".gitattributes", resource("gitattributes.template"));
         bundle.add(".gitignore", resource("gitignore.template"));
         bundle.addProgram("mvnw", resource("mvnw").getBytes(StandardCharsets.UTF_8));
