@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class PlainJUnitIT {
     private static final Installation PROGRAM = Installation.fromSystemProperties();
-    private static final Compiler COMPILER = new Compiler();
+    private static final Compiler COMPILER = PreparedCache.compiler();
     private static final Examiner EXAMINER =
             Examiner.on(PROGRAM, PreparedCache.existing(), _ -> {}).keepingChildren();
     private static final String SAMPLE = "assay.sample";
