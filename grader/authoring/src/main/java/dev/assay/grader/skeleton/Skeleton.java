@@ -133,6 +133,11 @@ public final class Skeleton {
                     JUnitSources.librariesOf(compiled, installation.labFolders().lab(labId), labFolder()),
                     "../../labs/%s/%s".formatted(labId, JUnitSources.LIBRARIES),
                     layout.home()));
+            if (!layout.tests().equals(TESTS)) {
+                String build = "\n  <build>\n";
+                files.put("pom.xml", files.get("pom.xml")
+                        .replace(build, build + "    <testSourceDirectory>%s</testSourceDirectory>\n".formatted(layout.tests())));
+            }
             compiled.resources().forEach((path, bytes) -> {
                 if (manifest.has(Capability.CONSOLE_PROGRAM) && CASE_FILE.matcher(path).matches()) {
                     files.put("src/test/resources/" + path, new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n"));
