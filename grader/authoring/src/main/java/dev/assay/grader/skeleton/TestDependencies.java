@@ -75,9 +75,9 @@ final class TestDependencies {
 
     /** The elements for the jars that apply a project's {@link TestSettings}. */
     static String exam(String home, String version) {
-        String scope = "<scope>system</scope>\n      <systemPath>%s/box/%s-%s.jar</systemPath>";
         return Stream.of("assay-kit", "assay-simulator", "assay-exam")
-                .map(name -> DEPENDENCY.formatted("dev.assay", name, version, scope.formatted(home, name, version)))
+                .map(name -> DEPENDENCY.formatted("dev.assay", name, version,
+                        "<scope>system</scope>\n      <systemPath>%s/box/%s-%s.jar</systemPath>".formatted(home, name, version)))
                 .collect(Collectors.joining());
     }
 
