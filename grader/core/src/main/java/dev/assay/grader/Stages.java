@@ -35,8 +35,7 @@ import java.util.stream.Stream;
 
 /**
  * The stages of one request, in the order in which {@link Grader} calls them. Each returns what later ones need.
- *
- * @param lab the request's lab; for a check, only its public tests
+ * For a check, {@code lab} has only the public tests of the request's lab.
  */
 record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher watcher, StepTimer timer) {
     private static final int SEED_FACTOR = 1;

@@ -78,7 +78,8 @@ public final class PackageSelfTest {
                         .filter(Files::isDirectory);
                 Optional<String> notRun = reference.isEmpty()
                         ? Optional.of("there is no reference solution in solutions/%s/reference".formatted(id))
-                        : obstacle.or(() -> grader.examiner().refusal(lab)
+                        : obstacle.or(() -> grader.examiner()
+                                .refusal(lab)
                                 .map(_ -> "this machine cannot grade in the standard"
                                         + " runtime (`assay doctor` says why)"));
                 if (notRun.isPresent()) {
