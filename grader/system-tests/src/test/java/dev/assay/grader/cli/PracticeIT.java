@@ -155,7 +155,7 @@ class PracticeIT {
         assertTrue(grade.err().contains("added contract/Mine.java"), grade.err());
         installed.run("class", "grade", "--lab", LAB, "--submissions", "in");
         Program.Result export = installed.run("class", "export", "--lab", LAB);
-        assertTrue(export.out().contains(LAB + ",8,100,"), export.toString());
+        assertTrue(export.out().contains(LAB + ",8,8,"), export.toString());
     }
 
     @Test
