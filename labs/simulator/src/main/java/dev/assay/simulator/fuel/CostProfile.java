@@ -122,6 +122,11 @@ public final class CostProfile {
         }
     }
 
+    /** Whether the first sample has been taken, and no other is due while this much remains. */
+    boolean isBetweenSamples(long remaining) {
+        return next < SAMPLES - 1 && remaining >= nextPoint;
+    }
+
     /** How many samples are still to be taken. */
     int due() {
         return next + 1;

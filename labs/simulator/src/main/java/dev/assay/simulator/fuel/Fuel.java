@@ -480,6 +480,14 @@ public final class Fuel {
     @SuppressWarnings("ReferenceEquality") // identity is meant
     private static void observe() {
         long steps = left + held;
+        // A watch sends millions of charges here, and at almost all of them no sample or limit is due.
+        if (watch != null && tripped == null && !isPaused && STEPS.isBetweenSamples(steps)
+                && bytesLeft > 0 && bytesHeld >= BYTES.nextPoint()) {
+            watch.charged(steps, depth, checks);
+            held = watch.isWatching() ? steps : STEPS.nextPoint();
+            left = steps - held;
+            return;
+        }
         long bytes = bytesLeft + bytesHeld;
         if (tripped == null && !isPaused) {
             STEPS.advance(steps);
