@@ -272,9 +272,12 @@ public final class Footprint {
         }
     }
 
+    @SuppressWarnings("deprecation") // canAccess, like setAccessible, looks up its caller, which is slow
     static Object value(Field field, Object object) {
         try {
-            field.setAccessible(true);
+            if (!field.isAccessible()) {
+                field.setAccessible(true);
+            }
             return field.get(object);
         } catch (IllegalAccessException | InaccessibleObjectException e) {
             throw new IllegalStateException("the field " + field + " cannot be read", e);
