@@ -108,7 +108,7 @@ class OwnRaftIT {
     }
 
     private Program.Result run(String... arguments) throws Exception {
-        return new Program(folder).run(arguments);
+        return new Program(folder).runWithoutTraining(arguments);
     }
 
     private static void assertSays(int exitCode, String words, Program.Result result) {

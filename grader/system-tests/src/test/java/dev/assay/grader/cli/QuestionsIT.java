@@ -68,11 +68,16 @@ class QuestionsIT {
                 .filter(test -> !test.isHidden())
                 .map(LabManifest.Test::title)
                 .toList();
+        // This starts one test process, which would not repay training the lab's start-up cache.
+        String caches = System.getProperty("assay.aot", "on");
+        System.setProperty("assay.aot", "off");
         try (Questioner hotel = new Questioner(program, lab, said -> {})) {
             List<Question> questions = hotel.ask(code, "", "", 8).questions();
             assertEquals(8, questions.size());
             questions.forEach(question -> assertTrue(titles.contains(question.test()), question.test()));
             assertTrue(questions.stream().map(Question::test).distinct().count() > 2, questions.toString());
+        } finally {
+            System.setProperty("assay.aot", caches);
         }
     }
 

@@ -36,10 +36,6 @@ class ReleasedFilesIT {
     private static final String VERSION_5 = "90a483d3";
     private static final String LAB = "key-value-server";
 
-    /** Most labs run only once here, so they use the shared start-up caches, as in CI, instead of building their own. */
-    private static final Map<String, String> SHARED_CACHES =
-            Map.of("JDK_JAVA_OPTIONS", "-Dassay.launched=yes", "CI", "true");
-
     @TempDir
     Path folder;
 
@@ -104,7 +100,7 @@ class ReleasedFilesIT {
     void stressTrace(String release, String lab, String test) throws Exception {
         unpack(release, "traces");
 
-        Program.Result result = new Program(folder, SHARED_CACHES).run("replay", lab + "-" + test + ".json", lab);
+        Program.Result result = new Program(folder).runWithoutTraining("replay", lab + "-" + test + ".json", lab);
 
         assertEquals(1, result.exitCode(), result.out() + result.err());
         assertContains("REPRODUCED: it fails in the same way", result.out());
@@ -365,7 +361,7 @@ class ReleasedFilesIT {
         unpack(VERSION_5, "packs");
         Files.write(folder.resolve("class.db"), Files.readAllBytes(folder.resolve("older.db")));
 
-        Program.Result result = new Program(folder, SHARED_CACHES).run("class", "status");
+        Program.Result result = new Program(folder).runWithoutTraining("class", "status");
 
         assertNotEquals(0, result.exitCode());
         assertContains("is an older copy", result.err());
@@ -376,8 +372,10 @@ class ReleasedFilesIT {
     void importDescription() throws Exception {
         unpack(VERSION_5, "import");
 
-        run("new-lab", "crate", "--from", "imported/imports/crate.import.json", "--dir", "again");
+        Program.Result result = new Program(folder)
+                .run("new-lab", "crate", "--from", "imported/imports/crate.import.json", "--dir", "again");
 
+        assertEquals(0, result.exitCode(), result.out() + result.err());
         assertEquals(
                 LabManifest.read(folder.resolve("imported/labs/crate/lab.json")).tests(),
                 LabManifest.read(folder.resolve("again/labs/crate/lab.json")).tests());
@@ -426,10 +424,8 @@ class ReleasedFilesIT {
         assertEquals(Files.readString(matrix), grown);
     }
 
-    /** Runs without start-up caches, which {@code verify} would otherwise build for the pack. */
     private String verifyBox(String options) throws Exception {
-        Program.Result result = new Program(folder, Map.of("JDK_JAVA_OPTIONS", "-Dassay.aot=off"))
-                .run(("verify box --labs pack " + options).split(" ", -1));
+        Program.Result result = new Program(folder).run(("verify box --labs pack " + options).split(" ", -1));
         assertEquals(0, result.exitCode(), result.out() + result.err());
         return result.out() + result.err();
     }
@@ -463,7 +459,7 @@ class ReleasedFilesIT {
     }
 
     private String run(String... arguments) throws Exception {
-        Program.Result result = new Program(folder, SHARED_CACHES).run(arguments);
+        Program.Result result = new Program(folder).runWithoutTraining(arguments);
         assertEquals(0, result.exitCode(), result.out() + result.err());
         return result.out();
     }

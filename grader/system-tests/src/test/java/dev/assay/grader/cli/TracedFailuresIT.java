@@ -169,7 +169,7 @@ class TracedFailuresIT {
             JUnitProject.write(folder, Map.of("project/src/main/java/" + file.path(), file.text()));
         }
         Program assay = new Program(folder);
-        assay.run("grade", "paxos", "project", "--audience", "instructor", "--out", "out");
+        assay.runWithoutTraining("grade", "paxos", "project", "--audience", "instructor", "--out", "out");
         String score = Files.readString(folder.resolve("out/score.json"));
         assertTrue(score.contains("in the workload of stress test X5"), score);
         String replay = assay.run("replay", "out/traces/E4.json", "project").out();

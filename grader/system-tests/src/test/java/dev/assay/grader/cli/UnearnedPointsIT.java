@@ -107,7 +107,7 @@ class UnearnedPointsIT {
                 whole.folder());
         List<String> told = submission.tells().orElse(List.of(""));
         TestScore first = graded(lab, submission, told.getFirst());
-        for (String other : told) {
+        for (String other : told.subList(1, told.size())) {
             assertEquals(first, graded(lab, submission, other), "what a student reads depends on hidden input");
         }
     }

@@ -22,7 +22,8 @@ class WorkloadPartsIT {
                 .files()) {
             JUnitProject.write(folder, Map.of("project/src/main/java/" + file.path(), file.text()));
         }
-        new Program(folder).run("grade", "hotel-booking", "project", "--audience", "instructor", "--out", "out");
+        new Program(folder)
+                .runWithoutTraining("grade", "hotel-booking", "project", "--audience", "instructor", "--out", "out");
         List<String> parts = JsonParser.parseString(Files.readString(folder.resolve("out/score.json")))
                 .getAsJsonObject()
                 .getAsJsonArray("tests")
