@@ -150,8 +150,6 @@ public final class Assay {
                 .setErr(writer(terminal.err()))
                 .setColorScheme(CommandLine.Help.defaultColorScheme(terminal.colour() ? Ansi.ON : Ansi.OFF))
                 .registerConverter(Path.class, UserPath::of)
-                // Many arguments are either a path or something else, such as a lab's id or a URL.
-                .registerConverter(String.class, text -> text.equals("~") ? text : UserPath.expanded(text))
                 .setUsageHelpAutoWidth(false)
                 .setUsageHelpWidth(100)
                 .setCaseInsensitiveEnumValuesAllowed(true)

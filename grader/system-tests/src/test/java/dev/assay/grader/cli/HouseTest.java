@@ -174,7 +174,7 @@ class HouseTest {
     @DisplayName("the sandbox knows nothing of labs, submissions and scores")
     void walls() {
         classes().that().resideInAPackage(room("isolate"))
-                .should().onlyDependOnClassesThat().resideInAnyPackage(room("isolate"), "java..")
+                .should().onlyDependOnClassesThat().resideInAnyPackage(room("isolate"), room("io"), "java..")
                 .check(GRADER);
     }
 

@@ -9,6 +9,7 @@ import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.cli.support.PossiblePath;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Place;
@@ -99,6 +100,7 @@ final class ClassInitCommand extends LabCommand {
 
     @Option(
             names = "--store",
+            converter = PossiblePath.class,
             paramLabel = "STORE",
             description = "The grade database: a file, or a PostgreSQL URL without a password (default: class.db).")
     private String store = "class.db";

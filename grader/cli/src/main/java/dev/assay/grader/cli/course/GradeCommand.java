@@ -10,6 +10,7 @@ import dev.assay.grader.cli.support.FeedbackOption;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.cli.support.PossiblePath;
 import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.support.TraceFiles;
 import dev.assay.grader.cli.terminal.ProgressLine;
@@ -100,7 +101,8 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
                     + " The terminal, HTML and Markdown show the assignment's points; other formats and --fail-under use 100.")
     private Path courseFile;
 
-    @Parameters(index = "1", paramLabel = "PATH", description = "The submission: a folder, an archive, or git:DIR@REF.")
+    @Parameters(index = "1", converter = PossiblePath.class,
+            paramLabel = "PATH", description = "The submission: a folder, an archive, or git:DIR@REF.")
     private String path;
 
     @Option(

@@ -5,6 +5,7 @@ import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.cli.support.PossiblePath;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
@@ -49,7 +50,8 @@ public final class QuestionsCommand extends LabCommand {
     @Parameters(index = "0", paramLabel = "LAB", description = "The lab's id.")
     private String labId;
 
-    @Parameters(index = "1", paramLabel = "PATH", description = "The submission: a folder, an archive, or git:DIR@REF.")
+    @Parameters(index = "1", converter = PossiblePath.class,
+            paramLabel = "PATH", description = "The submission: a folder, an archive, or git:DIR@REF.")
     private String path;
 
     @Mixin

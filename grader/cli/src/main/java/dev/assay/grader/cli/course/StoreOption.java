@@ -2,6 +2,7 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.PossiblePath;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.grading.Assignment;
@@ -57,6 +58,7 @@ final class StoreOption implements LabPacks.OfCourse {
     @Option(
             names = "--store",
             order = 70,
+            converter = PossiblePath.class,
             paramLabel = "STORE",
             // Not shown as it is: there may be a password in it.
             description = "The grade database: a file, or `postgresql://HOST/DATABASE?user=...&password=...`. Without"

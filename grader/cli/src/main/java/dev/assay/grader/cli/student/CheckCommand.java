@@ -11,6 +11,7 @@ import dev.assay.grader.cli.startup.BackgroundPreparation;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.cli.support.PossiblePath;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.intake.Rejected;
@@ -70,6 +71,7 @@ public final class CheckCommand extends LabCommand {
     @Parameters(
             index = "0",
             arity = "0..1",
+            converter = PossiblePath.class,
             paramLabel = "LAB",
             description = "The lab's id, as listed by `assay labs` (default: the <assay.lab> property in the"
                     + " project's pom.xml).")
@@ -78,6 +80,7 @@ public final class CheckCommand extends LabCommand {
     @Parameters(
             index = "1",
             arity = "0..1",
+            converter = PossiblePath.class,
             paramLabel = "PATH",
             description = "Your project: a folder, an archive, or git:DIR@REF (default: the current folder).")
     private String second;

@@ -1,6 +1,7 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.EarlierSolution;
+import dev.assay.grader.cli.support.PossiblePath;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import java.io.IOException;
@@ -18,6 +19,7 @@ final class EarlierSolutionOption {
     @Option(
             names = "--on",
             order = 60,
+            converter = PossiblePath.class,
             paramLabel = "EARLIER",
             description = "If the lab builds on an earlier lab, use your own solution to the earlier lab instead of the"
                     + " supplied solution. EARLIER is a folder, an archive, or git:DIR@REF. Grading always uses the"

@@ -3,6 +3,7 @@ package dev.assay.grader.cli.student;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.cli.support.PossiblePath;
 import dev.assay.grader.explore.Branch;
 import dev.assay.grader.explore.PlayFolder;
 import dev.assay.grader.explore.PlayRefused;
@@ -21,7 +22,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -49,6 +49,7 @@ public final class ExploreCommand extends LabCommand {
     @Parameters(
             index = "0",
             arity = "0..1",
+            converter = PossiblePath.class,
             paramLabel = "LAB|FILE",
             description = "The lab's id (default: the lab named in the project's pom.xml). You can instead give a saved"
                     + " session, or the trace of a public test. Assay opens the file at its last step.")
@@ -57,12 +58,14 @@ public final class ExploreCommand extends LabCommand {
     @Parameters(
             index = "1",
             arity = "0..1",
+            converter = PossiblePath.class,
             paramLabel = "PATH",
             description = "Your project: a folder, an archive, or git:DIR@REF (default: the current folder).")
     private String second;
 
     @Option(
             names = "--scenario",
+            converter = PossiblePath.class,
             paramLabel = "NAME|FILE",
             description = "Open one of the lab's scenarios, or a saved session, for a lecture. The page starts at the"
                     + " first step and uses large type.")
@@ -99,15 +102,12 @@ public final class ExploreCommand extends LabCommand {
                     + " requires. The browser must still use the printed address or localhost.")
     private boolean allInterfaces;
 
-    @Mixin
-    private ProjectLab project;
-
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws InterruptedException {
         if (port < 0 || port > MAX_PORT) {
             throw usage("--port must be a number from 1 to %d, but is %d".formatted(MAX_PORT, port));
         }
-        Installation program = project.addTo(program(), isFile(first) ? null : first, second);
+        Installation program = program();
         OutputFolder.asked(spec, out);
         return PlayErrors.explaining(terminal, spec, () -> {
             Optional<PlaySource> file = file(program.labFolders());

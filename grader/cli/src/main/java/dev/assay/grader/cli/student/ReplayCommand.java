@@ -6,6 +6,7 @@ import dev.assay.grader.Replayer;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.cli.support.PossiblePath;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.explore.PlayFile;
 import dev.assay.grader.intake.Rejected;
@@ -77,6 +78,7 @@ public final class ReplayCommand extends LabCommand {
     @Parameters(
             index = "1",
             arity = "0..1",
+            converter = PossiblePath.class,
             paramLabel = "PATH",
             description = "The code to run: a folder, an archive, or git:DIR@REF (default: the current folder).")
     private String path;

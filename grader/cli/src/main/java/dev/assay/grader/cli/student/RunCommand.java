@@ -4,6 +4,7 @@ import dev.assay.grader.EarlierSolution;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.cli.support.PossiblePath;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.io.Folders;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -56,6 +56,7 @@ public final class RunCommand extends LabCommand {
     @Parameters(
             index = "0",
             arity = "0..1",
+            converter = PossiblePath.class,
             paramLabel = "LAB",
             description = "The lab's id (default: the lab named in the project's pom.xml).")
     private String first;
@@ -63,6 +64,7 @@ public final class RunCommand extends LabCommand {
     @Parameters(
             index = "1",
             arity = "0..1",
+            converter = PossiblePath.class,
             paramLabel = "PATH",
             description = "Your project's folder (default: the current folder).")
     private String second;
@@ -110,6 +112,7 @@ public final class RunCommand extends LabCommand {
 
     @Option(
             names = "--on",
+            converter = PossiblePath.class,
             paramLabel = "EARLIER",
             description = "If the lab builds on an earlier lab, use your own solution in the folder EARLIER instead of"
                     + " the supplied solution.")
@@ -122,14 +125,11 @@ public final class RunCommand extends LabCommand {
             description = "Output folder (default: ${DEFAULT-VALUE}). Logs and data files go to its run/ subfolder.")
     private Path out;
 
-    @Mixin
-    private ProjectLab project;
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         Map<String, Object> options = checkedOptions();
         Stream.of(first, second, earlierPath).forEach(this::refuseRemote);
-        Installation program = project.addTo(program(), first, second);
+        Installation program = program();
         LabFolders labs = program.labFolders();
         LabAndPath subject = LabAndPath.named(first, second, program, spec);
         ContractEdits.warning(subject.path()).ifPresent(terminal::say);

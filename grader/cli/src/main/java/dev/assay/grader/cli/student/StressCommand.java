@@ -11,6 +11,7 @@ import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.cli.support.PossiblePath;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.compile.Compiler;
@@ -80,6 +81,7 @@ public final class StressCommand extends LabCommand {
     @Parameters(
             index = "0",
             arity = "0..1",
+            converter = PossiblePath.class,
             paramLabel = "LAB",
             description = "The lab's id (default: the lab named in the project's pom.xml).")
     private String first;
@@ -87,6 +89,7 @@ public final class StressCommand extends LabCommand {
     @Parameters(
             index = "1",
             arity = "0..1",
+            converter = PossiblePath.class,
             paramLabel = "PATH",
             description = "Your project: a folder, an archive, or git:DIR@REF (default: the current folder).")
     private String second;

@@ -2,6 +2,7 @@ package dev.assay.grader.cli.student;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.PossiblePath;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.update.Change;
@@ -48,6 +49,7 @@ public final class UpdateCommand extends AssayCommand {
 
     @Parameters(
             index = "0",
+            converter = PossiblePath.class,
             paramLabel = "PACKAGE",
             description = "The new package: a zip file, a folder or an https:// URL.")
     private String source;
