@@ -36,9 +36,31 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-kit</artifactId>
+      <version>0.6.0</version>
+      <scope>system</scope>
+      <systemPath>${project.basedir}/../../grader/cli/target/assay/box/assay-kit-0.6.0.jar</systemPath>
+    </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-simulator</artifactId>
+      <version>0.6.0</version>
+      <scope>system</scope>
+      <systemPath>${project.basedir}/../../grader/cli/target/assay/box/assay-simulator-0.6.0.jar</systemPath>
+    </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-exam</artifactId>
+      <version>0.6.0</version>
+      <scope>system</scope>
+      <systemPath>${project.basedir}/../../grader/cli/target/assay/box/assay-exam-0.6.0.jar</systemPath>
+    </dependency>
   </dependencies>
 
   <build>
+    <testSourceDirectory>../../labs/concurrent-gateway/src/test/java</testSourceDirectory>
     <plugins>
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
@@ -89,6 +111,7 @@
             <version>3.3.0</version>
             <executions>
               <execution>
+                <?m2e ignore?>
                 <!-- Maven prints this id when no JDK 25 is found. -->
                 <id>This project needs a JDK 25: install one, or set JAVA_HOME to it</id>
                 <goals>

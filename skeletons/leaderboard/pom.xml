@@ -126,6 +126,7 @@
             <version>3.3.0</version>
             <executions>
               <execution>
+                <?m2e ignore?>
                 <!-- Maven prints this id when no JDK 25 is found. -->
                 <id>This project needs a JDK 25: install one, or set JAVA_HOME to it</id>
                 <goals>
