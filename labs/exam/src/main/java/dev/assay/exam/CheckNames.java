@@ -8,6 +8,8 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 final class CheckNames extends DisplayNameGenerator.Standard {
     @Override
     public String generateDisplayNameForMethod(List<Class<?>> enclosing, Class<?> type, Method method) {
-        return new ProjectTest(method).name().orElseGet(() -> super.generateDisplayNameForMethod(enclosing, type, method));
+        return new ProjectTest(method)
+                .name()
+                .orElseGet(() -> super.generateDisplayNameForMethod(enclosing, type, method));
     }
 }

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
  * a project's settings register it, so tests have no use for it.
  */
 public final class PlainJUnitExtension
-        implements BeforeEachCallback, AfterEachCallback, TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler {
+        implements BeforeEachCallback,
+                AfterEachCallback,
+                TestExecutionExceptionHandler,
+                LifecycleMethodExecutionExceptionHandler {
     @Override
     public void beforeEach(ExtensionContext context) {
         Submission.testContext().beginPlain(context.getRequiredTestMethod());
@@ -24,12 +27,16 @@ public final class PlainJUnitExtension
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
-        throw Submission.testContext().plain().map(test -> test.explained(thrown)).orElse(thrown);
+        throw Submission.testContext()
+                .plain()
+                .map(test -> test.explained(thrown))
+                .orElse(thrown);
     }
 
     @Override
     public void afterEach(ExtensionContext context) {
-        Submission.testContext().endPlain()
+        Submission.testContext()
+                .endPlain()
                 .filter(_ -> context.getExecutionException().isEmpty())
                 .ifPresent(PlainTest::skipIfUnchecked);
     }

@@ -28,7 +28,8 @@ final class PlainTest {
         test.setting("unchecked").or(() -> ProjectTest.ofLab("unchecked")).ifPresent(gaps::add);
         ProjectTest.ofLab("classes").stream()
                 .flatMap(names -> Stream.of(names.split(" ", -1)))
-                .flatMap(name -> Stream.ofNullable(Class.forName(method.getDeclaringClass().getModule(), name)))
+                .flatMap(name -> Stream.ofNullable(
+                        Class.forName(method.getDeclaringClass().getModule(), name)))
                 .flatMap(type -> Stream.of(type.getNestMembers()))
                 .forEach(statics::watch);
     }
@@ -62,7 +63,8 @@ final class PlainTest {
         staticFields(false).ifPresent(lines::add);
         if (!lines.isEmpty()) {
             throw new TestAbortedException(
-                    "%s Run `%s` for this test's result.".formatted(String.join(" ", lines), test.command()), insideSolution);
+                    "%s Run `%s` for this test's result.".formatted(String.join(" ", lines), test.command()),
+                    insideSolution);
         }
     }
 
@@ -76,9 +78,13 @@ final class PlainTest {
                 + "\nRun `%s` for the full report.".formatted(test.command());
         Throwable explained = switch (thrown) {
             case Violation violation ->
-                violation.saying(violation.sentence() + notes).initCause(thrown.getCause() == null ? blamed : thrown.getCause());
-            case AssertionFailedError unequal when unequal.isExpectedDefined() ->
-                new AssertionFailedError(thrown.getMessage() + notes, unequal.getExpected(), unequal.getActual(), thrown.getCause());
+                violation
+                        .saying(violation.sentence() + notes)
+                        .initCause(thrown.getCause() == null ? blamed : thrown.getCause());
+            case AssertionFailedError unequal
+            when unequal.isExpectedDefined() ->
+                new AssertionFailedError(
+                        thrown.getMessage() + notes, unequal.getExpected(), unequal.getActual(), thrown.getCause());
             default -> new AssertionError(thrown + notes, thrown);
         };
         explained.setStackTrace(thrown.getStackTrace());
@@ -88,7 +94,8 @@ final class PlainTest {
     private Optional<String> staticFields(boolean withAssignable) {
         return Optional.of(statics.names(withAssignable))
                 .filter(names -> !names.isEmpty())
-                .map(names -> "Your code has mutable static fields: " + String.join(", ", names) + ". Here, all tests and"
+                .map(names -> "Your code has mutable static fields: " + String.join(", ", names)
+                        + ". Here, all tests and"
                         + " simulated processes share them. In Assay, each has its own, so the result may differ.");
     }
 }

@@ -30,7 +30,8 @@ record ProjectTest(Method method) {
     /** Sorts tests in the handout's order. Those that it does not list come last, with P2 before P10. */
     String sortKey() {
         List<String> order = List.of(ofLab("order").orElse("").split(" ", -1));
-        return "%9d%20s".formatted(id().filter(order::contains).map(order::indexOf).orElse(order.size()), id().orElse(""));
+        return "%9d%20s"
+                .formatted(id().filter(order::contains).map(order::indexOf).orElse(order.size()), id().orElse(""));
     }
 
     String command() {
@@ -43,9 +44,12 @@ record ProjectTest(Method method) {
 
     /** The violation's own hint, or else the test's if it is for the violated rule, or else the rule's. */
     Optional<String> hint(Throwable thrown) {
-        String rule = thrown instanceof Violation violation ? violation.rule() : thrown instanceof AssertionError ? "assertion" : "API";
+        String rule = thrown instanceof Violation violation
+                ? violation.rule()
+                : thrown instanceof AssertionError ? "assertion" : "API";
         List<String> rules = check().map(check -> List.of(check.hintFor())).orElse(List.of());
-        Optional<String> own = check().map(Check::hint).or(() -> setting("hint")).filter(hint -> !hint.isEmpty());
+        Optional<String> own =
+                check().map(Check::hint).or(() -> setting("hint")).filter(hint -> !hint.isEmpty());
         return Optional.of(thrown instanceof Violation violation ? violation.hint() : "")
                 .filter(hint -> !hint.isEmpty())
                 .or(() -> own.filter(_ -> rules.contains(rule)))

@@ -73,7 +73,8 @@ final class StaticState {
                 IntStream.range(0, Array.getLength(value)).forEach(i -> open.add(Array.get(value, i)));
             } else if (!value.getClass().getModule().isNamed()) {
                 content.add(System.identityHashCode(value));
-                ReflectionSupport.streamFields(value.getClass(), StaticState::isReadable, HierarchyTraversalMode.TOP_DOWN)
+                ReflectionSupport.streamFields(
+                                value.getClass(), StaticState::isReadable, HierarchyTraversalMode.TOP_DOWN)
                         .forEach(field -> open.add(read(field, value)));
             } else if (value instanceof Collection<?> elements) {
                 open.addAll(elements);
@@ -90,14 +91,16 @@ final class StaticState {
     /** A modifiable collection that is empty is no constant table, and may have been filled and emptied again. */
     private static boolean hidesChanges(Object value) {
         // The JDK's unmodifiable collections are not public classes.
-        boolean isModifiable = Modifier.isPublic(value.getClass().getModifiers()) || !value.getClass().getModule().isNamed();
+        boolean isModifiable = Modifier.isPublic(value.getClass().getModifiers())
+                || !value.getClass().getModule().isNamed();
         return value instanceof RandomGenerator
                 || (isModifiable && value instanceof Collection<?> elements && elements.isEmpty())
                 || (isModifiable && value instanceof Map<?, ?> map && map.isEmpty());
     }
 
     private static boolean isReadable(Field field) {
-        return !Modifier.isStatic(field.getModifiers()) && !field.getDeclaringClass().getModule().isNamed();
+        return !Modifier.isStatic(field.getModifiers())
+                && !field.getDeclaringClass().getModule().isNamed();
     }
 
     private static Object read(Field field, Object owner) {

@@ -30,19 +30,28 @@ public final class TestSettings {
             return Map.of();
         }
         Map<String, String> settings = new TreeMap<>(Map.of("launcher", launcher));
-        var tests = lab.declaredTests().stream().filter(test -> !test.isHidden()).toList();
+        var tests =
+                lab.declaredTests().stream().filter(test -> !test.isHidden()).toList();
         var ids = tests.stream().map(LabManifest.Test::id).toList();
         var ofSteps = lab.guidance().steps().stream().flatMap(step -> step.tests().stream());
-        settings.put("order", Stream.concat(ofSteps, ids.stream()).filter(ids::contains).distinct().collect(Collectors.joining(" ")));
+        settings.put(
+                "order",
+                Stream.concat(ofSteps, ids.stream())
+                        .filter(ids::contains)
+                        .distinct()
+                        .collect(Collectors.joining(" ")));
         lab.guidance().rules().forEach(rule -> settings.put("hint." + rule.id(), rule.hint()));
         if (lab.has(Capability.SIMULATED_THREADS)) {
             settings.put("classes", String.join(" ", lab.junit().orElseThrow().classes()));
-            settings.put("unchecked", "The assertions passed on real threads, but only Assay tries many schedules and finds data races.");
+            settings.put(
+                    "unchecked",
+                    "The assertions passed on real threads, but only Assay tries many schedules and finds data races.");
         }
         for (LabManifest.Test test : tests) {
             String key = test.method().replaceAll("^[^#]*/|\\(.*", "").replace('#', '.');
             if (lab.has(Capability.LINKED_TESTS)) {
-                settings.putAll(Map.of(key + ".id", test.id(), key + ".title", test.title(), key + ".hint", test.hint()));
+                settings.putAll(
+                        Map.of(key + ".id", test.id(), key + ".title", test.title(), key + ".hint", test.hint()));
             }
             if (lab.design().stream().flatMap(rule -> rule.test().stream()).anyMatch(test.id()::equals)) {
                 settings.put(key + ".unchecked", "Only Assay checks this test's design rule.");
@@ -51,7 +60,9 @@ public final class TestSettings {
         settings.values().removeIf(String::isEmpty);
         StringBuilder text = new StringBuilder(HEAD);
         settings.forEach((key, value) -> text.append("assay.tests.%s=%s\n"
-                .formatted(key.replaceAll("[\\\\ :=]", "\\\\$0"), value.replace("\\", "\\\\").replaceAll("\\R", "\\\\n"))));
+                .formatted(
+                        key.replaceAll("[\\\\ :=]", "\\\\$0"),
+                        value.replace("\\", "\\\\").replaceAll("\\R", "\\\\n"))));
         return Map.of("src/test/resources/assay-tests.properties", text.toString());
     }
 }

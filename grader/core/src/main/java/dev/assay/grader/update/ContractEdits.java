@@ -52,15 +52,21 @@ public final class ContractEdits {
     private static Map<String, String> changes(Path project) throws IOException {
         Map<String, String> changes = new TreeMap<>();
         try (ZipFile originals = new ZipFile(project.resolve(Edition.ORIGINALS).toFile());
-                Stream<Path> files = Files.find(project.resolve("contract"), Integer.MAX_VALUE, (_, file) -> file.isRegularFile())) {
-            originals.stream().map(ZipEntry::getName).filter(path -> path.matches(SOURCE)).forEach(path -> changes.put(path, "deleted"));
+                Stream<Path> files =
+                        Files.find(project.resolve("contract"), Integer.MAX_VALUE, (_, file) -> file.isRegularFile())) {
+            originals.stream()
+                    .map(ZipEntry::getName)
+                    .filter(path -> path.matches(SOURCE))
+                    .forEach(path -> changes.put(path, "deleted"));
             // In a lab without a contract, a folder of that name is the student's own.
             for (Path file : files.filter(_ -> !changes.isEmpty()).toList()) {
                 String path = project.relativize(file).toString().replace('\\', '/');
                 boolean isSupplied = changes.remove(path, "deleted");
                 if (!isSupplied && path.matches(SOURCE)) {
                     changes.put(path, "added");
-                } else if (isSupplied && !text(originals.getInputStream(originals.getEntry(path))).equals(text(Files.newInputStream(file)))) {
+                } else if (isSupplied
+                        && !text(originals.getInputStream(originals.getEntry(path)))
+                                .equals(text(Files.newInputStream(file)))) {
                     changes.put(path, "edited");
                 }
             }

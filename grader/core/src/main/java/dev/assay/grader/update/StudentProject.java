@@ -70,9 +70,12 @@ public final class StudentProject {
 
     /** The absolute path of the student project that a submission is, or in whose {@code src} it is. */
     public static Optional<Path> around(String submission) {
-        Path start = submission.startsWith("git:") ? null : Path.of(submission).toAbsolutePath().normalize();
+        Path start = submission.startsWith("git:")
+                ? null
+                : Path.of(submission).toAbsolutePath().normalize();
         return Stream.iterate(start, folder -> folder != null, Path::getParent)
-                .filter(folder -> (folder.equals(start) || start.startsWith(folder.resolve("src"))) && isProject(folder))
+                .filter(folder ->
+                        (folder.equals(start) || start.startsWith(folder.resolve("src"))) && isProject(folder))
                 .findFirst();
     }
 

@@ -235,13 +235,16 @@ final class GitRepository implements AutoCloseable {
                         "cat-file",
                         "--batch")
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
-        ChildEnvironment.TOOL.applyTo(git).environment().putAll(Map.of(
-                "GIT_CONFIG_NOSYSTEM", "1",
-                "GIT_CONFIG_GLOBAL", nowhere,
-                "GIT_ATTR_NOSYSTEM", "1",
-                "GIT_NO_LAZY_FETCH", "1",
-                "GIT_TERMINAL_PROMPT", "0",
-                "LC_ALL", "C"));
+        ChildEnvironment.TOOL
+                .applyTo(git)
+                .environment()
+                .putAll(Map.of(
+                        "GIT_CONFIG_NOSYSTEM", "1",
+                        "GIT_CONFIG_GLOBAL", nowhere,
+                        "GIT_ATTR_NOSYSTEM", "1",
+                        "GIT_NO_LAZY_FETCH", "1",
+                        "GIT_TERMINAL_PROMPT", "0",
+                        "LC_ALL", "C"));
         try {
             process = git.start();
         } catch (IOException e) {

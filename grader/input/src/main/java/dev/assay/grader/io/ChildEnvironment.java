@@ -22,7 +22,8 @@ public enum ChildEnvironment {
         // Windows ignores the case of these names, and Git Bash changes it. No process starts there without SystemRoot.
         variables
                 .keySet()
-                .removeIf(name -> !name.equalsIgnoreCase("SystemRoot") && inherited().noneMatch(name::equalsIgnoreCase));
+                .removeIf(name ->
+                        !name.equalsIgnoreCase("SystemRoot") && inherited().noneMatch(name::equalsIgnoreCase));
         // In the locale C, Java cannot open files whose names are not ASCII.
         if (this != TESTS || String.join("", child.command()).chars().anyMatch(c -> c > 127)) {
             variables.put("LC_ALL", "C.UTF-8");

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /** Places uploads in a temporary folder. A name that is illegal or taken is replaced, and {@link #of} restores it. */
 public final class UnpackedNames {
     /** Random, so that no submitted file can pass for a generated one. */
-    private static final String PREFIX = Long.toHexString(ThreadLocalRandom.current().nextLong()) + "-";
+    private static final String PREFIX =
+            Long.toHexString(ThreadLocalRandom.current().nextLong()) + "-";
 
     private static final Pattern ILLEGAL = Pattern.compile("(?is)|.*[<>:\"/\\\\|?*\\p{Cntrl}\\p{Cn}\\uFFFD].*|.*[. ]"
             + "|(con|prn|aux|nul|con(in|out)\\$|(com|lpt)\\p{N}) *(\\..*)?");
@@ -31,7 +32,9 @@ public final class UnpackedNames {
 
     /** Whether Linux, macOS and Windows all allow a file name, and this locale can encode it. */
     public static boolean isLegal(String name) {
-        return bytes(name) <= MAX_NAME_BYTES && !ILLEGAL.matcher(name).matches() && UserPath.ifValid(name).isPresent();
+        return bytes(name) <= MAX_NAME_BYTES
+                && !ILLEGAL.matcher(name).matches()
+                && UserPath.ifValid(name).isPresent();
     }
 
     /** Where a path with slashes belongs. A folder's ends with one. Create it before placing the next. */

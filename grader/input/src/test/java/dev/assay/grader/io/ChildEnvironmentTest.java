@@ -24,6 +24,7 @@ class ChildEnvironmentTest {
 
         kind.applyTo(child);
 
-        assertEquals(expected, String.join(" ", new TreeSet<>(child.environment().keySet())));
+        assertEquals(
+                expected, String.join(" ", new TreeSet<>(child.environment().keySet())));
     }
 }

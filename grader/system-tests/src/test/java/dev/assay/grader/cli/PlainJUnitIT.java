@@ -74,7 +74,8 @@ class PlainJUnitIT {
         List<String> ids = PROGRAM.labFolders().ids().stream()
                 .filter(id -> PROGRAM.labFolders().lab(id).manifest().has(Capability.CONTRACT))
                 .toList();
-        return ids.stream().filter(id -> System.getProperty(SAMPLE) != null || Rotation.includes(ids.indexOf(id), ids.size()));
+        return ids.stream()
+                .filter(id -> System.getProperty(SAMPLE) != null || Rotation.includes(ids.indexOf(id), ids.size()));
     }
 
     @ParameterizedTest
@@ -102,7 +103,10 @@ class PlainJUnitIT {
         List<String> problems = new ArrayList<>();
         List<Overlay> all = Overlay.all(PROGRAM.checkout().resolve(place), place, kind, lab.reference(), problems);
         assertEquals(List.of(), problems);
-        for (Overlay one : all.stream().sorted(Comparator.comparingInt(each -> each.name().hashCode())).limit(size).toList()) {
+        for (Overlay one : all.stream()
+                .sorted(Comparator.comparingInt(each -> each.name().hashCode()))
+                .limit(size)
+                .toList()) {
             add(lab, one, kind == Overlay.Kind.FLAWED ? Outcome.Status.FAILED : Outcome.Status.PASSED);
         }
     }
@@ -110,10 +114,15 @@ class PlainJUnitIT {
     /** Prepares the tests that have this status in the grader. One that spent its budget might never end under JUnit. */
     private void add(LabRuns grader, Overlay solution, Outcome.Status status) throws IOException {
         Lab lab = grader.lab();
-        var result = grader.run(solution.submission(), lab.withPublicTests().manifest().tests(), request -> request);
-        List<Outcome> outcomes = assertInstanceOf(ExaminationResult.Outcomes.class, result.orElseThrow()).outcomes();
+        var result = grader.run(
+                solution.submission(), lab.withPublicTests().manifest().tests(), request -> request);
+        List<Outcome> outcomes = assertInstanceOf(ExaminationResult.Outcomes.class, result.orElseThrow())
+                .outcomes();
         Path folder = Files.createDirectories(temp.resolve(solution.place()));
-        Run run = new Run(lab.manifest(), folder, outcomes.stream().filter(one -> one.status() == status).toList());
+        Run run = new Run(
+                lab.manifest(),
+                folder,
+                outcomes.stream().filter(one -> one.status() == status).toList());
         for (var type : grader.plainClasses(solution.submission()).entrySet()) {
             Path file = folder.resolve(type.getKey().replace('.', '/') + ".class");
             Files.createDirectories(file.getParent());
@@ -122,9 +131,16 @@ class PlainJUnitIT {
         for (var file : TestSettings.files(lab.manifest(), "./assay").entrySet()) {
             Files.writeString(folder.resolve(Path.of(file.getKey()).getFileName()), file.getValue());
         }
-        Stream<String> own = Stream.of(folder, lab.contractJar(), lab.publicJar()).map(Path::toString);
-        Files.write(folder.resolve("class-path"), Stream.concat(own, jars(true).stream()).toList());
-        Files.write(folder.resolve("methods"), run.outcomes().reversed().stream().map(one -> run.method(one.testId())).toList());
+        Stream<String> own =
+                Stream.of(folder, lab.contractJar(), lab.publicJar()).map(Path::toString);
+        Files.write(
+                folder.resolve("class-path"),
+                Stream.concat(own, jars(true).stream()).toList());
+        Files.write(
+                folder.resolve("methods"),
+                run.outcomes().reversed().stream()
+                        .map(one -> run.method(one.testId()))
+                        .toList());
         runs.add(run);
     }
 
@@ -145,7 +161,8 @@ class PlainJUnitIT {
                         ? !result.startsWith("FAILED") || result.contains("mutable static fields")
                         : !result.startsWith("SUCCESSFUL") && result.contains("check --test " + outcome.testId() + "`");
                 if (!agrees) {
-                    wrong.add("%s: %s %s\nJUnit: %s".formatted(run.folder(), outcome.status(), outcome.message(), result));
+                    wrong.add("%s: %s %s\nJUnit: %s"
+                            .formatted(run.folder(), outcome.status(), outcome.message(), result));
                 }
             }
         }
@@ -161,7 +178,8 @@ class PlainJUnitIT {
                 .flatMap(step -> step.tests().stream())
                 .map(run::method)
                 .toList();
-        List<String> classes = handout.stream().map(method -> method.replaceFirst("#.*", "")).toList();
+        List<String> classes =
+                handout.stream().map(method -> method.replaceFirst("#.*", "")).toList();
         assertEquals(
                 handout.stream()
                         .filter(order::contains)
@@ -174,13 +192,20 @@ class PlainJUnitIT {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--add-opens=java.base/java.lang=ALL-UNNAMED", // for cheaper fibers
-                "-ea", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-                "-cp", String.join(File.pathSeparator, jars(false)),
-                Path.of(PlainJUnitIT.class.getResource("/ide/PressRun.java").toURI()).toString()));
+                "-ea",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                String.join(File.pathSeparator, jars(false)),
+                Path.of(PlainJUnitIT.class.getResource("/ide/PressRun.java").toURI())
+                        .toString()));
         runs.forEach(run -> command.add(run.folder().toString()));
         Path log = temp.resolve("log");
-        Process process = new ProcessBuilder(command).directory(temp.toFile())
-                .redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Process process = new ProcessBuilder(command)
+                .directory(temp.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
         try {
             assertTrue(process.waitFor(5L + runs.size(), TimeUnit.MINUTES), "a test hangs under JUnit");
             assertEquals(0, process.exitValue(), Files.readString(log));

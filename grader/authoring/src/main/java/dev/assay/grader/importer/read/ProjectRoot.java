@@ -38,7 +38,8 @@ final class ProjectRoot {
                                                     .limit(MAX_SHOWN)
                                                     .map(project -> FileTree.relative(named, project))
                                                     .toList()),
-                                    Shell.ofUser().quote(folder.resolve(FileTree.relative(named, projects.getFirst()))))));
+                                    Shell.ofUser()
+                                            .quote(folder.resolve(FileTree.relative(named, projects.getFirst()))))));
         }
         return projects.isEmpty() ? named : projects.getFirst();
     }

@@ -46,8 +46,9 @@ final class ProjectOptions {
     @Option(
             names = "--hidden",
             paramLabel = "GLOB",
-            description = "Hide the test files and resources that match, such as \"*Grading*\" or \"secret/**\". You can"
-                    + " repeat the option. Files with @GradedTest are hidden by default.")
+            description =
+                    "Hide the test files and resources that match, such as \"*Grading*\" or \"secret/**\". You can"
+                            + " repeat the option. Files with @GradedTest are hidden by default.")
     private List<String> hidden = List.of();
 
     @Option(

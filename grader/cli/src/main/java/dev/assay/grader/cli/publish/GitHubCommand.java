@@ -262,7 +262,10 @@ final class GitHubCommand extends LabCommand implements LabPacks.OfCourse {
                 course.labs().get(ids.getFirst()).github().orElseThrow().organization();
         String owner = named.orElse("ORGANIZATION") + "/";
         terminal.say("wrote the repositories to %s. Run these commands%s to put them online%s:"
-                .formatted(out, Shell.ofUser() == Shell.SH ? "" : " in Git Bash", named.isPresent() ? "" : ", with your organization's name for ORGANIZATION"));
+                .formatted(
+                        out,
+                        Shell.ofUser() == Shell.SH ? "" : " in Git Bash",
+                        named.isPresent() ? "" : ", with your organization's name for ORGANIZATION"));
         for (String id : ids) {
             String name = owner + LabRepositories.prefix(course, id) + "template";
             if (printUpload(template(course, id), name)) {

@@ -73,7 +73,8 @@ final class PracticeCommand extends LabCommand {
         program.items().forEach((path, item) -> pack.add(path.substring("labs/".length()), item.bytes()));
         folder.write(pack);
         terminal.out().println(out);
-        terminal.say("to run its tests, pass `--labs %s --public` to `assay grade`".formatted(Shell.ofUser().quote(out)));
+        terminal.say("to run its tests, pass `--labs %s --public` to `assay grade`"
+                .formatted(Shell.ofUser().quote(out)));
         return ExitCode.HOLDS;
     }
 }

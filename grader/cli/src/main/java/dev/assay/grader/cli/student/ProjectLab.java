@@ -42,12 +42,14 @@ final class ProjectLab {
         try (Stream<Path> walk = Files.walk(labs.get(), 2)) {
             List<Path> files = walk.toList();
             // A link could open an installed hidden.jar to the sandbox. Many repositories leave out all jars.
-            if (files.stream().anyMatch(Files::isSymbolicLink) || files.stream().noneMatch(file -> file.endsWith("public.jar"))) {
+            if (files.stream().anyMatch(Files::isSymbolicLink)
+                    || files.stream().noneMatch(file -> file.endsWith("public.jar"))) {
                 return installed;
             }
         }
         LabPack copy = new LabPack(labs.get(), Optional.empty());
-        return installed.with(Stream.concat(Stream.of(copy), installed.packs().stream()).toList());
+        return installed.with(
+                Stream.concat(Stream.of(copy), installed.packs().stream()).toList());
     }
 
     /** An installed lab, reduced to the steps and tests that the project lists. The project's own copy is unchanged. */

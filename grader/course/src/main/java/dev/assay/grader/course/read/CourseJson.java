@@ -213,7 +213,8 @@ public final class CourseJson {
         }
         List<Path> submissions = paths(file, lab, "submissions");
         List<Path> rubric = paths(file, lab, "rubric");
-        Optional<Path> worksheet = text(lab, "worksheet").map(path -> UserPath.beside(file, lab.get("worksheet"), path));
+        Optional<Path> worksheet =
+                text(lab, "worksheet").map(path -> UserPath.beside(file, lab.get("worksheet"), path));
         if (worksheet.isPresent()
                 && submissions.stream()
                                 .filter(path -> !DelimitedTable.isNamedLikeOne(path))
@@ -337,7 +338,10 @@ public final class CourseJson {
     }
 
     private static List<Path> paths(Path file, JsonValue object, String name) {
-        return texts(object, name).stream().map(path -> UserPath.beside(file, object.get(name), path)).distinct().toList();
+        return texts(object, name).stream()
+                .map(path -> UserPath.beside(file, object.get(name), path))
+                .distinct()
+                .toList();
     }
 
     /** One text or a list of them. */

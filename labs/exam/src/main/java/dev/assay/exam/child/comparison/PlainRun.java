@@ -137,7 +137,8 @@ public final class PlainRun implements TestExecutionListener {
                                 .selectors(DiscoverySelectors.selectClass(type))
                                 .filters(selection)
                                 .configurationParameter("jqwik.database", "")
-                                .configurationParameter("junit.jupiter.extensions.autodetection.exclude", "dev.assay.exam.*")
+                                .configurationParameter(
+                                        "junit.jupiter.extensions.autodetection.exclude", "dev.assay.exam.*")
                                 .configurationParameter("junit.jupiter.conditions.deactivate", "*")
                                 .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled")
                                 .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")

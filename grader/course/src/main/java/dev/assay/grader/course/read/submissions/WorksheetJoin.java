@@ -54,8 +54,7 @@ final class WorksheetJoin {
         List<DownloadFile> uploads = new ArrayList<>();
         List<DownloadFile> unmatched = new ArrayList<>();
         for (DownloadFile upload : download.uploads()) {
-            List<MoodleWorksheet.Participant> rows = MoodleName.parse(
-                            UnpackedNames.of(upload.path()))
+            List<MoodleWorksheet.Participant> rows = MoodleName.parse(UnpackedNames.of(upload.path()))
                     .map(name -> rowsOf(name, byEntry))
                     .orElse(List.of());
             if (rows.isEmpty()) {

@@ -42,7 +42,9 @@ class ClassArchiveTest {
         try (UploadFinder finder = ClassFiles.find(place, Optional.empty())) {
             Upload upload = finder.uploads().getFirst();
             assertEquals(student, ClassFiles.id(upload));
-            assertEquals(List.of(SourceFile.of(source, CODE)), new Intake().read(upload.path()).files());
+            assertEquals(
+                    List.of(SourceFile.of(source, CODE)),
+                    new Intake().read(upload.path()).files());
             return upload;
         }
     }
@@ -89,7 +91,8 @@ class ClassArchiveTest {
     @Test
     void twoDifferentSourcesOfOneNamePutThatGradeInDoubt() throws Exception {
         byte[] one = {1};
-        Path zip = download(Map.of("ann/A.java", one, "./ann/A.java", new byte[2], "bo/A.java", one, "/bo/A.java", one));
+        Path zip =
+                download(Map.of("ann/A.java", one, "./ann/A.java", new byte[2], "bo/A.java", one, "/bo/A.java", one));
         try (UploadFinder finder = ClassFiles.find(zip, Optional.empty())) {
             assertEquals(
                     List.of("ann"),
