@@ -12,6 +12,9 @@ import java.util.Set;
 final class Search {
     private static final int BEGINNING = 4;
 
+    /** Thousands of lines of code share a short beginning, so long texts are listed under a longer one. */
+    private static final int LONG_BEGINNING = 20;
+
     private final Map<String, List<String>> byBeginning = new HashMap<>();
     private final boolean isOfWords;
 
@@ -21,7 +24,9 @@ final class Search {
             if (one.length() < BEGINNING) {
                 throw new IllegalArgumentException("\"%s\" is too short to be looked for".formatted(one));
             }
-            byBeginning.computeIfAbsent(one.substring(0, BEGINNING), unused -> new ArrayList<>()).add(one);
+            byBeginning.computeIfAbsent(one.substring(0, BEGINNING), unused -> new ArrayList<>());
+            int length = one.length() < LONG_BEGINNING ? BEGINNING : LONG_BEGINNING;
+            byBeginning.computeIfAbsent(one.substring(0, length), unused -> new ArrayList<>()).add(one);
         }
     }
 
@@ -42,13 +47,22 @@ final class Search {
             boolean isInWord = isOfWords && at > 0 && Character.isLetterOrDigit(text.charAt(at - 1))
                     && Character.isLetter(text.charAt(at));
             if (!isInWord) {
-                for (String one : byBeginning.getOrDefault(text.substring(at, at + BEGINNING), List.of())) {
-                    if (text.startsWith(one, at)) {
-                        found.add(one);
-                    }
+                List<String> shortOnes = byBeginning.get(text.substring(at, at + BEGINNING));
+                if (shortOnes != null) {
+                    addMatches(shortOnes, text, at, found);
+                    String beginning = text.substring(at, Math.min(at + LONG_BEGINNING, text.length()));
+                    addMatches(byBeginning.getOrDefault(beginning, List.of()), text, at, found);
                 }
             }
         }
         return found;
+    }
+
+    private static void addMatches(List<String> candidates, String text, int at, Set<String> found) {
+        for (String one : candidates) {
+            if (text.startsWith(one, at)) {
+                found.add(one);
+            }
+        }
     }
 }

@@ -258,8 +258,9 @@ public final class StudentPackage {
         program.addRunner(installation, lab);
         program.addTestLibraries(installation, List.of(lab));
         program.addJars(installation, lab);
-        bundle.addProgram("assay", launcher("assay", "\n", bundle));
-        bundle.add("assay.cmd", launcher("assay.cmd", "\r\n", bundle));
+        String programId = programId(bundle);
+        bundle.addProgram("assay", launcher("assay", "\n", programId));
+        bundle.add("assay.cmd", launcher("assay.cmd", "\r\n", programId));
         program.addPublic(lab, manifest, tests);
         bundle.add(
                 "%s/labs/%s/%s".formatted(HOME, lab.manifest().id(), SuppliedTests.FILE),
@@ -379,10 +380,10 @@ public final class StudentPackage {
         return Files.exists(sources().resolve(handout())) || lab.notes().isPresent();
     }
 
-    private byte[] launcher(String name, String lineEnd, Bundle withJars) throws IOException {
+    private byte[] launcher(String name, String lineEnd, String programId) throws IOException {
         String text = Files.readString(installation.checkout().resolve(name));
         return filled(Launcher.forStudents(name, text, lineEnd))
-                .replace("@program.id@", programId(withJars))
+                .replace("@program.id@", programId)
                 .getBytes(StandardCharsets.UTF_8);
     }
 
