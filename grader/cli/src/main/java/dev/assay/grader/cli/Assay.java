@@ -85,7 +85,7 @@ public final class Assay {
         FixedDefaults.set();
         String command = arguments.length == 0 ? "" : arguments[0];
         // The other commands may print tables or data, whose lines must stay whole.
-        boolean printsProse = Set.of("check", "stress", "replay", "grade").contains(command);
+        boolean printsProse = Set.of("check", "stress", "replay", "grade", "labs", "doctor", "allowed").contains(command);
         Terminal terminal = printsProse ? Terminal.ofThisProcess().wrapping() : Terminal.ofThisProcess();
         // OpenJ9 silently ignores the options that make a test process deterministic.
         if (System.getProperty("java.vm.name").contains("J9")) {
@@ -151,7 +151,7 @@ public final class Assay {
                 .setColorScheme(CommandLine.Help.defaultColorScheme(terminal.colour() ? Ansi.ON : Ansi.OFF))
                 .registerConverter(Path.class, UserPath::of)
                 .setUsageHelpAutoWidth(false)
-                .setUsageHelpWidth(100)
+                .setUsageHelpWidth(Math.clamp(terminal.columns(), HelpLayout.MIN_WIDTH, HelpLayout.MAX_WIDTH))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((wrong, arguments) -> explainUsage(wrong, arguments, terminal.err()))
                 .setExecutionExceptionHandler((trouble, command, arguments) -> explain(trouble, terminal));

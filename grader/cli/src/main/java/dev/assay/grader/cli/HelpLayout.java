@@ -1,19 +1,25 @@
 package dev.assay.grader.cli;
 
 import dev.assay.grader.cli.course.ClassCommand;
+import dev.assay.grader.report.Cells;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine;
 
 /** The sections of {@code --help} that differ from picocli's defaults. */
 final class HelpLayout {
+    /** The fewest columns that picocli accepts. */
+    static final int MIN_WIDTH = 55;
+
+    static final int MAX_WIDTH = 100;
+
     private HelpLayout() {}
 
     /** Sets the layout of {@code root} and of all its subcommands. */
@@ -28,6 +34,9 @@ final class HelpLayout {
                         : help.commandSpec().userObject() instanceof ClassCommand
                                 ? classCommands(help)
                                 : help.commandList());
+        // A narrow window must not break the examples, which people copy.
+        sections.put(UsageMessageSpec.SECTION_KEY_FOOTER, help -> Help.join(
+                help.ansi(), MAX_WIDTH, true, help.commandSpec().usageMessage().footer(), new StringBuilder()).toString());
         root.setHelpSectionMap(sections);
         root.getCommandSpec().usageMessage().commandListHeading("");
         Optional.ofNullable(root.getSubcommands().get("class"))
@@ -70,8 +79,14 @@ final class HelpLayout {
         groups.forEach((heading, commands) -> {
             text.append(help.createHeading("%n%s:%n", heading));
             commands.forEach(command -> text.append(("  %-" + nameWidth + "s %s%n")
-                    .formatted(command.name(), command.usageMessage().description()[0])));
+                    .formatted(command.name(), summary(command, nameWidth + 3))));
         });
         return text.toString();
+    }
+
+    private static String summary(CommandSpec command, int indent) {
+        String text = command.usageMessage().description()[0];
+        int width = command.usageMessage().width();
+        return width == MAX_WIDTH ? text : String.join("\n" + " ".repeat(indent), Cells.wrap(text, width - indent));
     }
 }

@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -174,5 +175,17 @@ class AssayTest {
 
     private String err() {
         return err.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void helpFitsANarrowWindow() {
+        Terminal terminal = new Terminal(stream(out), stream(err), false, 60, false);
+        var all = Assay.commandLine(terminal, () -> {
+            throw new AssertionError("help needs no installation");
+        });
+        for (var command : List.of(all, all.getSubcommands().get("class"), all.getSubcommands().get("check"))) {
+            var lines = command.getUsageMessage().lines().takeWhile(line -> !line.startsWith("Example"));
+            assertEquals(List.of(), lines.filter(line -> line.length() > 60).toList());
+        }
     }
 }

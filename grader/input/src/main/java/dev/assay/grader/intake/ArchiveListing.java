@@ -23,7 +23,7 @@ final class ArchiveListing {
      *
      * @param name as the archive has it; folders end with a slash
      * @param kind what the archive says it is; of no matter for folders
-     * @return its path if its contents may be asked for, that is, if it is named like a source or an archive
+     * @return its path; empty for a folder, and for anything in a skipped folder
      * @throws Rejected if the entry leads out of the archive, is a source or an archive that is there twice, or is one too many
      */
     Optional<String> add(String name, FileTree.Kind kind) throws Rejected {
@@ -48,7 +48,7 @@ final class ArchiveListing {
             throw Rejected.ungradable("the archive has two entries named %s; create the archive again"
                     .formatted(SubmissionPaths.shown(path)));
         }
-        return isNeeded ? Optional.of(path) : Optional.empty();
+        return Optional.of(path);
     }
 
     /** Archives of the folder "." begin each name with it, and some tools of Windows write backslashes throughout. */

@@ -47,8 +47,8 @@ interface FileTree extends AutoCloseable {
     /**
      * Writes the contents of a file to a stream.
      *
-     * @param entry a Java source or an archive among the {@link #entries}, of kind FILE
-     * @return false if the file has more than {@code maxBytes}; part of it may have been written then
+     * @param entry one of the {@link #entries}, of kind FILE
+     * @return false if the file was not kept or exceeds {@code maxBytes}; part of it may have been written then
      * @throws Rejected if what is there is not what the listing said
      * @throws IOException if it cannot be read
      */

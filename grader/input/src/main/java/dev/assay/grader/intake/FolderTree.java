@@ -48,7 +48,7 @@ final class FolderTree implements FileTree {
             Folder folder = toVisit.removeLast();
             try (DirectoryStream<Path> children = Files.newDirectoryStream(folder.path())) {
                 for (Path child : children) {
-                    String path = (folder.depth() == 0 ? "" : folder.name() + "/") + UnpackedNames.of(child);
+                    String path = folder.depth() == 0 ? uploadName(child) : folder.name() + "/" + UnpackedNames.of(child);
                     budget.list(path);
                     boolean isNeeded = SubmissionPaths.isSource(path) || Archives.isNamedLikeOne(path);
                     if (isNeeded && path.indexOf('\uFFFD') >= 0 && !SEES_UTF8) {
@@ -85,6 +85,13 @@ final class FolderTree implements FileTree {
             }
         }
         return entries;
+    }
+
+    /** Trailing dots and spaces do not hide an uploaded source, unless another file has the plain name. */
+    private static String uploadName(Path file) {
+        String plain = UnpackedNames.trimmed(UnpackedNames.of(file));
+        boolean isSource = SubmissionPaths.isSource(plain) && UnpackedNames.isLegal(plain);
+        return isSource && !Files.exists(file.resolveSibling(plain)) ? plain : UnpackedNames.of(file);
     }
 
     @Override

@@ -227,17 +227,27 @@ public final class Intake {
         if (!Files.isRegularFile(file)) {
             throw notThere(path);
         }
-        if (Archives.isNamedLikeOne(UnpackedNames.of(file))) {
+        if (SubmissionPaths.isSource(UnpackedNames.trimmed(UnpackedNames.of(file)))) {
+            return new SingleFile(file);
+        }
+        if (Archives.isNamedLikeOne(UnpackedNames.of(file)) || isArchiveOfSources(file)) {
             if (Files.size(file) > limits.archiveBytes()) {
                 throw Rejected.archiveTooLarge(limits);
             }
             return Archives.open(Files.newByteChannel(file), limits, budget);
         }
-        if (SubmissionPaths.isSource(UnpackedNames.of(file))) {
-            return new SingleFile(file);
-        }
         throw Rejected.usage("%s is not a folder, an archive or a Java source file; give the path of the project folder"
                 .formatted(path));
+    }
+
+    /** Tells an archive that lacks its extension from an office document. */
+    private boolean isArchiveOfSources(Path file) throws IOException {
+        try (FileTree tree = Archives.open(Files.newByteChannel(file), limits, new UnpackBudget(limits))) {
+            return tree.entries().stream().map(FileTree.Entry::path)
+                    .anyMatch(path -> SubmissionPaths.isSource(path) || Archives.isNamedLikeOne(path));
+        } catch (Rejected e) {
+            return false; // The caller refuses the file.
+        }
     }
 
     private static Rejected notThere(String path) {
@@ -249,7 +259,7 @@ public final class Intake {
     private record SingleFile(Path file) implements FileTree {
         @Override
         public List<Entry> entries() {
-            return List.of(new Entry(UnpackedNames.of(file), Kind.FILE));
+            return List.of(new Entry(UnpackedNames.trimmed(UnpackedNames.of(file)), Kind.FILE));
         }
 
         @Override

@@ -28,6 +28,7 @@ final class SourceSearch implements AutoCloseable {
     private static final int MOST_ARCHIVES = 20;
     private static final int MOST_ARCHIVES_DEEP = 4;
     private static final Pattern MANIFEST = Pattern.compile("(|.*/)labs/[^/]+/lab\\.json");
+    private static final int MAX_OTHER_FILES = 50;
     private static final int MAX_PACKS = 20;
     private static final int MAX_NOTES = 20;
     private static final int MAX_OUTLINED_BYTES = 32 << 20;
@@ -45,6 +46,7 @@ final class SourceSearch implements AutoCloseable {
     private final Map<FileTree, TestSources> tests = new LinkedHashMap<>();
     private final List<Diagnostic> unreadable = new ArrayList<>();
     private final List<FileTree> opened = new ArrayList<>();
+    private final List<Intake.Work<List<Project>>> otherFiles = new ArrayList<>();
     private final TreeSet<String> seen = new TreeSet<>();
     private boolean hasSources;
     private boolean hasLabSources;
@@ -90,6 +92,16 @@ final class SourceSearch implements AutoCloseable {
      */
     Found in(FileTree tree) throws IOException, Rejected {
         List<Project> projects = search(tree, "", 0);
+        String noSources = noSources();
+        if (!hasSources) {
+            // Any file may be an archive. Most are not, so their failures are neither reported nor counted.
+            int reported = unreadable.size();
+            for (int i = 0; i < Math.min(otherFiles.size(), MAX_OTHER_FILES); i++) {
+                archives = opened.size();
+                projects.addAll(otherFiles.get(i).run());
+            }
+            unreadable.subList(reported, unreadable.size()).clear();
+        }
         if (projects.isEmpty()) {
             for (Map.Entry<FileTree, TestSources> alone : tests.entrySet()) {
                 if (!alone.getValue().isEmpty()) {
@@ -97,7 +109,7 @@ final class SourceSearch implements AutoCloseable {
                 }
             }
             Rejected.ifAny(unreadable);
-            throw Rejected.ungradable(noSources());
+            throw Rejected.ungradable(noSources);
         }
         List<Diagnostic> notes = new ArrayList<>();
         Project project = ProjectChoice.of(projects, studentPackage, limits, notes);
@@ -147,6 +159,8 @@ final class SourceSearch implements AutoCloseable {
             for (FileTree.Entry file : files) {
                 if (Archives.isNamedLikeOne(file.path()) && (opensLibraries || !file.path().endsWith(".jar"))) {
                     projects.addAll(inArchive(tree, file, archive, depth + 1, hasLab));
+                } else if (!hasSources && !file.path().endsWith(".class")) {
+                    otherFiles.add(() -> inArchive(tree, file, archive, depth + 1, false));
                 }
             }
         }

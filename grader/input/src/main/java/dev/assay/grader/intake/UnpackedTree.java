@@ -88,7 +88,8 @@ final class UnpackedTree implements FileTree {
      * @param name as the archive has it
      */
     void add(String name, Kind kind, Contents contents) throws IOException, Rejected {
-        Optional<String> path = listing.add(name, kind);
+        Optional<String> path = listing.add(name, kind)
+                .filter(one -> SubmissionPaths.isSource(one) || Archives.isNamedLikeOne(one));
         if (path.isPresent() && kind == Kind.FILE) {
             long maxBytes = SubmissionPaths.isSource(path.get()) ? limits.sourceBytes() : limits.archiveBytes();
             long length = FileTree.transfer(contents.open(), maxBytes, scratch);
@@ -105,7 +106,7 @@ final class UnpackedTree implements FileTree {
     @Override
     public boolean copy(Entry entry, long maxBytes, OutputStream out) throws IOException {
         Range range = ranges.get(entry.path());
-        if (range.length() > maxBytes) {
+        if (range == null || range.length() > maxBytes) {
             return false;
         }
         new ChannelRange(scratch.channel(), range.start(), range.length()).transferTo(out);

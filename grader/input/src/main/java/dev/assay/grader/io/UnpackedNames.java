@@ -71,6 +71,11 @@ public final class UnpackedNames {
         return name;
     }
 
+    /** A name without trailing dots and spaces, as Windows would save it. */
+    public static String trimmed(String name) {
+        return name.replaceFirst("(?<=[^. ])[. ]++\\z", "");
+    }
+
     private static int bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }

@@ -54,6 +54,12 @@ class ArchivesTest {
         assertEquals(List.of(SourceFile.of("raft/A.java", "class A { /* \u00e4 */ }")), submission.files());
         assertEquals(List.of("lab/pom.xml"), submission.ignored());
         assertEquals(submission, read("called-otherwise.zip", archive));
+        assertEquals(submission, read("lab1", archive));
+        ArchiveBuilder outer = ArchiveBuilder.Kind.ZIP.builder().with("a.txt", "notes");
+        outer.file("handed in/lab1", archive);
+        assertEquals(submission, read("outer.zip", outer.bytes()));
+        byte[] report = kind.builder().with("word/document.xml", "").bytes();
+        assertEquals(Rejected.Kind.USAGE, assertThrows(Rejected.class, () -> read("a.docx", report)).kind());
         assertEquals("lab/src/main/java/", new Intake().sourceRoot(temp.resolve(kind.fileName).toString()));
         assertTrue(new Intake().holdsSources(temp.resolve(kind.fileName).toString()));
     }

@@ -113,7 +113,7 @@ final class ClassArchive {
         }
         if (checksums.putIfAbsent(target, entry.getCrc()) != null) {
             remarks.say(name, "in the archive twice; the first entry is used");
-            if (checksums.get(target) != entry.getCrc() && (FileNames.isSource(name) || FileNames.isArchive(name))) {
+            if (checksums.get(target) != entry.getCrc() && (FileNames.isSource(name) || FileNames.isArchive(target))) {
                 conflicts.put(target, name);
             }
             return;

@@ -30,7 +30,7 @@ import java.util.zip.ZipFile;
  */
 public final class ContentDigest {
     /** Other files count by name and size, because no grade depends on what is in them. */
-    private static final Pattern READ = Pattern.compile("(?i).*\\.(?:java|txt|csv|tsv|yml)");
+    private static final Pattern READ = Pattern.compile("(?i).*\\.(?:java[. ]*|txt|csv|tsv|yml)");
 
     private static final int MAX_DEPTH = 64;
 
@@ -71,8 +71,8 @@ public final class ContentDigest {
             } else if (file.isRegularFile()
                     && (isGitData
                             || depth == 0
-                            || FileNames.isArchive(name)
-                            || READ.matcher(name).matches())) {
+                            || READ.matcher(name).matches()
+                            || FileNames.isArchive(path))) {
                 addFile(path);
             } else {
                 add(Long.toString(file.size()));

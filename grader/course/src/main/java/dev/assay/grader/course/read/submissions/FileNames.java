@@ -2,6 +2,7 @@ package dev.assay.grader.course.read.submissions;
 
 import dev.assay.grader.intake.Archives;
 import dev.assay.grader.intake.IgnoredNames;
+import dev.assay.grader.intake.Intake;
 import dev.assay.grader.io.UnpackedNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ final class FileNames {
     static boolean isIgnored(Path entry) {
         String name = UnpackedNames.of(entry);
         // Google Forms puts the student's own file name first, as in "#1 - Anna Berg.zip".
-        boolean isUpload = name.startsWith("#") && isArchive(name);
+        boolean isUpload = name.startsWith("#") && isArchive(entry);
         return Files.isDirectory(entry) ? IgnoredNames.isFolder(name) : IgnoredNames.isFile(name) && !isUpload;
     }
 
@@ -39,17 +40,23 @@ final class FileNames {
         return Archives.isNamedLikeOne(name);
     }
 
+    /** Whether a file is named like an archive, or is one with Java sources, which an office document is not. */
+    static boolean isArchive(Path file) {
+        String name = UnpackedNames.of(file);
+        return isArchive(name) || (!isSource(name) && Files.isRegularFile(file) && new Intake().holdsSources(file.toString()));
+    }
+
     static boolean isSource(String name) {
-        return name.toLowerCase(Locale.ROOT).endsWith(".java");
+        return UnpackedNames.trimmed(name).toLowerCase(Locale.ROOT).endsWith(".java");
     }
 
     /** A name without what says that it is an archive. */
     static String stem(String name) {
-        return Archives.stem(name).orElse(name);
+        return Archives.stem(UnpackedNames.trimmed(name)).orElse(name);
     }
 
     /** The name that a source had before it met another one: the compiler wants classes in files called like them. */
     static String original(String source) {
-        return COPY.matcher(source).replaceFirst("$1$3");
+        return COPY.matcher(UnpackedNames.trimmed(source)).replaceFirst("$1$3");
     }
 }

@@ -32,7 +32,9 @@ final class GoogleForms implements Platform {
     public void read(DownloadFolder folder) {
         Map<Path, Matcher> files = new LinkedHashMap<>();
         for (Path entry : folder.rest()) {
-            Matcher file = FILE.matcher(UnpackedNames.of(entry));
+            String name = UnpackedNames.trimmed(UnpackedNames.of(entry));
+            boolean lacksExtension = !FILE.matcher(name).matches() && !FileNames.isArchive(name);
+            Matcher file = FILE.matcher(lacksExtension && FileNames.isArchive(entry) ? name + ".zip" : name);
             if (Files.isRegularFile(entry) && file.matches()) {
                 files.put(entry, file);
             } else if (Files.isDirectory(entry) || FileNames.isArchive(UnpackedNames.of(entry))) {

@@ -49,11 +49,12 @@ final class SubmissionChoice {
         List<DownloadFile> sources = files.stream()
                 .filter(one -> FileNames.isSource(one.name()) && !isProject(one))
                 .toList();
-        List<DownloadFile> chosen = projects.size() + sources.size() < 2
+        List<DownloadFile> chosen = files.size() < 2
                 ? projects
                 : projects.stream().filter(SubmissionChoice::hasSources).toList();
         if (chosen.isEmpty() && sources.isEmpty()) {
-            chosen = projects;
+            List<DownloadFile> byContent = files.stream().filter(one -> !isProject(one) && hasSources(one)).toList();
+            chosen = byContent.isEmpty() ? projects : byContent;
         }
         if (chosen.isEmpty()) {
             return List.of(putTogether(sources.isEmpty() ? files : sources).toString());

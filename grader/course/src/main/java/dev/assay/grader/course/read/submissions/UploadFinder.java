@@ -217,7 +217,7 @@ public final class UploadFinder implements AutoCloseable {
             }
             for (Path entry : download.rest()) {
                 String name = UnpackedNames.of(entry);
-                if (Files.isDirectory(entry) || FileNames.isArchive(name)) {
+                if (Files.isDirectory(entry) || FileNames.isArchive(entry)) {
                     String id = Files.isDirectory(entry) ? name : FileNames.stem(name);
                     download.take(entry, DownloadFile.of(Student.of(id), entry));
                     if (id.contains(" - ")) {
@@ -308,7 +308,7 @@ public final class UploadFinder implements AutoCloseable {
         List<Path> entries = DownloadFolder.entries(folder);
         List<Path> folders = entries.stream().filter(Files::isDirectory).filter(Files::isReadable).toList();
         if (folders.size() != 1 || isProject(folders.getFirst())
-                || entries.stream().anyMatch(one -> FileNames.isArchive(UnpackedNames.of(one)))) {
+                || entries.stream().anyMatch(FileNames::isArchive)) {
             return Optional.empty();
         }
         Path inner = folders.getFirst();
@@ -318,7 +318,7 @@ public final class UploadFinder implements AutoCloseable {
             return Optional.empty();
         }
         long submissions = inside.stream()
-                .filter(one -> Files.isDirectory(one) || FileNames.isArchive(UnpackedNames.of(one)))
+                .filter(one -> Files.isDirectory(one) || FileNames.isArchive(one))
                 .count();
         boolean isPackedFolder = UnpackedNames.of(inner).equals(archive) && submissions > 0;
         boolean isWrapper = submissions > 1 || isPackedFolder || !probe(inner).isEmpty()

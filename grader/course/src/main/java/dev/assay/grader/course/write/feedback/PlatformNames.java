@@ -10,6 +10,7 @@ import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.read.submissions.MoodleName;
 import dev.assay.grader.course.read.submissions.Roster;
 import dev.assay.grader.course.read.table.TableFile;
+import dev.assay.grader.io.UnpackedNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -101,7 +102,7 @@ final class PlatformNames {
     }
 
     static boolean isZip(String name) {
-        return name.toLowerCase(Locale.ROOT).endsWith(ZIP);
+        return UnpackedNames.trimmed(name).toLowerCase(Locale.ROOT).endsWith(ZIP);
     }
 
     /** The names under which a student's submissions arrived, the latest first. */

@@ -102,4 +102,29 @@ class ClassArchiveTest {
                             .toList());
         }
     }
+
+    @Test
+    void anArchiveNeedsNoExtension() throws Exception {
+        byte[] zip = ClassFiles.zip("A.java", CODE);
+        byte[] report = ClassFiles.zip("word/document.xml", "<a/>");
+        for (String prefix : List.of("ann_417_9_", "Lab_417_attempt_2026-10-09-20-15-33_", "417/")) {
+            for (String other : List.of("report.docx", "library.jar")) {
+                for (String name : List.of("lab1", "CON.zip. ", "lab.v2")) {
+                    Map<String, byte[]> files = Map.of(prefix + name, zip, prefix + other, report, "z.zip", zip);
+                    assertRead(download(files), "417", "A.java");
+                }
+            }
+            assertRead(download(Map.of(prefix + "A.java. ", CODE.getBytes(UTF_8))), "417", "A.java");
+        }
+        assertRead(download(Map.of("ann", zip, "a.xlsx", report)), "ann", "A.java");
+        assertRead(download(Map.of("lab - Ann Berg", zip, "lab - Bo Lind.zip", zip)), "Ann Berg", "A.java");
+    }
+
+    @Test
+    void anArchiveWithoutExtensionDoesNotDisplaceSources() throws Exception {
+        byte[] old = ClassFiles.zip("Old.java", "class Old {}");
+        for (String prefix : List.of("ann_417_9_", "417/")) {
+            assertRead(download(Map.of(prefix + "A.java", CODE.getBytes(UTF_8), prefix + "old", old)), "417", "A.java");
+        }
+    }
 }
