@@ -34,7 +34,7 @@ public final class Efficiency {
     };
 
     private static final String NOT_COUNTED =
-            "Only Assay measures efficiency. Run `assay check` for this test's result.";
+            "Only Assay measures efficiency. Run `./assay check` for this test's result.";
 
     private Efficiency() {}
 
