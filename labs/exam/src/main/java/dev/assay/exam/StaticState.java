@@ -77,7 +77,9 @@ final class StaticState {
     private void noteAssignments(Class<?> type) {
         try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
             // A class without a file is judged by its fields' values alone.
-            List<MethodModel> methods = in == null ? List.of() : ClassFile.of().parse(in.readAllBytes()).methods();
+            List<MethodModel> methods = in == null
+                    ? List.of()
+                    : ClassFile.of().parse(in.readAllBytes()).methods();
             for (MethodModel method : methods) {
                 Set<Opcode> writes = switch (method.methodName().stringValue()) {
                     case "<clinit>" -> Set.of();
@@ -86,7 +88,8 @@ final class StaticState {
                 };
                 method.code().stream().flatMap(CodeModel::elementStream).forEach(element -> {
                     if (element instanceof FieldInstruction access && writes.contains(access.opcode())) {
-                        assigned.add(access.owner().asInternalName().replace('/', '.') + "." + access.name().stringValue());
+                        assigned.add(access.owner().asInternalName().replace('/', '.') + "."
+                                + access.name().stringValue());
                     }
                 });
             }
@@ -104,7 +107,10 @@ final class StaticState {
             Object value = open.removeLast();
             if (value != null && hidesChanges(value)) {
                 return List.of(new Object());
-            } else if (value == null || value instanceof Number || value instanceof Boolean || value instanceof Character) {
+            } else if (value == null
+                    || value instanceof Number
+                    || value instanceof Boolean
+                    || value instanceof Character) {
                 content.add(String.valueOf(value));
             } else if (!seen.add(value)) {
                 content.add(System.identityHashCode(value));

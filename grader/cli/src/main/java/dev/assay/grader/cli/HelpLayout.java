@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
-import picocli.CommandLine;
 
 /** The sections of {@code --help} that differ from picocli's defaults. */
 final class HelpLayout {
@@ -35,8 +35,15 @@ final class HelpLayout {
                                 ? classCommands(help)
                                 : help.commandList());
         // A narrow window must not break the examples, which people copy.
-        sections.put(UsageMessageSpec.SECTION_KEY_FOOTER, help -> Help.join(
-                help.ansi(), MAX_WIDTH, true, help.commandSpec().usageMessage().footer(), new StringBuilder()).toString());
+        sections.put(
+                UsageMessageSpec.SECTION_KEY_FOOTER,
+                help -> Help.join(
+                                help.ansi(),
+                                MAX_WIDTH,
+                                true,
+                                help.commandSpec().usageMessage().footer(),
+                                new StringBuilder())
+                        .toString());
         root.setHelpSectionMap(sections);
         root.getCommandSpec().usageMessage().commandListHeading("");
         Optional.ofNullable(root.getSubcommands().get("class"))
@@ -78,8 +85,8 @@ final class HelpLayout {
         StringBuilder text = new StringBuilder();
         groups.forEach((heading, commands) -> {
             text.append(help.createHeading("%n%s:%n", heading));
-            commands.forEach(command -> text.append(("  %-" + nameWidth + "s %s%n")
-                    .formatted(command.name(), summary(command, nameWidth + 3))));
+            commands.forEach(command -> text.append(
+                    ("  %-" + nameWidth + "s %s%n").formatted(command.name(), summary(command, nameWidth + 3))));
         });
         return text.toString();
     }

@@ -69,10 +69,7 @@ public final class ContentDigest {
             if (file.isDirectory() && depth < MAX_DEPTH) {
                 addFolder(path, depth, isGitData);
             } else if (file.isRegularFile()
-                    && (isGitData
-                            || depth == 0
-                            || READ.matcher(name).matches()
-                            || FileNames.isArchive(path))) {
+                    && (isGitData || depth == 0 || READ.matcher(name).matches() || FileNames.isArchive(path))) {
                 addFile(path);
             } else {
                 add(Long.toString(file.size()));

@@ -43,6 +43,9 @@ final class SubmissionChoice {
         for (DownloadFile upload : together) {
             files.addAll(opened(upload));
         }
+        if (files.size() == 1) {
+            files.addAll(withRenamedSources(files.removeFirst()));
+        }
         files.sort(LATEST_LAST);
         List<DownloadFile> projects =
                 files.stream().filter(SubmissionChoice::isProject).toList();
@@ -74,6 +77,21 @@ final class SubmissionChoice {
             paths.add(readable(one.path()).toString());
         }
         return paths;
+    }
+
+    /** The files of a flat folder that has a source only under a name such as {@code Node (2).java}; else the upload. */
+    private static List<DownloadFile> withRenamedSources(DownloadFile upload) throws IOException {
+        Path path = upload.path();
+        if (!Files.isDirectory(path) || !Files.isReadable(path) || Files.exists(path.resolve(".git"))) {
+            return List.of(upload);
+        }
+        List<Path> inside = DownloadFolder.entries(path);
+        List<String> names = inside.stream().map(UnpackedNames::of).toList();
+        boolean isFlat = names.stream().noneMatch(FileNames::isArchive)
+                && inside.stream().allMatch(one -> Files.isRegularFile(one, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(one));
+        List<String> originals = names.stream().filter(FileNames::isSource).map(FileNames::original).toList();
+        boolean hasDuplicates = originals.stream().distinct().count() < originals.size();
+        return isFlat && !hasDuplicates && !names.containsAll(originals) ? partsOf(upload, inside) : List.of(upload);
     }
 
     /** A file name that is not valid UTF-8, as some unzip programs write it, cannot be passed on as text. */
@@ -115,14 +133,14 @@ final class SubmissionChoice {
                 .anyMatch(one -> FileNames.isArchive(UnpackedNames.of(one)) && !Files.isSymbolicLink(one));
         boolean hasSources = inside.stream()
                 .anyMatch(one -> Files.isDirectory(one) || FileNames.isSource(UnpackedNames.of(one)));
-        return hasSources || !hasArchive
-                ? List.of(upload)
-                : inside.stream()
-                        .filter(one -> !Files.isSymbolicLink(one))
-                        .map(one -> new DownloadFile(
-                                upload.student(), one, UnpackedNames.of(one), upload.submittedAt(),
-                                upload.number()))
-                        .toList();
+        return hasSources || !hasArchive ? List.of(upload) : partsOf(upload, inside);
+    }
+
+    private static List<DownloadFile> partsOf(DownloadFile upload, List<Path> inside) {
+        return inside.stream()
+                .filter(one -> !Files.isSymbolicLink(one))
+                .map(one -> new DownloadFile(upload.student(), one, UnpackedNames.of(one), upload.submittedAt(), upload.number()))
+                .toList();
     }
 
     /**

@@ -121,6 +121,16 @@ class ClassArchiveTest {
     }
 
     @Test
+    void aSourceThatWasNumberedAsACopyGetsItsNameBack() throws Exception {
+        for (String prefix : List.of("ann_417_9_", "417/")) {
+            assertRead(
+                    download(Map.of(prefix + "A (2).java", CODE.getBytes(UTF_8), prefix + "notes.pdf", new byte[1])),
+                    "417",
+                    "A.java");
+        }
+    }
+
+    @Test
     void anArchiveWithoutExtensionDoesNotDisplaceSources() throws Exception {
         byte[] old = ClassFiles.zip("Old.java", "class Old {}");
         for (String prefix : List.of("ann_417_9_", "417/")) {
