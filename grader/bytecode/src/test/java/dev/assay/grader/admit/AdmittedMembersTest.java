@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class AdmittedMembersTest {
     private int seen;
 
     @Test
+    @Tag("slow")
     void every_admitted_member_of_a_copied_class_has_a_copy(@TempDir Path folder) throws Exception {
         Copies copies = new Copies(folder);
         List<String> missing = new ArrayList<>();

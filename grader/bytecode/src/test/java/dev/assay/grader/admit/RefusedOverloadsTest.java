@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A student who may use one overload of a member expects to be able to use the others. */
+@Tag("slow")
 class RefusedOverloadsTest {
     @Test
     void everyRefusedOverloadOfAnAllowedMemberHasAReason() throws Exception {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,7 @@ class SlipsTest {
             final class Log | final class Logs | 6 | should be declared in a file named Logs.java
             private int term; | <<<<<<< HEAD\\nint term; | 8 | git merge conflict
             """)
+    @Tag("slow")
     void a_slip_is_reported_where_and_as_what_it_is(String right, String slip, int line, String expected) {
         String source = SOURCE.replace(right.replace("\\n", "\n"), slip.replace("\\n", "\n"));
         Diagnostic error = first(Map.of(FILE, source));

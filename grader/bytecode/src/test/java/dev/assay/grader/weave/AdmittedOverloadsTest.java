@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.logging.Logger;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every admitted overload of unmetered JDK code has a stand-in, or a price for each operand that can be large. */
 @ParameterizedClass
 @EnumSource(MeteredRuntime.class)
+@Tag("slow")
 class AdmittedOverloadsTest {
     private static final List<Class<?>> SIZED =
             List.of(CharSequence.class, ByteBuffer.class, Collection.class, Map.class, BaseStream.class);

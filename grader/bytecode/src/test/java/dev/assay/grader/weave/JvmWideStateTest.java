@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Java code reaches JVM-wide state through native methods and static fields. These tests find the uses of both in the
  * class files, and require each to be known as invisible to student code.
  */
+@Tag("slow")
 class JvmWideStateTest {
     private final Map<String, ClassModel> classes = new HashMap<>();
     private final Set<String> visited = new HashSet<>();

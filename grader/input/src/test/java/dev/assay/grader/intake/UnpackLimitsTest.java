@@ -27,6 +27,7 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorOutputStream;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -218,6 +219,7 @@ class UnpackLimitsTest {
     /** Calls the unpackers without {@link Intake#contained}, so that an unexpected exception fails the test. */
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void a_damaged_archive_is_read_or_rejected(ArchiveBuilder.Kind kind) throws Exception {
         byte[] good = project(kind);
         Random random = new Random(42);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -184,6 +185,7 @@ class ZipTreeTest {
     }
 
     @Test
+    @Tag("slow")
     void whatever_is_broken_in_an_archive_it_is_read_or_refused() throws Exception {
         ZipBuilder zip = new ZipBuilder();
         zip.add(A, "class A {}\n".repeat(20));

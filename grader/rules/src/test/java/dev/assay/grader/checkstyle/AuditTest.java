@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -92,6 +93,7 @@ class AuditTest {
     }
 
     @Test
+    @Tag("slow")
     void endlessFindingsAreAFailure() throws IOException {
         for (int line = 0; line <= 100_000; line++) {
             finding(PLACED, line, "ERROR");

@@ -30,6 +30,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 /**
  * Whatever a child says, the parent ends up with a whole transcript of the paper's tests, or knows that it has none.
@@ -64,6 +65,7 @@ class ExaminationTranscriptFuzzTest {
     }
 
     @Property(tries = 1_500, seed = SEED, edgeCases = EdgeCasesMode.NONE)
+    @Tag("slow")
     void honestFramesInAnotherOrderAndOthersAmongThem(
             @ForAll("edits") List<Edit> edits, @ForAll("frames") List<Frame> others) throws IOException {
         List<String> numbers = new ArrayList<>();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ class MergeSearchTest {
             false | squash work; on work; echo code > all.zip; save archive
             false | on --orphan alone; edit 1 first; git branch -M work
             """)
+    @Tag("slow")
     void findsTheWork(boolean isMerged, String commands, @TempDir Path folder) throws Exception {
         Host host = new Subprocess(Map.of("PATH", System.getenv("PATH")));
         Host.Output made = host.run(List.of("sh", "-ec", """
