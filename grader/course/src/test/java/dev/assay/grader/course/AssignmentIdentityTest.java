@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.write.FilledWorksheet;
@@ -158,6 +159,7 @@ class AssignmentIdentityTest {
         course = new FakeCourse(folder);
         MoodleWorksheet sheet = MoodleWorksheet.read(worksheet("first", 90));
         update(first("a", ", 'worksheet': 'sheet.csv', 'missing': 'zero'"));
+        course.accept(ProblemType.NO_ZERO_YET);
         byte[] filled = FilledWorksheet.of(
                         sheet,
                         course.term().releasedMarks("a"),
@@ -183,6 +185,7 @@ class AssignmentIdentityTest {
                 course.book.ledger().runs("a").getFirst().number()));
         assertEquals("{1=80, 2=-}", course.grades("a"));
         update(entry.replace("'first'", "'second'"));
+        course.accept(ProblemType.NO_ZERO_YET);
         assertEquals("{1=80, 2=0}", course.grades("a"));
     }
 }

@@ -2,6 +2,7 @@ package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
@@ -274,6 +275,11 @@ public final class FakeCourse implements AutoCloseable {
 
     public long decide(Decision decision) {
         return store.history().add(decision, "A reason.");
+    }
+
+    /** Accepts all open problems of a type. */
+    void accept(ProblemType type) {
+        term().problems().stream().filter(one -> one.type() == type).forEach(one -> decide(one.acceptance()));
     }
 
     public Term term() {

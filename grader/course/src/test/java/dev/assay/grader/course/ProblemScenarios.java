@@ -434,11 +434,11 @@ record ProblemScenarios(FakeCourse course) {
                     course.decide(new Decision.WithdrawRun(
                             course.book.ledger().runs("kv").getLast().number()));
                 };
-            case NO_ZERO_YET ->
+            case NO_ZERO_YET, SKIPPED_ENTRY ->
                 () -> {
-                    Files.setLastModifiedTime(
-                            course.write("roster.csv", "student,path\nada,full\n"), FileTime.fromMillis(0));
-                    update(ROSTER + ", 'missing': 'zero'", "");
+                    course.project("in/ada", 100);
+                    course.write("in/bo.java", "class Solution {}");
+                    update(DOWNLOAD + ", 'missing': 'zero'", "");
                 };
             case REUSED_DOWNLOAD ->
                 () -> {

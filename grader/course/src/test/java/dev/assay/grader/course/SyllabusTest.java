@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Reading;
@@ -175,10 +176,10 @@ class SyllabusTest {
     }
 
     @Test
-    void missingWorkIsZeroOnlyIfTheSubmissionsAreFromAfterTheOwnDeadline() throws Exception {
-        Files.setLastModifiedTime(
-                course.folder.resolve("roster.csv"), FileTime.from(Instant.parse("2020-10-09T00:00:00Z")));
+    void missingWorkIsZeroOnlyAfterAnAcceptanceForTheOwnDeadline() throws Exception {
         String zero = "'missing': 'zero', 'students': {'cy': {%s}}";
+        assertEquals("100 100 -", update(zero.formatted("'extraDays': {'kv': 2}"), ""));
+        course.accept(ProblemType.NO_ZERO_YET);
         assertEquals("100 100 0", update(zero.formatted("'extraDays': {'kv': 2}"), ""));
         assertEquals("100 100 -", update(zero.formatted("'extraDays': {'kv': 3}"), ""));
         assertEquals("100 100 -", update(zero.formatted("'excused': ['kv']"), ""));
@@ -192,6 +193,7 @@ class SyllabusTest {
     void theZeroNeverReplacesATypedGrade() throws Exception {
         course.write("roster.csv", "student,path\nada,ada\n");
         update("'missing': 'zero'", "");
+        course.accept(ProblemType.NO_ZERO_YET);
         Path gradebook = course.write("canvas.csv", "Student,ID,SIS User ID,KV (1)\nB,2,bo,55\nC,3,cy,\n");
         List<Mark> marks = course.term().releasedMarks("kv");
         byte[] filled = CanvasColumn.in(
@@ -245,6 +247,8 @@ class SyllabusTest {
     @Test
     void aMistypedIdGetsNoZeroInAnotherAssignment() throws Exception {
         course.write("next.csv", "student,path\ncyy,ada\n");
+        update("'missing': 'zero'", "}, 'next': {'lab': 'kv', 'submissions': 'next.csv'");
+        course.accept(ProblemType.NO_ZERO_YET);
         assertEquals("100 100 0 -", update("'missing': 'zero'", "}, 'next': {'lab': 'kv', 'submissions': 'next.csv'"));
     }
 

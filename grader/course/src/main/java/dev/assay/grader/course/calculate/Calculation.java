@@ -180,7 +180,7 @@ public final class Calculation {
         } else {
             steps.add(Step.fact(
                     Step.MISSING,
-                    "no grade yet, because no update has read submissions from after the deadline",
+                    "no grade yet, because the submissions are not known to be complete",
                     source));
         }
     }

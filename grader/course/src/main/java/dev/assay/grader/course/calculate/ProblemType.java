@@ -312,8 +312,12 @@ public enum ProblemType {
             Reach.LAB_POINTS,
             "everything that was read is withdrawn; replace the file and run `assay class update`, or use `assay class undo`"),
     NO_ZERO_YET(
-            "no 0 for missing work yet, because the submissions are from before the deadline or withdrawn; download them"
-                    + " again (or use --github), and if nothing is new, run `assay class update --accept ID --reason Complete` with this id"),
+            "no 0 for missing work yet, because Assay cannot tell whether the submissions are complete; if you downloaded them"
+                    + " after these students' deadline, run `assay class update --accept ID --reason Complete` with this id,"
+                    + " or else download them again (or use --github)"),
+    SKIPPED_ENTRY(
+            "a skipped entry may be a student's work, so nobody gets 0 for missing work; put the work into a folder named after"
+                    + " the student, or if it is nobody's, run `assay class update --accept ID --reason Checked` with this id"),
     ASSUMED_RUBRIC(
             "the rubric is not declared, so Assay assumes this formula; check the proposed items, and paste them into the lab in the course file"),
     UNTOUCHED_TEMPLATE("no submission, because the repository still has the template's sources"),
@@ -397,7 +401,7 @@ public enum ProblemType {
                     UNREAD_RUBRIC,
                     UNDECLARED_RUBRIC,
                     OTHER_SETTINGS -> false;
-            case NO_ZERO_YET -> true;
+            case NO_ZERO_YET, SKIPPED_ENTRY -> true;
             default -> kind != Kind.NOTE;
         };
     }

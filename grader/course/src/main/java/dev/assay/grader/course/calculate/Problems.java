@@ -78,6 +78,12 @@ final class Problems {
         }
     }
 
+    /** Adds a case, and returns whether the instructor has accepted it. */
+    boolean ask(ProblemType type, String labId, String studentId, String description, Evidence evidence) {
+        add(type, labId, studentId, description, evidence);
+        return isAccepted(type, labId, studentId, evidence);
+    }
+
     boolean isAccepted(ProblemType type, String labId, String studentId, Evidence evidence) {
         List<String> names = new ArrayList<>(List.of(labId));
         Set<String> texts = new HashSet<>(Set.of(evidence.text()));

@@ -120,23 +120,37 @@ public final class Term {
         problems = found.all();
     }
 
-    /** Only the instructor can say that submissions from before a deadline were still complete after it. */
+    /** Only the instructor can say that a download is complete, and that nothing skipped in it is a student's work. */
     private Mark withAcceptedZero(Mark mark, String policyFile, Problems found) {
-        Standing standing = mark.basis().standing();
-        if (mark.points().isPresent() || standing.readUntil().isEmpty()) {
+        Optional<Instant> read = mark.basis().standing().readUntil();
+        if (read.isEmpty() || (mark.points().isPresent() && !mark.isMissing())) {
             return mark;
         }
         String lab = mark.labId();
-        Standing complete = standing.withReadUntil(
-                ledger.setting(lab, Setting.FILES_CHECKED).map(Instant::parse));
-        Mark zero = Calculation.marks(policy, policyFile, List.of(lab), List.of(mark.student()), (_, _) -> complete)
-                .getFirst();
+        Optional<Instant> checked = ledger.setting(lab, Setting.FILES_CHECKED).map(Instant::parse);
+        Mark zero = mark.isMissing() ? mark : asIfReadUntil(checked, mark, policyFile);
         if (!zero.isMissing()) {
             return mark;
         }
-        Evidence evidence = Evidence.of(mark.basis().deadline(), standing.readUntil());
-        found.add(ProblemType.NO_ZERO_YET, lab, mark.student(), "", evidence);
-        return found.isAccepted(ProblemType.NO_ZERO_YET, lab, mark.student().id(), evidence) ? zero : mark;
+        Student student = mark.student();
+        Optional<Instant> deadline = mark.basis().deadline();
+        List<Long> withdrawn =
+                ledger.withdrawnSources(lab).stream().map(Run::number).toList();
+        boolean isComplete = mark.isMissing()
+                // Version 0.6.0 stored its acceptances with this evidence.
+                || found.isAccepted(ProblemType.NO_ZERO_YET, lab, student.id(), Evidence.of(deadline, read))
+                || found.ask(
+                        ProblemType.NO_ZERO_YET, lab, student.id(), student.label(), Evidence.of(deadline, withdrawn));
+        for (String entry : ledger.skippedEntries(lab)) {
+            isComplete &= found.ask(ProblemType.SKIPPED_ENTRY, lab, "", entry, Evidence.of(entry));
+        }
+        return isComplete ? zero : asIfReadUntil(Optional.of(Instant.EPOCH), mark, policyFile);
+    }
+
+    private Mark asIfReadUntil(Optional<Instant> time, Mark mark, String policyFile) {
+        Standing standing = mark.basis().standing().withReadUntil(time);
+        return Calculation.marks(policy, policyFile, List.of(mark.labId()), List.of(mark.student()), (_, _) -> standing)
+                .getFirst();
     }
 
     /** Withholds every assignment that could be this one under a new name. One acceptance settles it for all. */

@@ -32,6 +32,8 @@ public record Fact(String account, Kind kind, String value) {
         TEAM_PLACE,
         /** Why a row that may be about this student was not used, or may mean something else. */
         DOUBTFUL_ROW,
+        /** An entry of a download that was not read, and may be anyone's work. Its account only numbers it. */
+        SKIPPED_ENTRY,
         /** The platform's deadline for this student, as an ISO instant. */
         DEADLINE,
         /** The same, if the platform shows it to be the student's own extension. */

@@ -27,10 +27,10 @@ public record Setting(String labId, String name) {
     /** When the last complete listing of a lab's repositories on GitHub began, as an ISO instant. */
     public static final String GITHUB_READ = "github read";
 
-    /** When the oldest of a lab's downloads and rosters was saved, as an ISO instant; see {@link Policy#zeroIfMissing}. */
+    /** The date that version 0.6.0 gave a lab's downloads, as an ISO instant. It is only read, so that its zeros stay. */
     public static final String FILES_SAVED = "files saved";
 
-    /** When an update last found all of them read, as an ISO instant. */
+    /** When an update last found all of a lab's downloads and rosters read, as an ISO instant. */
     public static final String FILES_CHECKED = "files checked";
 
     /** The digests of all versions of a lab's template, as {@link #words}. */

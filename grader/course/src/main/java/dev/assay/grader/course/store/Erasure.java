@@ -98,7 +98,7 @@ public final class Erasure {
     private List<StoreDatabase.Batch> withoutMentions(UnaryOperator<String> redact) {
         Predicate<String> isErased = request.isStudent().or(request.accounts()::contains);
         List<StoreDatabase.Batch> batches = new ArrayList<>(List.of(
-                rewrite("fact", "value", "kind in ('GROUP', 'TEAM')", redact),
+                rewrite("fact", "value", "kind in ('GROUP', 'TEAM', 'SKIPPED_ENTRY')", redact),
                 rewrite("delivery", "origin", "true", redact),
                 rewrite("run", "source", "true", redact),
                 rewrite("action", "reason", "true", redact),

@@ -2,6 +2,7 @@ package dev.assay.grader.course.update;
 
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
 import dev.assay.grader.course.model.CourseFile;
@@ -24,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -75,43 +75,8 @@ public final class LabSubmissions {
                 && !hasMachineFailed
                 && course.policy().zeroIfMissing().contains(labId)) {
             book.history().record(labId, Setting.FILES_CHECKED, now.toString());
-            savedAt(now).ifPresent(time -> book.history().record(labId, Setting.FILES_SAVED, time.toString()));
         }
         return !hasMachineFailed;
-    }
-
-    /** Contents keep their first time, because copying makes old files look new. A folder is as old as its newest entry. */
-    private Optional<Instant> savedAt(Instant now) throws IOException, UnusableDataException {
-        List<Run> all = book.ledger().deliveringRuns(labId);
-        List<Instant> times = new ArrayList<>();
-        for (Path path : lab.submissions()) {
-            if (!exists(path) || (downloads.contains(path) && ContentDigest.isEmpty(path))) {
-                return Optional.empty();
-            }
-            String digest = ContentDigest.of(path);
-            String key = Setting.FILES_SAVED + " " + digest;
-            // The contents may have been read before the course gave zeros.
-            Instant read = Stream.concat(
-                            all.stream()
-                                    .filter(run ->
-                                            run.source().digests().files().equals(digest)),
-                            all.reversed().stream()
-                                    .filter(run -> run.source().name().equals(folder.name(path))))
-                    .findFirst()
-                    .flatMap(Run::startedAt)
-                    .orElse(now);
-            try (Stream<Path> files = Files.walk(TableFile.of(path).file().toRealPath(), 1)) {
-                long newest = files.mapToLong(file -> file.toFile().lastModified())
-                        .max()
-                        .orElseThrow();
-                times.add(book.history()
-                        .setting(labId, key)
-                        .map(Instant::parse)
-                        .orElse(Instant.ofEpochMilli(Math.min(newest, read.toEpochMilli()))));
-                book.history().record(labId, key, times.getLast().toString());
-            }
-        }
-        return times.stream().min(Comparator.naturalOrder());
     }
 
     /** Records a problem if {@link #read} has work to do. */
@@ -125,9 +90,10 @@ public final class LabSubmissions {
         boolean isAhead = Optional.ofNullable(course.policy().due().get(labId))
                 .filter(due -> due.toInstant().isAfter(Instant.now()))
                 .isPresent();
-        if (isAhead
+        if (!lab.submissions().isEmpty()
                 && runs.stream().allMatch(run -> run.submissions() == 0)
-                && lab.submissions().stream().noneMatch(LabSubmissions::exists)) {
+                && lab.submissions().stream().noneMatch(LabSubmissions::exists)
+                && (isAhead || Term.of(book.ledger(), List.of()).marks(labId).isEmpty())) {
             receiver.ifPresent(_ -> lab.submissions()
                     .forEach(path -> say.accept("%s: %s does not exist yet".formatted(labId, folder.name(path)))));
         } else if (!lab.submissions().isEmpty()) {

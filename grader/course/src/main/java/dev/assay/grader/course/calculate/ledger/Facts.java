@@ -88,7 +88,9 @@ final class Facts {
                     run.number(),
                     run.labId(),
                     new Fact(date.account(), Fact.Kind.EXTENSION, areExtensions ? date.value() : "")));
-            facts.forEach(fact -> add(run.number(), run.labId(), fact));
+            facts.stream()
+                    .filter(fact -> fact.kind() != Fact.Kind.SKIPPED_ENTRY)
+                    .forEach(fact -> add(run.number(), run.labId(), fact));
             // A file from the command line is never replaced, so its doubts were only reported when it was read.
             facts.stream()
                     .filter(fact -> fact.kind() == Fact.Kind.DOUBTFUL_ROW && !run.is(Source.Role.COMMAND))
@@ -185,7 +187,7 @@ final class Facts {
             case ALIAS -> draft.aliases.add(fact.value());
             case SECTION -> draft.sections.add(fact.value());
             case LISTED -> draft.isListed = true;
-            case TEAM_PLACE, DOUBTFUL_ROW -> {}
+            case TEAM_PLACE, DOUBTFUL_ROW, SKIPPED_ENTRY -> {}
             case GROUP, GROUP_ACCOUNT, TEAM, DEADLINE, EXTENSION, STATUS, LOCAL_CLOCK -> {
                 Map<Fact.Kind, Stated> stated = byLab.computeIfAbsent(labId, _ -> new HashMap<>())
                         .computeIfAbsent(fact.account(), _ -> new EnumMap<>(Fact.Kind.class));

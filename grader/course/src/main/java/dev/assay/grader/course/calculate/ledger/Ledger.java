@@ -250,6 +250,17 @@ public final class Ledger {
                 .min(Comparator.naturalOrder());
     }
 
+    /** The entries that the latest reading of each of a lab's downloads has skipped, as "download: entry". */
+    public List<String> skippedEntries(String labId) {
+        Map<String, Run> latest = new TreeMap<>();
+        runs(labId).forEach(run -> latest.put(run.source().name(), run));
+        return latest.values().stream()
+                .flatMap(run -> snapshot.facts().get(run.number()).stream()
+                        .filter(fact -> fact.kind() == Fact.Kind.SKIPPED_ENTRY)
+                        .map(fact -> run.source().name() + ": " + fact.value()))
+                .toList();
+    }
+
     /** The withdrawn runs among a listed assignment's last run and the last run of each file that it names. */
     public List<Run> withdrawnSources(String labId) {
         List<Run> runs = deliveringRuns(labId).reversed();

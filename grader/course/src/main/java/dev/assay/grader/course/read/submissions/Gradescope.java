@@ -69,7 +69,7 @@ final class Gradescope implements Platform {
                     Optional<Instant> time = time(text(submission, ":created_at"), folder);
                     folder.take(path, new DownloadFile(student, path, one.getKey(), time, 0));
                 } else {
-                    folder.remarks().say(student.id(), "listed in " + METADATA
+                    folder.remarks().skip(student.id(), "listed in " + METADATA
                             + ", but the export has no files for them");
                 }
             }

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.read.submissions;
 
+import dev.assay.grader.course.model.Fact;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -13,6 +14,7 @@ final class Remarks {
     private final Set<String> sentences = new LinkedHashSet<>();
     private final Map<String, Set<String>> things = new TreeMap<>();
     private final Set<String> problems = new HashSet<>();
+    private final List<Fact> skipped = new ArrayList<>();
 
     /** Something that is said once, however often it is found. */
     synchronized void say(String sentence) {
@@ -32,6 +34,16 @@ final class Remarks {
     synchronized void sayOfProblem(String thing, String what) {
         say(thing, what);
         problems.add(what);
+    }
+
+    /** Reports an entry that was not read although it may be a student's work, and keeps it as a fact. */
+    synchronized void skip(String entry, String why) {
+        say(entry, why);
+        skipped.add(new Fact("entry:" + skipped.size(), Fact.Kind.SKIPPED_ENTRY, entry));
+    }
+
+    synchronized List<Fact> skipped() {
+        return List.copyOf(skipped);
     }
 
     /** All sentences. */

@@ -151,7 +151,7 @@ public final class UploadFinder implements AutoCloseable {
 
     /** What the download says about its accounts. */
     public List<Fact> facts() {
-        List<Fact> all = new ArrayList<>();
+        List<Fact> all = new ArrayList<>(remarks.skipped());
         students.values().forEach(student -> all.addAll(Fact.of(stored(student))));
         List<Fact> stated = new ArrayList<>(facts);
         // Students who were given the same file are a group, as on Gradescope.
@@ -243,7 +243,7 @@ public final class UploadFinder implements AutoCloseable {
 
     private void passOver(Path entry) {
         String name = UnpackedNames.of(entry);
-        remarks.say(name, TABLES.stream().anyMatch(name.toLowerCase(Locale.ROOT)::endsWith)
+        remarks.skip(name, TABLES.stream().anyMatch(name.toLowerCase(Locale.ROOT)::endsWith)
                 ? "skipped, because it is not a submission; if it is a roster, pass it with --submissions"
                 : "skipped, because it is not a submission");
     }
