@@ -7,10 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Reading;
+import dev.assay.grader.course.model.ReportedGrade;
+import dev.assay.grader.course.model.Share;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.update.UpdateReport;
 import dev.assay.grader.course.write.CanvasColumn;
 import dev.assay.grader.course.write.MarkTable;
 import java.math.BigDecimal;
@@ -19,6 +23,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -263,5 +269,48 @@ class SyllabusTest {
         update(LATE, two);
         assertEquals("80 100 -", update(LATE + ", 'students': {" + printed("\"ada\"") + "}", two));
         assertEquals("{ada=90, bo=100, cy=-}", course.grades("next"));
+    }
+
+    private void threeDaysLateAndThenOne() throws Exception {
+        course.write("roster.csv", "student,path,submitted_at\nada,ada,2020-10-09 11:00\n");
+        course.write("next.csv", "student,path,submitted_at\nada,ada,2020-10-21 11:00\n");
+        update("'late': {'percentPerDay': 100, 'freeDays': 2}",
+                "}, 'next': {'lab': 'kv', 'due': '2020-10-20 12:00', 'submissions': 'next.csv'");
+    }
+
+    @Test
+    void freeDaysAreNotSpentOnAZero() throws Exception {
+        threeDaysLateAndThenOne();
+        assertEquals("{ada=0, bo=-, cy=-}", course.grades());
+        assertEquals("{ada=100, bo=-, cy=-}", course.grades("next"));
+    }
+
+    @Test
+    void theFirstUpdateAfterAnUpgradeListsGradesThatFreeDaysChange() throws Exception {
+        threeDaysLateAndThenOne();
+        var reported = new HashMap<>(course.store.reportedGrades().read());
+        Map.of("kv", "3 days, 2 free", "next", "1 day, 0 free").forEach((lab, late) -> {
+            var key = new ReportedGrade.Key(lab, "ada");
+            var inputs = new HashMap<>(reported.get(key).inputs());
+            inputs.put("late", new ReportedGrade.Input(late, ""));
+            reported.put(key, new ReportedGrade("0", inputs));
+        });
+        course.store.reportedGrades().write(reported);
+        List<String> notes = new ArrayList<>();
+        new UpdateReport(course.book, List.of()).printNotes(notes::add);
+        new UpdateReport(course.book, List.of()).printNotes(notes::add);
+        assertEquals(1, notes.size(), notes::toString);
+        assertTrue(notes.getFirst().endsWith("again: ada in next (0 -> 100)"), notes::toString);
+    }
+
+    @Test
+    void aShareIsRoundedOnlyOnTheAssignmentsScale() throws Exception {
+        String lab = ", 'maxPoints': 150" + THURSDAY;
+        update(LATE, lab);
+        for (Attempt attempt : course.book.ledger().attempts("kv")) {
+            course.book.correct("kv", attempt, Optional.empty(), Optional.of(66_67), Optional.of(new Share(100_00, 150_00)), "Oral.");
+        }
+        assertEquals("80 100 -", update(LATE, lab));
+        assertEquals("Corrected from 150 to 100 points: Oral.", course.term().marks("kv").get(1).remark());
     }
 }

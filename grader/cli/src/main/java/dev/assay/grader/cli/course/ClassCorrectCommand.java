@@ -6,6 +6,7 @@ import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.ReportedGrade;
+import dev.assay.grader.course.model.Share;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.Person;
@@ -120,12 +121,12 @@ final class ClassCorrectCommand extends LabCommand {
             Map<Attempt, Optional<Integer>> wanted = new LinkedHashMap<>();
             before.values().forEach(one -> wanted.put(one, points(one)));
             wanted.forEach((one, points) -> terminal.say("`assay class undo %d` reverts this"
-                    .formatted(grades.correct(labId, one, Optional.ofNullable(testId), points, reason.strip()))));
+                    .formatted(grades.correct(labId, one, Optional.ofNullable(testId), points, share(), reason.strip()))));
             Optional<CourseFile.LabSettings> entry = grades.ledger().course().flatMap(course -> course.lab(labId));
             int scale = entry.filter(_ -> !worth.isComputed && worth.points.contains("/")).orElse(CourseFile.LabSettings.DEFAULT).testPoints();
             withSources(grades, meant, ids).forEach((id, after) -> terminal.out().println("%s, %s: %s -> %s points".formatted(
-                    id, labId, points(Points.scaled(before.get(id).points(), scale)), points(Points.scaled(after.points(), scale)))));
-            entry.ifPresent(lab -> warnOfScale(meant, lab));
+                    id, labId, points(before.get(id).scaledPoints(scale, 0)), points(after.scaledPoints(scale, 0)))));
+            entry.ifPresent(lab -> warnOfScale(withSources(grades, meant, ids).get(student), lab));
             mentionOthers(grades, meant, own(grades), ids);
             effect.print(new ReportedGrade.Key(labId, student));
         }
@@ -185,9 +186,7 @@ final class ClassCorrectCommand extends LabCommand {
             return Optional.empty();
         }
         try {
-            List<Integer> numbers = Stream.of(worth.points.split("/", 2))
-                    .map(number -> new BigDecimal(number.strip().replace(',', '.')).movePointRight(2).intValueExact())
-                    .toList();
+            List<Integer> numbers = numbers();
             int hundredths = numbers.size() == 1
                     ? numbers.getFirst()
                     : Math.toIntExact(((long) numbers.getFirst() * most + numbers.getLast() / 2) / numbers.getLast());
@@ -200,6 +199,18 @@ final class ClassCorrectCommand extends LabCommand {
         throw usage("--points is \"%s\"; %s is worth 0 to %s points, with at most two decimal places, or a share such as 15/20%s".formatted(
                 worth.points, testId == null ? "a submission" : "test " + testId, points(most),
                 testId == null ? ". To award more, use extraCredit in the course file or policy" : ""));
+    }
+
+    private List<Integer> numbers() {
+        return Stream.of(worth.points.split("/", 2))
+                .map(number -> new BigDecimal(number.strip().replace(',', '.')).movePointRight(2).intValueExact())
+                .toList();
+    }
+
+    private Optional<Share> share() {
+        return worth.isComputed || numbers().size() == 1
+                ? Optional.empty()
+                : Optional.of(new Share(numbers().getFirst(), numbers().getLast()));
     }
 
     /** Says what the points become in an assignment with another scale. */
@@ -216,7 +227,8 @@ final class ClassCorrectCommand extends LabCommand {
         int given = points(attempt).orElseThrow();
         int scale = Points.scaled(max, lab.testPoints());
         String effect = "%s of %s counts as %s of %s points in %s".formatted(
-                points(given), points(max), points(Points.scaled(given, lab.testPoints())), points(scale), labId);
+                points(given), points(max), points(attempt.corrections().getLast().scaledPoints(lab.testPoints())),
+                points(scale), labId);
         terminal.say(worth.points.contains("/") ? effect : "warning: %s; for the assignment's scale, write --points %s/%s"
                 .formatted(effect, given <= scale ? points(given) : "N", points(scale)));
     }

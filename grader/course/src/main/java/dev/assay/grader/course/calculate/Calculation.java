@@ -11,7 +11,6 @@ import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.LabManifest;
-import dev.assay.grader.score.Points;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -51,7 +50,7 @@ public final class Calculation {
     /** An attempt with its late penalty. */
     private record Candidate(Attempt attempt, int daysLate, int freeDays, int penaltyPercent) {
         int points() {
-            return (attempt.points() * (PERCENT - penaltyPercent) + PERCENT / 2) / PERCENT;
+            return attempt.scaledPoints(LabManifest.MAX_POINTS, penaltyPercent);
         }
 
         Instant time() {
@@ -179,9 +178,7 @@ public final class Calculation {
             add(Step.MISSING, "0", 0, source, isExplained ? "" : "No submission.");
         } else {
             steps.add(Step.fact(
-                    Step.MISSING,
-                    "no grade yet, because the submissions are not known to be complete",
-                    source));
+                    Step.MISSING, "no grade yet, because the submissions are not known to be complete", source));
         }
     }
 
@@ -209,7 +206,7 @@ public final class Calculation {
     }
 
     private int scaled(Candidate candidate) {
-        return Points.scaled(candidate.points(), standing.lab().testPoints());
+        return candidate.attempt().scaledPoints(standing.lab().testPoints(), candidate.penaltyPercent());
     }
 
     private BinaryOperator<Candidate> choice() {
@@ -228,11 +225,11 @@ public final class Calculation {
                 ? 0
                 : attempt.submittedAt().map(this::daysLate).orElse(0);
         int available = Math.min(late, Math.min(rule.maxFreeDays(), freeDaysLeft));
-        boolean isCappedAnyway = rule.maxPercent() < PERCENT && rule.penalty(late - available) == rule.maxPercent();
-        // A free day that saves nothing is not spent.
-        int free = attempt.points() == 0 || rule.percentPerDay() == 0 || isCappedAnyway ? 0 : available;
-        Candidate candidate = penalized(attempt, late, free);
-        return isShared(attempt) && worth(candidate) == 0 ? penalized(attempt, late, 0) : candidate;
+        Candidate with = penalized(attempt, late, available);
+        Candidate without = penalized(attempt, late, 0);
+        // Setting a grade does not return the free days of work that was submitted for this assignment.
+        boolean raisesGrade = isShared(attempt) ? worth(with) > worth(without) : scaled(with) > scaled(without);
+        return raisesGrade ? with : without;
     }
 
     private Candidate penalized(Attempt attempt, int late, int free) {
@@ -266,7 +263,7 @@ public final class Calculation {
                                         .replaceAll("\\R\\s*", "; ")));
         if (chosen.daysLate() > 0) {
             steps.add(new Step(
-                    "late",
+                    Step.LATE,
                     days(chosen.daysLate()) + ", " + chosen.freeDays() + " free",
                     Optional.empty(),
                     "",

@@ -1,6 +1,6 @@
 package dev.assay.grader.course.model;
 
-import dev.assay.grader.score.Points;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.score.Scorecard;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -63,9 +63,17 @@ public record Attempt(
      * has decided about all tests.
      */
     public int points() {
-        return correctedSum()
+        return scaledPoints(LabManifest.MAX_POINTS, 0);
+    }
+
+    /** Its {@link #points} after a penalty, if a full score is worth {@code scale}. A {@link Share} is rounded only once. */
+    public int scaledPoints(int scale, int penaltyPercent) {
+        double exact = correctedSum()
                 .orElseGet(() -> score().score()
-                        + corrections.stream().mapToInt(this::difference).sum());
+                        + corrections.stream().mapToDouble(this::difference).sum());
+        double penalized = exact * (100 - penaltyPercent) / 100;
+        boolean hasShare = corrections.stream().anyMatch(one -> one.share().isPresent());
+        return Share.scaled(hasShare ? penalized : (double) Math.round(penalized), scale);
     }
 
     /** Whether it has points that say something: it was graded, or somebody has decided what it is worth. */
@@ -76,28 +84,31 @@ public record Attempt(
     /** The points of each part of its scorecard after the corrections of tests, if a full score is worth {@code scale}; empty if the total is corrected. */
     public Map<String, Integer> pointsByPart(Scorecard card, int scale) {
         Map<String, Integer> parts = new LinkedHashMap<>();
-        card.parts().stream().filter(part -> part.max() > 0).forEach(part -> parts.put(part.id(), part.score()));
-        card.tests()
-                .forEach(test -> corrections.stream()
-                        .filter(one -> one.testId().equals(Optional.of(test.id())))
-                        .forEach(one -> parts.computeIfPresent(test.part(), (_, points) -> points + difference(one))));
-        parts.replaceAll((_, points) -> Points.scaled(points, scale));
+        card.parts().stream().filter(part -> part.max() > 0).forEach(part -> {
+            double corrected = card.tests().stream()
+                    .filter(test -> test.part().equals(part.id()))
+                    .flatMap(test ->
+                            corrections.stream().filter(one -> one.testId().equals(Optional.of(test.id()))))
+                    .mapToDouble(this::difference)
+                    .sum();
+            parts.put(part.id(), Share.scaled(part.score() + corrected, scale));
+        });
         return correctedSum().isPresent() ? Map.of() : parts;
     }
 
-    private Optional<Integer> correctedSum() {
+    private Optional<Double> correctedSum() {
         return corrections.stream()
                 .filter(one -> one.testId().isEmpty())
                 .findFirst()
-                .flatMap(Correction::points);
+                .map(Correction::exactPoints);
     }
 
     /** What the correction of a test changes; the lab may have got other tests and other points since then. */
-    private int difference(Correction correction) {
+    private double difference(Correction correction) {
         return correction
                 .testId()
                 .flatMap(score()::test)
-                .map(test -> Math.min(correction.points().orElse(test.score()), test.max()) - test.score())
-                .orElse(0);
+                .map(test -> Math.min(correction.exactPoints(), test.max()) - test.score())
+                .orElse(0.0);
     }
 }

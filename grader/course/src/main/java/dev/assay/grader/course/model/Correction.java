@@ -19,6 +19,7 @@ import java.util.function.Function;
  * @param reason a sentence, for the student too
  * @param computed the points that were corrected; empty if they were not recorded
  * @param testMax the test's maximum at that time; empty for the total, or if it was not recorded
+ * @param share the fraction from which the points were rounded; empty if they were given as a number
  * @param number its number in the history
  */
 public record Correction(
@@ -28,7 +29,17 @@ public record Correction(
         String reason,
         Optional<Integer> computed,
         Optional<Integer> testMax,
+        Optional<Share> share,
         long number) {
+
+    /** Its points if a full score is worth {@code scale}. It must have points. */
+    public int scaledPoints(int scale) {
+        return Share.scaled(exactPoints(), scale);
+    }
+
+    double exactPoints() {
+        return share.isPresent() ? share.get().of(testMax.orElse(LabManifest.MAX_POINTS)) : points.orElseThrow();
+    }
 
     /** A test's maximum in hundredths of a point; empty for the total, or if a score has no such test. */
     public static Optional<Integer> testMaxIn(StoredScore score, Optional<String> testId) {
@@ -72,7 +83,7 @@ public record Correction(
         return "%s%s %s: %s".formatted(
                 testId.map(id -> id + " corrected").orElse("Corrected"),
                 computedIn(computed, testId).filter(_ -> computed.isGraded()).map(words).map(" from "::concat).orElse(""),
-                points.map(words).map("to %s points"::formatted).orElse("to the computed score"),
+                points.map(_ -> "to %s points".formatted(Points.words(scaledPoints(testPoints)))).orElse("to the computed score"),
                 reason);
     }
 }

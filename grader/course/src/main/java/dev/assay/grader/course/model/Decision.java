@@ -40,20 +40,22 @@ public sealed interface Decision {
      * @param points empty if the computed points count again
      * @param computed the points that were corrected; empty if they were not recorded
      * @param testMax the test's maximum at that time; empty for the total, or if it was not recorded
+     * @param share the fraction from which the points were rounded; empty if they were given as a number
      */
     record Correct(
             SubmissionRef submission,
             Optional<String> testId,
             Optional<Integer> points,
             Optional<Integer> computed,
-            Optional<Integer> testMax)
+            Optional<Integer> testMax,
+            Optional<Share> share)
             implements AboutSubmission {
         public Correct(
                 SubmissionRef submission,
                 Optional<String> testId,
                 Optional<Integer> points,
                 Optional<Integer> computed) {
-            this(submission, testId, points, computed, Optional.empty());
+            this(submission, testId, points, computed, Optional.empty(), Optional.empty());
         }
     }
 

@@ -21,6 +21,9 @@ public record Setting(String labId, String name) {
     /** Set while the lab has goals, so that its submissions are read with the students' tests. */
     public static final String TAKES_TESTS = "takes tests";
 
+    /** Set once an update has listed the grades that differ from those of version 0.6.0 because of free late days. */
+    public static final String FREE_DAYS_COMPARED = "free days compared";
+
     /** The evidence of the notes that were open at the last update, separated by spaces. */
     public static final String SHOWN_NOTES = "shown notes";
 

@@ -2,6 +2,7 @@ package dev.assay.grader.course.store;
 
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Place;
+import dev.assay.grader.course.model.Share;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,10 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
                 about(
                         "CORRECT",
                         one.submission(),
-                        one.points().orElse(NONE) + ":" + one.computed().orElse(NONE)
+                        one.points().orElse(NONE)
+                                + one.share()
+                                        .map(share -> "=" + share.points() + "/" + share.outOf())
+                                        .orElse("") + ":" + one.computed().orElse(NONE)
                                 + one.testMax().map(max -> "/" + max).orElse("") + ":"
                                 + one.testId().orElse(""));
             case Decision.WithdrawRun one -> plain("WITHDRAW_RUN", "", one.run());
@@ -62,13 +66,17 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
             case "RETIME" -> new Decision.Retime(submission, Instant.parse(value));
             case "CORRECT" -> {
                 String[] parts = value.split(":", 3);
+                String[] given = parts[0].split("[=/]", 3);
                 String[] computed = parts[1].split("/", 2);
                 yield new Decision.Correct(
                         submission,
                         Optional.of(parts[2]).filter(test -> !test.isEmpty()),
-                        points(parts[0]),
+                        points(given[0]),
                         points(computed[0]),
-                        computed.length > 1 ? points(computed[1]) : Optional.empty());
+                        computed.length > 1 ? points(computed[1]) : Optional.empty(),
+                        given.length > 1
+                                ? Optional.of(new Share(Integer.parseInt(given[1]), Integer.parseInt(given[2])))
+                                : Optional.empty());
             }
             case "WITHDRAW_RUN" -> new Decision.WithdrawRun(Long.parseLong(value));
             case "MERGE" -> new Decision.Link(account, value);

@@ -4,6 +4,7 @@ import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Share;
 import dev.assay.grader.course.model.Similarity;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
@@ -59,6 +60,17 @@ public final class Gradebook implements AutoCloseable {
      */
     public long correct(
             String labId, Attempt attempt, Optional<String> testId, Optional<Integer> points, String reason) {
+        return correct(labId, attempt, testId, points, Optional.empty(), reason);
+    }
+
+    /** The same for points that may have been rounded from a share. */
+    public long correct(
+            String labId,
+            Attempt attempt,
+            Optional<String> testId,
+            Optional<Integer> points,
+            Optional<Share> share,
+            String reason) {
         ClassList people = ledger().classList();
         Person person = people.withId(attempt.student().id()).orElseThrow();
         // The account that has the submission keeps the correction if a merge is undone.
@@ -75,7 +87,8 @@ public final class Gradebook implements AutoCloseable {
                                 testId,
                                 points,
                                 Correction.computedIn(attempt.score(), testId),
-                                Correction.testMaxIn(attempt.score(), testId)),
+                                Correction.testMaxIn(attempt.score(), testId),
+                                share),
                         reason);
     }
 

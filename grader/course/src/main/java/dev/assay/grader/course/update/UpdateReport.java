@@ -9,6 +9,7 @@ import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.report.ScoreJson;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -19,6 +20,7 @@ public final class UpdateReport {
     private final Gradebook book;
     private final Collection<String> installedLabs;
     private final Map<ReportedGrade.Key, ReportedGrade> atStart;
+    private final List<String> changedByUpgrade;
     private Ledger ledger;
     private Term term;
 
@@ -27,6 +29,9 @@ public final class UpdateReport {
         this.book = book;
         this.installedLabs = installedLabs;
         atStart = GradeChanges.of(term());
+        changedByUpgrade = ledger.setting("", Setting.FREE_DAYS_COMPARED).isPresent()
+                ? List.of()
+                : GradeChanges.ofFreeDays(book.store().reportedGrades().read(), atStart);
         boolean isFirstUpdate = book.store().readings().runs().stream().noneMatch(Run::hasCourseSubmissions);
         if (isFirstUpdate && book.store().reportedGrades().read().isEmpty()) {
             book.store().reportedGrades().write(atStart);
@@ -84,5 +89,10 @@ public final class UpdateReport {
         if (!ledger.setting("", Setting.SHOWN_NOTES).orElse("").equals(shown)) {
             book.history().record("", Setting.SHOWN_NOTES, shown);
         }
+        if (!changedByUpgrade.isEmpty()) {
+            print.accept("this version of Assay spends free late days only if they raise a grade; export these changed"
+                    + " grades again: " + String.join(", ", changedByUpgrade));
+        }
+        book.history().record("", Setting.FREE_DAYS_COMPARED, "true");
     }
 }

@@ -116,7 +116,7 @@ class ClassReportTest {
         Student lee = new Student("4711", "Ann Lee", "");
         Attempt one = attempt(lee, "A1");
         Correction generous = new Correction(
-                "0", Optional.of("A1"), Optional.of(1_000), "Bob's idea", Optional.empty(), Optional.empty(), 0);
+                "0", Optional.of("A1"), Optional.of(1_000), "Bob's idea", Optional.empty(), Optional.empty(), Optional.empty(), 0);
         Attempt corrected = Fixtures.attempt(
                 lee, Optional.empty(), "0", one.score(), one.grade().cost(), Map.of(), generous);
         Attempt unread = attempt(Student.of("eve"));

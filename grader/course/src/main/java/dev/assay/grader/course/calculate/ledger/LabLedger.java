@@ -219,6 +219,7 @@ final class LabLedger {
                         entry.reason(),
                         one.computed(),
                         one.testMax(),
+                        one.share(),
                         entry.number()));
             }
         }

@@ -61,9 +61,15 @@ record GradeExplanation(List<String> sentences, Optional<FinalGrade> grade) {
         for (int i = 0; i < mark.steps().size(); i++) {
             Step step = mark.steps().get(i);
             if (i != scaling && step.total().isPresent()) {
-                int total = i < scaling
-                        ? Points.scaled(step.total().get(), mark.lab().testPoints())
-                        : step.total().get();
+                int total = step.total().get();
+                if (i == scaling - 1) {
+                    total = mark.steps().get(scaling).total().orElseThrow();
+                } else if (i < scaling) {
+                    int scale = mark.lab().testPoints();
+                    total = isCorrection(step)
+                            ? mark.attempt().orElseThrow().scaledPoints(scale, 0)
+                            : Points.scaled(total, scale);
+                }
                 rows.add(new FinalGrade.Row(Wording.oneLine(reason(mark, step)), total - before));
                 before = total;
             }
