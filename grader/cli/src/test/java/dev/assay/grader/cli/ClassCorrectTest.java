@@ -114,6 +114,15 @@ class ClassCorrectTest {
         refused("total score of this submission is corrected", "anna", "--test", "A2", "--points", "5", "--reason", "x");
     }
 
+    @Test
+    @DisplayName("applies to the attempt that counts, and can be removed from one that no longer does")
+    void counted() {
+        correct("anna", "--points", "1", "--reason", "Copied.");
+        assertTrue(correct("anna", "--points", "7", "--reason", "Appeal.").out().contains("6 -> 7 points"));
+        assertTrue(correct("anna", "--computed", "--reason", "A mistake.").out().contains("7 -> 6 points"));
+        assertTrue(correct("anna", "--computed", "--reason", "A mistake.").out().contains("1 -> 100 points"));
+    }
+
     private void refused(String why, String student, String... arguments) {
         Result result = correct(student, arguments);
         assertEquals(2, result.exitCode(), result.out());

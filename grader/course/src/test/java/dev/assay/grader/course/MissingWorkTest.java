@@ -51,7 +51,8 @@ class MissingWorkTest {
         course.project("in/bob", 60);
         assertEquals("{ada=100, bob=60, cy=0}", update());
         assertEquals(List.of(), course.term().problems());
-        course.decide(new Decision.WithdrawRun(course.book.ledger().runs("kv").getLast().number()));
+        course.decide(new Decision.WithdrawRun(
+                course.book.ledger().runs("kv").getLast().number()));
         assertEquals(WAITING, course.grades());
     }
 
@@ -91,5 +92,13 @@ class MissingWorkTest {
         String evidence = Sha256.hex(facts.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
         course.decide(new Decision.Accept("zeros", List.of(evidence)));
         assertEquals("{ada=100, bob=-, cy=0}", update());
+    }
+
+    @Test
+    void aWorseResubmissionIsNoReasonToWithdrawTheBestAttempt() throws Exception {
+        course.accept(ProblemType.NO_ZERO_YET);
+        course.project("in/ada", 60);
+        assertEquals(ZEROS, update());
+        assertEquals(List.of(), course.term().problems());
     }
 }

@@ -449,7 +449,8 @@ record ProblemScenarios(FakeCourse course) {
             case EARLIER_DOWNLOAD ->
                 () -> {
                     download("ada", 100);
-                    download("ada", 60);
+                    Files.move(course.folder.resolve("in/ada"), course.folder.resolve("removed"));
+                    download("bo", 60);
                 };
             case USUAL_ITEM_MISSING -> () -> rubric("ada,report,5,x\nada,demo,5,x\nbo,report,5,x");
             case NO_DEADLINE ->

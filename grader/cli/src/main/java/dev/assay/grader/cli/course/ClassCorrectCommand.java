@@ -94,8 +94,8 @@ final class ClassCorrectCommand extends LabCommand {
     @Option(
             names = "--submission",
             paramLabel = "DIGEST",
-            description = "The start of the submission's digest, as shown in score.json (default: the latest"
-                    + " submission, or the one that counts for a checkpoint).")
+            description = "The start of the submission's digest, as shown in score.json (default: the"
+                    + " submission that counts, or else the latest).")
     private String digest;
 
     @Option(names = "--group", description = "Apply the correction to every member of the student's group.")
@@ -154,7 +154,13 @@ final class ClassCorrectCommand extends LabCommand {
 
     private Attempt meant(Gradebook grades, List<Attempt> own) {
         if (digest == null) {
-            return MarksOption.countedInCheckpoint(store, grades, labId, student).orElse(own.getLast());
+            Attempt counted = MarksOption.counted(store, grades, labId, student).orElse(own.getLast());
+            // The correction to remove may be the reason why its attempt no longer counts.
+            return Stream.concat(Stream.of(counted), own.reversed().stream())
+                    .filter(attempt -> worth.isComputed && attempt.corrections().stream()
+                            .anyMatch(one -> one.testId().equals(Optional.ofNullable(testId))))
+                    .findFirst()
+                    .orElse(counted);
         }
         List<Attempt> found = own.stream().filter(one -> one.digest().startsWith(digest)).toList();
         if (digest.isBlank() || found.stream().map(Attempt::digest).distinct().count() != 1) {

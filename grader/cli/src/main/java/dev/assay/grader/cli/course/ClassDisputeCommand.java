@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         name = "dispute",
         description = {
             "Regrade a disputed submission and collect the evidence in a zip.",
-            "It regrades the student's latest submission from the grade database and compares the old and new results"
+            "It regrades the stored submission that counts for the student and compares the old and new results"
                     + " byte for byte. The zip contains the sources, both results, the traces of failures, and"
                     + " instructions to reproduce them.",
             "The zip reveals hidden tests, so keep it from students. If the student is right, change the score with"
@@ -77,7 +77,7 @@ final class ClassDisputeCommand extends LabCommand {
                 Grader grader = grader(program, terminal::say)) {
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             String id = store.person(grades, student, labId).id();
-            List<Attempt> attempts = MarksOption.countedInCheckpoint(store, grades, labId, id)
+            List<Attempt> attempts = MarksOption.counted(store, grades, labId, id)
                     .map(List::of)
                     .orElseGet(() -> grades.ledger().counted(labId, id));
             Dispute dispute = Dispute.over(assignment, id, attempts, testId, grades.store(), grader);

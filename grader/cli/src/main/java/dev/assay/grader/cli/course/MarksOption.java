@@ -62,12 +62,11 @@ final class MarksOption {
         return underCourseFile(options, store);
     }
 
-    /** The attempt that counts for a checkpoint, whose latest one may be work for the next; empty for other labs. */
-    static Optional<Attempt> countedInCheckpoint(StoreOption options, Gradebook store, String labId, String studentId) {
-        return store.ledger().course().filter(course -> !course.otherCheckpoints(labId).isEmpty())
-                .flatMap(_ -> underCourseFile(options, store).marks(labId).stream()
-                        .filter(mark -> mark.student().id().equals(studentId))
-                        .findFirst())
+    /** The attempt that counts for a student; empty if none does. */
+    static Optional<Attempt> counted(StoreOption options, Gradebook store, String labId, String studentId) {
+        return termAsLastUsed(options, store).marks(labId).stream()
+                .filter(mark -> mark.student().id().equals(studentId))
+                .findFirst()
                 .flatMap(Mark::attempt);
     }
 

@@ -175,9 +175,16 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
             adviseWithdrawal(ProblemType.LEFTOVER_ATTEMPT, mark, counted);
         } else if (from.run().number() == 0 && !ledger.runs(labId).isEmpty()) {
             adviseWithdrawal(ProblemType.ERASED_UPLOADER, mark, counted);
-        } else if (from.isLeftOver()) {
+        } else if (from.isLeftOver() && !isResubmitted(counted)) {
             adviseWithdrawal(ProblemType.EARLIER_DOWNLOAD, mark, counted);
         }
+    }
+
+    /** A platform's download has only each student's latest attempt, so a resubmission removes the earlier one. */
+    private boolean isResubmitted(Attempt attempt) {
+        return attempt.stored().line() == 0
+                && ledger.submissions(labId).get(attempt.student().id()).stream()
+                        .anyMatch(other -> other.provenance().run().number() > attempt.provenance().run().number());
     }
 
     private void adviseWithdrawal(ProblemType type, Mark mark, Attempt submission) {
