@@ -276,7 +276,7 @@ public final class UploadFinder implements AutoCloseable {
                         upload.student(),
                         path,
                         upload.submittedAt(),
-                        UnpackedNames.of(upload.path()),
+                        origin(upload, together),
                         upload.number(),
                         0));
             }
@@ -284,6 +284,15 @@ public final class UploadFinder implements AutoCloseable {
         addAll(found, one -> Identifier.parse(one.student().id()).kind() == Identifier.Kind.GITHUB
                 ? git.ofClone(one)
                 : List.of(one));
+    }
+
+    /** Canvas returns feedback under this name, and a text that is named like a PDF cannot be opened. */
+    private static String origin(DownloadFile upload, List<DownloadFile> together) {
+        return UnpackedNames.of(together.stream()
+                .filter(one -> one.number() > 0 && FileNames.isSource(one.name()) && !FileNames.isArchive(upload.name()))
+                .max(Comparator.comparingLong(DownloadFile::number))
+                .orElse(upload)
+                .path());
     }
 
     private void addAll(List<Upload> found, Function<Upload, List<Upload>> attempts) {

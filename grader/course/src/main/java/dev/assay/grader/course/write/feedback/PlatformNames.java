@@ -89,7 +89,7 @@ final class PlatformNames {
             } else if (readings.getFirst().fileNumber() > 0) {
                 canvasFiles.add(name);
                 // Of several files of a student an archive can hold more than a text.
-                readings.forEach(file -> canvasByUser.merge(file.user(), name, (one, other) -> isZip(one) ? one : other));
+                readings.forEach(file -> canvasByUser.merge(file.user(), name, (one, other) -> rank(other) > rank(one) ? other : one));
             }
         });
     }
@@ -99,6 +99,11 @@ final class PlatformNames {
         return Stream.of(path.split("[/\\\\]"))
                 .filter(name -> !CanvasName.readings(name).isEmpty() || MoodleName.parse(name).isPresent())
                 .findFirst();
+    }
+
+    /** How well feedback can be opened under a name. */
+    private static int rank(String name) {
+        return isZip(name) ? 2 : name.toLowerCase(Locale.ROOT).endsWith(".java") ? 1 : 0;
     }
 
     static boolean isZip(String name) {

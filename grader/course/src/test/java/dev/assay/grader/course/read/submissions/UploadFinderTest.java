@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.grader.course.FakeCourse;
 import dev.assay.grader.course.UnusableDataException;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -161,5 +162,15 @@ class UploadFinderTest {
 
     private static String message(Path place) {
         return assertThrows(UnusableDataException.class, () -> in(place).close()).getMessage();
+    }
+
+    @Test
+    void aCanvasAttemptIsNamedAfterASourceAndNotAfterAReport(@TempDir Path home) throws Exception {
+        try (FakeCourse course = new FakeCourse(home)) {
+            course.write("in/ada_501_901_Solution.java", "package kv; class Solution {}");
+            course.write("in/ada_501_902_report.pdf", "%PDF");
+            course.grade("in");
+            assertEquals("ada_501_901_Solution.java", course.book.ledger().attempts("kv").getFirst().origin());
+        }
     }
 }
