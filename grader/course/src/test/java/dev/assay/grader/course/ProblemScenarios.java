@@ -352,6 +352,8 @@ record ProblemScenarios(FakeCourse course) {
                 () -> {
                     cause(ProblemType.UNCLEAR_SECTION);
                     edit("\"labs\": {", "\"sections\": {\"Tue\": {}}, \"labs\": {");
+                    course.write("class.csv", "student,section\nada,Tue and Honors\nbo,Tue\n");
+                    course.update();
                 };
             case CHANGED_SECTION ->
                 () -> {

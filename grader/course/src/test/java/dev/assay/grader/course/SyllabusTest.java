@@ -274,7 +274,8 @@ class SyllabusTest {
     private void threeDaysLateAndThenOne() throws Exception {
         course.write("roster.csv", "student,path,submitted_at\nada,ada,2020-10-09 11:00\n");
         course.write("next.csv", "student,path,submitted_at\nada,ada,2020-10-21 11:00\n");
-        update("'late': {'percentPerDay': 100, 'freeDays': 2}",
+        update(
+                "'late': {'percentPerDay': 100, 'freeDays': 2}",
                 "}, 'next': {'lab': 'kv', 'due': '2020-10-20 12:00', 'submissions': 'next.csv'");
     }
 
@@ -308,9 +309,26 @@ class SyllabusTest {
         String lab = ", 'maxPoints': 150" + THURSDAY;
         update(LATE, lab);
         for (Attempt attempt : course.book.ledger().attempts("kv")) {
-            course.book.correct("kv", attempt, Optional.empty(), Optional.of(66_67), Optional.of(new Share(100_00, 150_00)), "Oral.");
+            course.book.correct(
+                    "kv",
+                    attempt,
+                    Optional.empty(),
+                    Optional.of(66_67),
+                    Optional.of(new Share(100_00, 150_00)),
+                    "Oral.");
         }
         assertEquals("80 100 -", update(LATE, lab));
-        assertEquals("Corrected from 150 to 100 points: Oral.", course.term().marks("kv").get(1).remark());
+        assertEquals(
+                "Corrected from 150 to 100 points: Oral.",
+                course.term().marks("kv").get(1).remark());
+    }
+
+    @Test
+    void anUndeclaredSectionWithholdsOnlyAGradeThatADeadlineCouldChange() throws Exception {
+        String declared = "'sections': {'Tue': {}, 'Thu': {'days': 2}}";
+        sections("Tue and Honors", "Thu and Team 1", "Tue and Team 1");
+        assertEquals("100 100 -", update(declared, ""));
+        assertEquals(List.of(), course.term().problems());
+        assertEquals("? 100 -", update(LATE + ", " + declared, ""));
     }
 }

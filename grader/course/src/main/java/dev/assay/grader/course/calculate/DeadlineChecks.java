@@ -12,6 +12,7 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,12 +45,8 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         Set<String> lectures = lectures();
         Map<String, Map.Entry<String, Evidence>> lastUnclear = new HashMap<>();
         for (Person person : ledger.people()) {
-            names(person).stream()
-                    .filter(name ->
-                            !policy.sections().isEmpty() && !policy.sections().containsKey(name))
-                    .forEach(name -> problems.add(
-                            ProblemType.UNDECLARED_SECTION, "", person.student(), name, Evidence.of(name)));
             List<Mark> marks = byStudent.getOrDefault(person.id(), List.of());
+            checkUndeclared(person, marks);
             List<Doubt> doubts = new ArrayList<>();
             for (Mark mark : marks) {
                 String lab = mark.labId();
@@ -90,6 +87,37 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         // The declaration follows the students, and shares the evidence of the last, so it needs no acceptance.
         lastUnclear.forEach((lab, last) ->
                 problems.add(ProblemType.UNCLEAR_SECTION, lab, last.getKey(), declaration(lectures), last.getValue()));
+    }
+
+    /** An undeclared section could have any deadline. Beside a declared one it can only extend, as the latest applies. */
+    private void checkUndeclared(Person person, List<Mark> marks) {
+        ProblemType type = ProblemType.UNDECLARED_SECTION;
+        Set<String> names = names(person);
+        List<String> undeclared = names.stream()
+                .filter(name ->
+                        !policy.sections().isEmpty() && !policy.sections().containsKey(name))
+                // One acceptance covers all assignments. Version 0.6.0 stored it without one.
+                .filter(name -> Stream.concat(Stream.of(""), marks.stream().map(Mark::labId))
+                        .noneMatch(lab -> problems.isAccepted(type, lab, person.id(), Evidence.of(name))))
+                .toList();
+        if (undeclared.isEmpty() || marks.isEmpty()) {
+            return;
+        }
+        for (int years : List.of(1, -1)) {
+            Map<String, ZonedDateTime> others = policy.due().keySet().stream()
+                    .filter(lab -> !policy.of(person.id()).due().containsKey(lab))
+                    .filter(lab ->
+                            years > 0 || sections.in(lab).candidates(names).isEmpty())
+                    .collect(Collectors.toMap(
+                            lab -> lab, lab -> regular(person, lab).plusYears(years)));
+            Iterator<Optional<Integer>> moved = points(marks, others).iterator();
+            for (Mark mark : marks) {
+                if (!moved.next().equals(mark.points())) {
+                    undeclared.forEach(
+                            name -> problems.add(type, mark.labId(), person.student(), name, Evidence.of(name)));
+                }
+            }
+        }
     }
 
     /** Labs share the free days, so several other deadlines together can change a grade although none does alone. */
