@@ -169,6 +169,13 @@ record ProblemScenarios(FakeCourse course) {
                     roster(ON_TIME);
                     new GradingSettings("", "").record(course.book, "kv", "newer");
                 };
+            case CHANGED_HINTS ->
+                () -> {
+                    GradingSettings.recordVersion(course.book, "kv", "lab", () -> "same tests");
+                    GradingSettings.recordVersion(course.book, "kv", "newer", () -> "same tests");
+                    cause(ProblemType.CHANGED_LAB);
+                    rescore("newer", "graded", "passed", "ada");
+                };
             case OLD_COPY ->
                 () -> {
                     rubric("ada,report,5,x");

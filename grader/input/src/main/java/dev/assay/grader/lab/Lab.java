@@ -173,17 +173,27 @@ public record Lab(
      * @throws InvalidLab if a jar cannot be read
      */
     public String digest() {
+        return digest(true);
+    }
+
+    /** Like {@link #digest()}, but the same for labs that differ only in their hints, and so give the same points. */
+    public String digestWithoutHints() {
+        return digest(false);
+    }
+
+    private String digest(boolean withHints) {
         try {
             MessageDigest digest = Sha256.newDigest();
             update(digest, MANIFEST.getBytes(StandardCharsets.UTF_8));
-            update(digest, stated().json().getBytes(StandardCharsets.UTF_8));
+            byte[] json = stated().json().getBytes(StandardCharsets.UTF_8);
+            update(digest, withHints ? json : Hints.removeFromManifest(json));
             for (Path jar : List.of(contractJar(), publicJar(), hiddenJar(), referenceJar(), librariesJar(), versionsJar())) {
                 if (Files.exists(jar)) {
-                    update(digest, jar);
+                    update(digest, jar, !withHints && (jar.endsWith(PUBLIC) || jar.endsWith(HIDDEN)));
                 }
             }
             if (stated().checkstyle().isPresent()) {
-                update(digest, checkstyleConfigJar());
+                update(digest, checkstyleConfigJar(), false);
                 // Checksums from the jar's directory, because unpacking Checkstyle would slow down every command.
                 try (ZipFile zip = new ZipFile(checkstyleJar().toFile())) {
                     zip.stream().forEach(entry ->
@@ -202,11 +212,11 @@ public record Lab(
         }
     }
 
-    private static void update(MessageDigest digest, Path jar) throws IOException {
+    private static void update(MessageDigest digest, Path jar, boolean removesHints) throws IOException {
         update(digest, jar.getFileName().toString().getBytes(StandardCharsets.UTF_8));
         contents(jar).forEach((name, bytes) -> {
             update(digest, name.getBytes(StandardCharsets.UTF_8));
-            update(digest, bytes);
+            update(digest, removesHints && name.endsWith(".class") ? Hints.removeFromClass(bytes) : bytes);
         });
     }
 

@@ -62,11 +62,12 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                 .flatMap(List::stream)
                 .filter(one -> one.stored().wasRead())
                 .toList();
-        List<String> versions = read.stream()
+        List<String> digests = read.stream()
                 .map(one -> one.grade().key().identity().labDigest())
                 .distinct()
-                .sorted()
                 .toList();
+        List<String> versions =
+                digests.stream().map(this::firstVersion).distinct().sorted().toList();
         if (read.stream().anyMatch(one -> ledger.isOutdated(labId, one))) {
             problems.add(ProblemType.OTHER_SETTINGS, labId, "", "", Released.VALUE.of(""));
         } else if (versions.size() > 1) {
@@ -74,13 +75,16 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                     ProblemType.MIXED_VERSIONS, labId, "", versions.size() + " versions", Released.VALUE.of(versions));
         } else if (versions.size() == 1) {
             ledger.setting(labId, Setting.LAB_DIGEST)
-                    .filter(latest -> !versions.contains(latest))
-                    .ifPresent(latest -> problems.add(
-                            ProblemType.CHANGED_LAB,
-                            labId,
-                            "",
-                            "assay class regrade --lab " + labId,
-                            Released.VALUE.of(latest)));
+                    .filter(latest -> !digests.equals(List.of(latest)))
+                    .ifPresent(latest -> {
+                        String version = firstVersion(latest);
+                        if (versions.contains(version)) {
+                            problems.add(ProblemType.CHANGED_HINTS, labId, "", "", Evidence.of(latest));
+                        } else {
+                            String command = "assay class regrade --lab " + labId;
+                            problems.add(ProblemType.CHANGED_LAB, labId, "", command, Released.VALUE.of(version));
+                        }
+                    });
         }
         if (!policy.due().containsKey(labId) && policy.lateIn(labId).penalty(1) > 0 && !read.isEmpty()) {
             problems.note(ProblemType.NO_DEADLINE, labId, "");
@@ -111,6 +115,10 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                 mark.attempt().filter(_ -> policy.lateIn(labId).needsTimes()).ifPresent(one -> checkTime(mark, one));
             }
         }
+    }
+
+    private String firstVersion(String labDigest) {
+        return ledger.setting(labId, Setting.firstVersion(labDigest)).orElse(labDigest);
     }
 
     void checkMaximum(Mark mark) {
@@ -184,7 +192,8 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
     private boolean isResubmitted(Attempt attempt) {
         return attempt.stored().line() == 0
                 && ledger.submissions(labId).get(attempt.student().id()).stream()
-                        .anyMatch(other -> other.provenance().run().number() > attempt.provenance().run().number());
+                        .anyMatch(other -> other.provenance().run().number()
+                                > attempt.provenance().run().number());
     }
 
     private void adviseWithdrawal(ProblemType type, Mark mark, Attempt submission) {

@@ -320,6 +320,7 @@ public enum ProblemType {
                     + " the student, or if it is nobody's, run `assay class update --accept ID --reason Checked` with this id"),
     ASSUMED_RUBRIC(
             "the rubric is not declared, so Assay assumes this formula; check the proposed items, and paste them into the lab in the course file"),
+    CHANGED_HINTS("hints have changed since grading; `assay class update --regrade` puts them into the feedback"),
     UNTOUCHED_TEMPLATE("no submission, because the repository still has the template's sources"),
     OTHER_BRANCH("work on a branch that is not graded; it counts once it is merged into the default branch"),
     STAFF_PUSH("a push by staff after the deadline does not count"),

@@ -57,6 +57,11 @@ public record Setting(String labId, String name) {
         return "outdated " + labDigest;
     }
 
+    /** The digest of the first recorded version of a lab that differs at most in its hints from the one with this digest. */
+    public static String firstVersion(String digest) {
+        return "first version " + digest;
+    }
+
     /** Set if the file of an action's manual points was imported again without its row. */
     public static String leftOver(Entry award) {
         return "left over " + award.number();

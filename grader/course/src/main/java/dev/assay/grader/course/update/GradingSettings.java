@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -95,6 +96,16 @@ public record GradingSettings(String overrides, String courseKey) {
         book.history().record(labId, Setting.LAB_DIGEST, labDigest);
         book.history().record(labId, OVERRIDES, overrides);
         book.history().record(labId, COURSE_KEY, courseKey);
+    }
+
+    /** Records which earlier version of a lab gives the same points. The second digest is slow, and needed only once. */
+    public static void recordVersion(Gradebook book, String labId, String labDigest, Supplier<String> withoutHints) {
+        if (book.history().setting(labId, Setting.firstVersion(labDigest)).isEmpty()) {
+            String shared = Setting.firstVersion(withoutHints.get());
+            String first = book.history().setting(labId, shared).orElse(labDigest);
+            book.history().record(labId, shared, first);
+            book.history().record(labId, Setting.firstVersion(labDigest), first);
+        }
     }
 
     /** Records whether a lab has goals. If that has changed, all that is stored so far has to be read again. */

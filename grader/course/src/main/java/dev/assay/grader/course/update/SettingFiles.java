@@ -4,6 +4,7 @@ import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.io.Sha256;
+import dev.assay.grader.lab.Hints;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,11 +57,13 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
                 && !book.history().setting(labId, STEPS).orElse("").equals(steps())) {
             changed.add(STEPS);
         }
-        if (changed.contains(LAB_FILES)
-                && book.history()
-                        .setting(labId, LAB_FILES)
-                        .equals(Optional.of(sourceDigest(sources.orElseThrow(), true)))) {
-            changed.remove(LAB_FILES);
+        for (Form earlier : List.of(Form.WITH_HINTS, Form.SYSTEM_DEPENDENT)) {
+            if (changed.contains(LAB_FILES)
+                    && book.history()
+                            .setting(labId, LAB_FILES)
+                            .equals(Optional.of(sourceDigest(sources.orElseThrow(), earlier)))) {
+                changed.remove(LAB_FILES);
+            }
         }
         // The lab was graded before the course file listed it, or by a release that did not record the file.
         if (book.history().setting(labId, OVERRIDES_FILE).isEmpty()
@@ -125,16 +128,21 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
             }
         }
         if (sources.isPresent()) {
-            digests.put(LAB_FILES, sourceDigest(sources.get(), false));
+            digests.put(LAB_FILES, sourceDigest(sources.get(), Form.CURRENT));
         }
         return digests;
     }
 
-    /**
-     * @param isAsReleased whether to include hidden files and use this system's separator and order, as earlier
-     *     releases did
-     */
-    private static String sourceDigest(Path labFolder, boolean isAsReleased) throws IOException {
+    /** The forms of a digest of a lab's sources. Earlier releases have stored the last two. */
+    private enum Form {
+        CURRENT,
+        WITH_HINTS,
+        /** Also includes hidden files, and uses this system's separator and order. */
+        SYSTEM_DEPENDENT
+    }
+
+    private static String sourceDigest(Path labFolder, Form form) throws IOException {
+        boolean isAsReleased = form == Form.SYSTEM_DEPENDENT;
         Function<Path, String> name = file -> labFolder
                 .relativize(file)
                 .toString()
@@ -150,7 +158,10 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
                                 isAsReleased || !HIDDEN.matcher(name.apply(one)).find())
                         .sorted(isAsReleased ? Comparator.naturalOrder() : Comparator.comparing(name))
                         .toList()) {
-                    all.append(name.apply(file)).append(Sha256.hex(Files.readAllBytes(file)));
+                    byte[] bytes = Files.readAllBytes(file);
+                    boolean removesHints = form == Form.CURRENT && part.endsWith("lab.json");
+                    all.append(name.apply(file))
+                            .append(Sha256.hex(removesHints ? Hints.removeFromManifest(bytes) : bytes));
                 }
             }
         }

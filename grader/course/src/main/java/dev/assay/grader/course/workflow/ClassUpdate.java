@@ -205,7 +205,8 @@ public record ClassUpdate(
     private boolean regrade(Assignment assignment, UpdateReport report, Gradebook grades) throws InterruptedException {
         String labId = assignment.name();
         Lab lab = assignment.lab();
-        Set<ProblemType> outdated = Set.of(ProblemType.CHANGED_LAB, ProblemType.MIXED_VERSIONS);
+        Set<ProblemType> outdated =
+                Set.of(ProblemType.CHANGED_LAB, ProblemType.MIXED_VERSIONS, ProblemType.CHANGED_HINTS);
         if (!request.regrades()
                 || report.term().problems().stream()
                         .noneMatch(one -> one.labId().equals(labId) && outdated.contains(one.type()))) {
@@ -235,7 +236,9 @@ public record ClassUpdate(
         String labId = assignment.name();
         Lab lab = assignment.lab();
         GradingSettings.recordGoals(grades, labId, !lab.manifest().goals().isEmpty());
-        GradingSettings.of(lab).record(grades, labId, grader.identity(lab).labDigest());
+        String digest = grader.identity(lab).labDigest();
+        GradingSettings.recordVersion(grades, labId, digest, lab::digestWithoutHints);
+        GradingSettings.of(lab).record(grades, labId, digest);
         if (course.flatMap(file -> file.lab(labId)).isPresent()) {
             Optional<Path> pack = program.packOf(lab.manifest().id()).flatMap(LabPack::sources);
             new CourseFolder(course.get(), grades, say)
