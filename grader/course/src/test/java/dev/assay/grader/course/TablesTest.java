@@ -8,6 +8,7 @@ import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.WorkbookTest;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,6 +89,9 @@ class TablesTest {
             student,a;Points possible,15;min,1;ada,2           | min ada
             student,a;ada,1;Mean,1;Min,1;Max,1                 | ada
             name,id,a;Max,,15;Ada,1,1;Sum,2,1                  | Ada Sum
+            name,id;Ada,501;Bo,502;Total,1003;Average,501.5    | Ada Bo
+            name,id;Ada,ada;Bo,bo;Total students,2             | Ada Bo
+            id,name;ada,Ada;bo,Bo;Total,2 students             | ada bo
             team,student;Average,ada;Total,2001                | Average Total
             """)
     void onlySummaryRowsAreLeftOut(String rows, String kept) throws Exception {
@@ -207,5 +211,23 @@ class TablesTest {
         course.write("board/KV_lab_anna_berg_%s_2026-10-09-20-15-33.txt".formatted(word), receipt + "\r\n");
         course.grade("board");
         assertEquals("{anna_berg=100, jan_berg=50}", course.grades());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.001E+03", "1,001E+03", "1E+03", "1001.0", "1,001", "1.001", "1 001"})
+    void aMangledIdIsReportedAndBecomesNoStudent(String id) throws Exception {
+        course.importList("list.csv", "student;email\n1001;a@example.org\n");
+        course.importList("list.csv", "student;email\n%s;a@example.org\n1e234;b@example.org\n".formatted(id));
+        assertTrue(course.remarks.toString().contains("row 2 has the id " + id), course.remarks::toString);
+        course.project("work", 100);
+        course.write("times.csv", "student;path\n1e234;work\n%s;work\n".formatted(id));
+        course.grade("times.csv");
+        assertEquals("{1001=-, 1e234=100}", course.grades());
+    }
+
+    @Test
+    void theHeadingRowsOfACanvasGradebookAreNotReported() throws Exception {
+        course.importList("list.csv", "Student,ID,SIS User ID,Score\n Points Possible,,,(read only)\nAda,501,ada,\n");
+        assertEquals(List.of(), course.remarks);
     }
 }

@@ -102,7 +102,7 @@ public final class ClassListFile {
         DoubtfulRows doubts = new DoubtfulRows(list.table, say);
         int titled = list.table.column("section", "sections", "section name");
         int section = titled < 0 && groupsAreSections ? list.table.column("groups", "gruppen") : titled;
-        List<Fact> facts = list.facts(isGroups, section, list.olderKeys(isListed), doubts, say);
+        List<Fact> facts = list.facts(isGroups, section, isListed, doubts, say);
         if (source.role() == Source.Role.COMMAND && doubts.firstError().isPresent()) {
             throw new UnusableDataException(doubts.firstError().get());
         }
@@ -148,11 +148,10 @@ public final class ClassListFile {
     }
 
     private List<Fact> facts(
-            boolean isGroups,
-            int section,
-            Function<CsvRow, Optional<String>> olderKeys,
-            DoubtfulRows doubts,
-            Consumer<String> say) {
+            boolean isGroups, int section, Predicate<String> isListed, DoubtfulRows doubts, Consumer<String> say)
+            throws UnusableDataException {
+        Function<CsvRow, Optional<String>> olderKeys = olderKeys(isListed);
+        List<String> mangled = new ArrayList<>();
         List<Fact> facts = new ArrayList<>();
         Map<String, Student> seen = new HashMap<>();
         int role = table.column("role", "roles", "rolle", "rollen");
@@ -172,7 +171,10 @@ public final class ClassListFile {
                     .distinct()
                     .toList();
             String fullName = fullName(row);
+            // A Canvas gradebook has rows such as "Points Possible" above its students.
+            boolean isHeading = canvas >= 0 && canvas == table.column("id") && seen.isEmpty();
             if (identifiers.isEmpty()
+                    && !isHeading
                     && (!fullName.isEmpty()
                             || DelimitedTable.formulaError(row, ids).isPresent())) {
                 unidentified.add(row.number());
@@ -181,6 +183,20 @@ public final class ClassListFile {
                 continue;
             }
             String key = identifiers.getFirst();
+            List<String> usable = new ArrayList<>();
+            for (String id : identifiers) {
+                DelimitedTable.mangledId(Identifier.parse(id).value(), isListed)
+                        .ifPresentOrElse(
+                                why -> mangled.add("%s: row %d %s".formatted(table.place(), row.number(), why)),
+                                () -> usable.add(id));
+            }
+            if (!usable.contains(key)) {
+                // Without the row, a member would lose the group's work unnoticed.
+                if (isGroups) {
+                    throw new UnusableDataException(mangled.getLast());
+                }
+                continue;
+            }
             Student student = new Student(key, fullName.isEmpty() ? key : fullName, DelimitedTable.cell(row, email));
             Student earlier = seen.putIfAbsent(key, student);
             if (earlier != null && !earlier.equals(student)) {
@@ -192,7 +208,7 @@ public final class ClassListFile {
                 continue;
             }
             facts.addAll(Fact.of(student));
-            identifiers.stream()
+            usable.stream()
                     .skip(1)
                     .filter(alias -> !alias.equals(student.email()))
                     .forEach(alias -> facts.add(new Fact(key, Fact.Kind.ALIAS, alias)));
@@ -208,6 +224,10 @@ public final class ClassListFile {
                 facts.add(new Fact(key, Fact.Kind.TEAM_PLACE, Long.toString(row.number())));
             }
         }
+        if (facts.isEmpty() && !mangled.isEmpty()) {
+            throw new UnusableDataException(mangled.getFirst());
+        }
+        mangled.forEach(say);
         if (!unidentified.isEmpty()) {
             say.accept("%s: skipped the rows %s, which have no id or email address"
                     .formatted(table.place(), unidentified));

@@ -193,6 +193,11 @@ public final class Roster {
                 }
                 continue;
             }
+            Optional<String> mangled = DelimitedTable.mangledId(student, key -> options.known().owner(key).isPresent());
+            if (mangled.isPresent()) {
+                doubts.reject(above, row, mangled.get());
+                continue;
+            }
             above = student;
             String called = !DelimitedTable.cell(row, name).isEmpty() ? DelimitedTable.cell(row, name)
                     : (DelimitedTable.cell(row, first) + " " + DelimitedTable.cell(row, last)).strip();

@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -49,11 +50,17 @@ public record DelimitedTable(String place, List<CsvRow> rows, Text text, List<De
     private static final Pattern FORMULA_ERROR =
             Pattern.compile("#(?:NULL|DIV/0|VALUE|REF|NUM|SPILL|CALC)!|#NAME\\?|#\\S+ \\(formula .*\\)");
     private static final Pattern SUMMARY = Pattern.compile("(?i)(?:(?:grand |sub|class )?(?:totals?|average|mean|median)"
+            + "|(?:total|(?:total )?number of) (?:students|participants)|anzahl|insgesamt"
             + "|sum|summe|gesamt|durchschnitt|mittelwert|avg|highest|lowest|count|minimum|out of|(?:std|standard)\\.? ?dev(?:iation)?"
             + "|maximum|(?:max(?:imum)?\\.?|total|possible|available|average) (?:points|marks|score|possible)"
             + "|(?:points|marks) (?:possible|available)|possible)(?:[ :]\\P{L}*)?");
     /** Max and Min are also people's names. */
     private static final Pattern SUMMARY_OR_NAME = Pattern.compile("(?i)(?:max|min)[.:]?");
+    private static final Pattern HEAD_COUNT = Pattern.compile("(?i)\\d+ (?:students|participants)");
+    private static final Pattern FORMATTED_NUMBER = Pattern.compile(
+            "(?i)\\d(?:[.,]\\d+e\\+?|e\\+)\\d+|\\d+[.,]00?|\\d{1,3}(?:,\\d{3})+(?:\\.00?)?|\\d{1,3}(?:[. ']\\d{3})+,00?");
+    /** Some institutions write their ids like this. */
+    private static final Pattern GROUPED_DIGITS = Pattern.compile("\\d{1,3}(?:[. '\\u2019]\\d{3})+");
     private static final Pattern SIGNS = Pattern.compile("[^\\p{L}\\p{N}]");
     private static final Pattern LETTER = Pattern.compile("\\p{L}");
     private static final int LOOKED_AT_ROWS = 50;
@@ -259,9 +266,11 @@ public record DelimitedTable(String place, List<CsvRow> rows, Text text, List<De
             CsvRow row = rows.get(i);
             List<String> words = row.values().stream().map(String::strip)
                     .filter(cell -> LETTER.matcher(cell).find() && !FORMULA_ERROR.matcher(cell).matches())
+                    .filter(HEAD_COUNT.asMatchPredicate().negate())
                     .limit(2).toList();
             String label = words.size() == 1 ? words.getFirst() : "";
-            boolean isSummary = (row.text(id).isEmpty() || row.text(id).equals(label))
+            boolean isSummary = (row.text(id).isEmpty() || row.text(id).equals(label)
+                            || (SUMMARY.matcher(label).matches() && isAggregate(i, id, labels.keySet())))
                     && (SUMMARY.matcher(label).matches() || (SUMMARY_OR_NAME.matcher(label).matches()
                             && (isInFooter || (id >= 0 && row.text(id).isEmpty()
                                     && row.values().stream().anyMatch(cell -> LocalNumber.read(cell).isPresent())))));
@@ -271,6 +280,30 @@ public record DelimitedTable(String place, List<CsvRow> rows, Text text, List<De
             }
         }
         return labels;
+    }
+
+    /** Whether a cell is the count, sum or mean of the cells above it. A totals row adds up numeric ids too. */
+    private boolean isAggregate(int index, int column, Set<Long> summaries) {
+        List<String> above = rows.subList(1, index).stream().filter(row -> !summaries.contains(row.number()))
+                .map(row -> cell(row, column)).filter(cell -> !cell.isEmpty()).toList();
+        double sum = above.stream().filter(cell -> cell.matches("\\d+")).mapToDouble(Double::parseDouble).sum();
+        String text = cell(rows.get(index), column);
+        return HEAD_COUNT.matcher(text).matches() || (text.matches("\\d+(?:[.,]\\d+)?")
+                && DoubleStream.of(above.size(), sum, sum / above.size())
+                        .anyMatch(value -> Math.abs(value - Double.parseDouble(text.replace(',', '.'))) < 1));
+    }
+
+    /**
+     * Reports an id that a spreadsheet has formatted as a number, such as 1.001E+03. It may have lost digits.
+     *
+     * @param isKnown whether a student already has an id
+     * @return a message that continues "row 5 ..."; empty if the id can be used
+     */
+    public static Optional<String> mangledId(String id, Predicate<String> isKnown) {
+        boolean isNumber = FORMATTED_NUMBER.matcher(id).matches()
+                || (GROUPED_DIGITS.matcher(id).matches() && isKnown.test(letters(id)));
+        return Optional.of(id).filter(_ -> isNumber && !isKnown.test(id))
+                .map("has the id %s, which a spreadsheet has formatted as a number; restore it, and format the column as text"::formatted);
     }
 
     private static String clean(String cell) {
