@@ -32,7 +32,6 @@ import java.util.stream.Stream;
 
 /** Calculates one student's final grade in one lab, and records each step. */
 public final class Calculation {
-    private static final int PERCENT = 100;
     private static final int MAX_REASON_CHARS = 300;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
