@@ -144,7 +144,7 @@ final class MutantCheck {
                 .collect(Collectors.toSet());
         List<String> stale = stated.lines().stream().filter(line -> !current.contains(line)).toList();
         if (!stale.isEmpty()) {
-            findings.problems.add(
+            findings.warnings.add(
                     "%s: these mutants are now caught by a test or no longer exist; remove them from the file\n%s"
                             .formatted(stated.place(), String.join("\n", stale)));
         }

@@ -61,13 +61,6 @@ public record VerifyReport(
                 Stream.concat(advice.stream(), moreAdvice.stream()).toList(), warnings, situations);
     }
 
-    /** The same report with one more warning. */
-    public VerifyReport withWarning(String warning) {
-        return new VerifyReport(
-                labId, labTitle, results, matrix, mutants, uncaught, problems, troubles, wallMillis, stress, advice,
-                Stream.concat(warnings.stream(), Stream.of(warning)).toList(), situations);
-    }
-
     /** Copies the lists. */
     public VerifyReport {
         results = List.copyOf(results);

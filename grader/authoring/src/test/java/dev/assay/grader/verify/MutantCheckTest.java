@@ -141,7 +141,7 @@ class MutantCheckTest {
     }
 
     @Test
-    void lines_that_are_out_of_date_or_say_no_reason_are_a_problem() throws IOException {
+    void a_line_without_a_reason_is_a_problem_and_an_outdated_one_only_a_warning() throws IOException {
         state(UNSEEN
                 + "tiny/Solution.java: return 2 * number; | 2 -> 3\ntiny/Gone.java: x++; | left out\n");
         check();
@@ -151,13 +151,16 @@ class MutantCheckTest {
                         solutions/tiny/mutants.txt: these mutants have no reason; add an indented line below them that \
                         explains why they are equivalent to the reference solution
                         tiny/Solution.java: return 2 * number; | 2 -> 3
-                        tiny/Gone.java: x++; | left out""",
+                        tiny/Gone.java: x++; | left out"""),
+                findings.problems);
+        assertEquals(
+                List.of(
                         """
                         solutions/tiny/mutants.txt: these mutants are now caught by a test or no longer exist; \
                         remove them from the file
                         tiny/Solution.java: return 2 * number; | 2 -> 3
                         tiny/Gone.java: x++; | left out"""),
-                findings.problems);
+                findings.warnings);
     }
 
     @Test

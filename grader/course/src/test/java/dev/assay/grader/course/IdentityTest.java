@@ -191,7 +191,6 @@ class IdentityTest {
                 ledger.attempts(FakeCourse.LAB),
                 course.term().marks(),
                 Optional.empty(),
-                Optional.empty(),
                 false);
 
         assertEquals(

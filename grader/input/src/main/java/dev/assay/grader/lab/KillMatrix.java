@@ -4,12 +4,10 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Which tests catch which flawed solutions.
@@ -51,30 +49,6 @@ public record KillMatrix(List<String> tests, Map<String, Set<String>> killers) {
      */
     public static Path file(Path checkout, String labId) {
         return checkout.resolve("solutions").resolve(labId).resolve("matrix.txt");
-    }
-
-    /**
-     * Reads a table that {@link #text} has written.
-     *
-     * @return the matrix; empty if it is none
-     */
-    public static Optional<KillMatrix> read(String text) {
-        List<String> lines = text.lines().toList();
-        if (lines.isEmpty() || !lines.getFirst().endsWith(LAST_COLUMN)) {
-            return Optional.empty();
-        }
-        List<String> tests = List.of(lines.getFirst().replace(LAST_COLUMN, "").strip().split("\\s+"));
-        Map<String, Set<String>> killers = new TreeMap<>();
-        for (String line : lines.subList(1, lines.size())) {
-            String[] cells = line.strip().split("\\s+");
-            if (cells.length == tests.size() + 2 && !cells[0].equals("caught")) {
-                killers.put(cells[0], IntStream.range(0, tests.size())
-                        .filter(i -> cells[i + 1].equals("x"))
-                        .mapToObj(tests::get)
-                        .collect(Collectors.toSet()));
-            }
-        }
-        return Optional.of(new KillMatrix(tests, killers));
     }
 
     /** A table: a row for each flawed solution, a column for each test, and sums. */

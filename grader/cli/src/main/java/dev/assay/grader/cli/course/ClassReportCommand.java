@@ -2,7 +2,6 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.model.Attempt;
@@ -10,13 +9,10 @@ import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.write.ClassReport;
 import dev.assay.grader.course.write.CoursePage;
-import dev.assay.grader.lab.KillMatrix;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -80,15 +76,7 @@ final class ClassReportCommand extends LabCommand {
         List<Attempt> attempts = grades.ledger().attempts(labId);
         String title = attempts.isEmpty() ? labId : attempts.getFirst().score().labTitle()
                 + (grades.ledger().labOf(labId).equals(labId) ? "" : " (" + labId + ")");
-        return new ClassReport(title, attempts, all, matrix(grades.ledger().labOf(labId)), grades.similarity(labId), isAnonymous)
+        return new ClassReport(title, attempts, all, grades.similarity(labId), isAnonymous)
                 .html(grades.ledger().latestByGroup(labId));
-    }
-
-    /** Where somebody has written down which test catches which known mistake. */
-    private Optional<KillMatrix> matrix(String id) throws IOException {
-        Optional<Path> table = LabPacks.asBuilt(spec).sources(id).map(checkout -> KillMatrix.file(checkout, id));
-        return table.isPresent() && Files.isRegularFile(table.get())
-                ? KillMatrix.read(Files.readString(table.get()))
-                : Optional.empty();
     }
 }

@@ -10,7 +10,6 @@ import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
-import dev.assay.grader.lab.KillMatrix;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.html.HtmlReport;
 import java.io.IOException;
@@ -35,14 +34,10 @@ import java.util.stream.Stream;
 
 /**
  * How a class has done in a lab, as one HTML page that needs nothing else: the spread of scores, what each test has
- * cost, which mistakes were made together, and which known flawed solution somebody's failures look like. For
- * instructors.
+ * cost, and which mistakes were made together. For instructors.
  */
 public final class ClassReport {
     private static final int BINS = 10;
-    private static final int MIN_SHARE_TO_COMPARE = 5;
-    private static final int MIN_OVERLAP_PERCENT = 80;
-    private static final int MAX_CANDIDATES = 3;
     private static final int MOST_CLUSTERS = 12;
     private static final int DEAREST = 5;
     private static final int MOST_WAYS = 3;
@@ -55,7 +50,6 @@ public final class ClassReport {
     private final String title;
     private final Map<String, Attempt> latest = new TreeMap<>();
     private final List<Mark> marks;
-    private final Optional<KillMatrix> matrix;
     private final Optional<Similarity> similarity;
     private final boolean isAnonymous;
     private final Map<String, String> names = new HashMap<>();
@@ -64,7 +58,6 @@ public final class ClassReport {
      * @param title the lab's name for people
      * @param attempts what was handed in; of several by one student the last one is looked at
      * @param marks the marks of everybody who takes the course
-     * @param matrix which of the lab's tests catch which known mistakes; empty if nobody has written that down
      * @param similarity which submissions look alike; empty if nobody has compared them
      * @param isAnonymous whether numbers stand in place of names
      */
@@ -72,12 +65,10 @@ public final class ClassReport {
             String title,
             List<Attempt> attempts,
             List<Mark> marks,
-            Optional<KillMatrix> matrix,
             Optional<Similarity> similarity,
             boolean isAnonymous) {
         this.title = title;
         this.marks = List.copyOf(marks);
-        this.matrix = matrix;
         this.similarity = similarity;
         this.isAnonymous = isAnonymous;
         attempts.forEach(attempt -> latest.put(attempt.student().id(), attempt));
@@ -355,9 +346,7 @@ public final class ClassReport {
                                         .flatMap(test -> test.message().map(Finished::withoutCalls).stream())
                                         .findFirst()
                                         .map(message -> PrintableText.line(Wording.firstLine(message), MOST_CHARS))
-                                        .orElse(""),
-                        "like", group.getValue().stream().map(this::resemblance)
-                                .reduce((one, other) -> one.equals(other) ? one : "").orElseThrow()))
+                                        .orElse("")))
                 .toList();
     }
 
@@ -367,37 +356,6 @@ public final class ClassReport {
 
     private String namesOf(List<String> studentIds) {
         return studentIds.stream().map(id -> names.getOrDefault(id, "?")).collect(Collectors.joining(", "));
-    }
-
-    /**
-     * The buggy solutions that fail nearly the same tests (Jaccard index), among the tests that were assigned and reached
-     * written code. Empty if the failures fit none, or too many to tell them apart.
-     */
-    private String resemblance(Attempt attempt) {
-        List<StoredScore.Test> judged =
-                attempt.score().tests().stream().filter(test -> test.max() > 0 && !test.isNotStarted()).toList();
-        // A submission that fails nearly everything overlaps with any severe mistake.
-        if (attempt.score().score() < judged.stream().mapToInt(StoredScore.Test::max).sum() / MIN_SHARE_TO_COMPARE) {
-            return "";
-        }
-        Set<String> failed = judged.stream()
-                .filter(test -> !test.status().equals("passed"))
-                .map(StoredScore.Test::id)
-                .collect(Collectors.toSet());
-        TreeMap<Long, List<String>> byPercent = new TreeMap<>();
-        matrix.ifPresent(table -> table.killers().forEach((name, killers) -> {
-            Set<String> expected = judged.stream().map(StoredScore.Test::id).filter(killers::contains).collect(Collectors.toSet());
-            byPercent.computeIfAbsent(Math.round(100 * similarity(failed, expected)), _ -> new ArrayList<>()).add(name);
-        }));
-        return Optional.ofNullable(byPercent.lastEntry())
-                .filter(best -> best.getKey() >= MIN_OVERLAP_PERCENT && best.getValue().size() <= MAX_CANDIDATES)
-                .map(best -> "%s (%d %%)".formatted(String.join(" or ", best.getValue()), best.getKey()))
-                .orElse("");
-    }
-
-    private static double similarity(Set<String> a, Set<String> b) {
-        long common = a.stream().filter(b::contains).count();
-        return common == 0 ? 0 : (double) common / (a.size() + b.size() - common);
     }
 
     private List<Map<String, Object>> dearest() {

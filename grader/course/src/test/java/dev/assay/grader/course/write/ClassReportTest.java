@@ -15,11 +15,9 @@ import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
-import dev.assay.grader.lab.KillMatrix;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -57,22 +55,20 @@ class ClassReportTest {
                                 .map(one -> one.score().score()).findFirst(),
                         0, Optional.empty(), 0, 0, false, Optional.empty(), Fixtures.NO_BASIS))
                 .toList();
-        KillMatrix matrix = new KillMatrix(
-                List.of("A1", "A2", "B1"), Map.of("VotesTwice", Set.of("A1", "B1"), "Sleeps", Set.of("A1")));
         Similarity similarity = new Similarity(
                 List.of(new Similarity.Pair("ann", "bob", 87)), List.of(List.of("ann", "bob")), List.of("h"),
                 new Similarity.Known(0, 1, List.of(new Similarity.Match("bob", "2025/yuri", false, 93))));
-        return new ClassReport("Raft", attempts, marks, Optional.of(matrix), Optional.of(similarity), isAnonymous)
+        return new ClassReport("Raft", attempts, marks, Optional.of(similarity), isAnonymous)
                 .html(attempts);
     }
 
     @Test
-    @DisplayName("groups equal failures, and names the known mistake that they look like")
+    @DisplayName("groups equal failures")
     void clusters() {
         String page = page(false);
         assertTrue(page.contains("A1 (MA1), B1 (MB1)"), page);
         assertTrue(page.contains("ann, bob"), page);
-        assertTrue(page.contains("VotesTwice (100 %)"), page);
+        assertFalse(page.contains("known bug"), page);
         assertTrue(page.contains("<li>zoe</li>"), "who has handed in nothing");
         assertEquals(page, page(false));
     }
@@ -86,7 +82,7 @@ class ClassReportTest {
                         Optional.empty(), List.of(), List.of(), true, Optional.empty(), Optional.empty()),
                         List.of(), Optional.empty(), false, false)));
         String page =
-                new ClassReport("Raft", List.of(), marks, Optional.empty(), Optional.empty(), false).html(List.of());
+                new ClassReport("Raft", List.of(), marks, Optional.empty(), false).html(List.of());
         assertTrue(page.contains("<h2>Not graded yet</h2>\n<p>zoe</p>"), page);
         assertTrue(page.contains("No submission is missing."), page);
         assertTrue(!page(false).contains("Not graded yet"));
@@ -135,10 +131,10 @@ class ClassReportTest {
                         attempt.student(), "raft", Optional.of(attempt.points()), attempt.points(), Optional.empty(), 0,
                         0, false, Optional.of(attempt), Fixtures.NO_BASIS))
                 .toList();
-        String page = new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.empty(), false).html(attempts);
+        String page = new ClassReport("Raft", attempts, marks, Optional.empty(), false).html(attempts);
         assertTrue(page.contains("<li>2 students, 60 points: Ann Lee (4711), bob</li>"), page);
         assertTrue(page.contains("<li>Ann Lee (4711): A1 corrected from 0 to 10 points: Bob&#39;s idea</li>"), page);
-        String anonymous = new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.empty(), true).html(attempts);
+        String anonymous = new ClassReport("Raft", attempts, marks, Optional.empty(), true).html(attempts);
         assertFalse(anonymous.contains("4711") || anonymous.contains("Bob"), anonymous);
     }
 
@@ -178,7 +174,7 @@ class ClassReportTest {
                         Fixtures.NO_BASIS))
                 .toList();
         Similarity similarity = new Similarity(List.of(), List.of(), List.of());
-        String page = new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.of(similarity), true).html(attempts);
+        String page = new ClassReport("Raft", attempts, marks, Optional.of(similarity), true).html(attempts);
         assertTrue(page.contains("<td class=\"number\" data-label=\"students\">1</td><td data-label=\"names\">student 2</td>"), page);
         assertFalse(page.contains("Not compared (too small"), page);
     }
@@ -201,18 +197,10 @@ class ClassReportTest {
                 false,
                 Optional.empty(),
                 Fixtures.NO_BASIS));
-        assertTrue(new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.empty(), false)
+        assertTrue(new ClassReport("Raft", attempts, marks, Optional.empty(), false)
                 .html(attempts).contains("<li>ann: ann-lee/A.java:3: cannot find symbol</li>"));
-        assertFalse(new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.empty(), true)
+        assertFalse(new ClassReport("Raft", attempts, marks, Optional.empty(), true)
                 .html(attempts).contains("ann-lee"));
-    }
-
-    @Test
-    @DisplayName("reads the table that shows which test catches which mistake")
-    void matrix() {
-        KillMatrix matrix = new KillMatrix(List.of("A1", "B1"), Map.of("One", Set.of("B1"), "Two", Set.of("A1", "B1")));
-        assertEquals(Optional.of(matrix), KillMatrix.read(matrix.text()));
-        assertEquals(Optional.empty(), KillMatrix.read("no table"));
     }
 
     @Test
@@ -221,26 +209,18 @@ class ClassReportTest {
         StoredScore score = new StoredScore("Raft", true, 0, 9_000, List.of(), Optional.empty(), false);
         List<Attempt> attempts = List.of(Fixtures.attempt(
                 Student.of("ann"), Optional.empty(), "0", score, new StoredGrade.Cost(2_000, 2_000_000_000), Map.of()));
-        assertFalse(new ClassReport("Raft", attempts, List.of(), Optional.empty(), Optional.empty(), false)
+        assertFalse(new ClassReport("Raft", attempts, List.of(), Optional.empty(), false)
                 .html(attempts).contains("million instructions"));
         assertTrue(page(false).contains("million instructions"));
     }
 
-    private static String pageOf(Map<String, Set<String>> bugs, String... failed) {
-        List<Attempt> attempts = List.of(attempt(Student.of("ann"), failed));
-        KillMatrix matrix = new KillMatrix(List.of("A1", "A2", "B1", "C1"), bugs);
-        return new ClassReport("Raft", attempts, List.of(), Optional.of(matrix), Optional.empty(), false).html(attempts);
-    }
-
     @Test
-    @DisplayName("names a known bug only if it fits the failures in written and assigned code")
-    void knownBugs() {
-        String unwritten = pageOf(Map.of("Sleeps", Set.of("B1")), "B1", "B1 unwritten");
-        assertTrue(unwritten.contains("<h2>Not started</h2>"), unwritten);
-        assertFalse(unwritten.contains("Sleeps") || unwritten.contains("MB1"), unwritten);
-        assertFalse(pageOf(Map.of("Sleeps", Set.of("A1", "A2")), "A1").contains("Sleeps"));
-        assertTrue(pageOf(Map.of("Sleeps", Set.of("A1", "C1"), "Waits", Set.of("A1")), "A1", "B1", "B1 unwritten")
-                .contains("Sleeps or Waits (100 %)"));
+    @DisplayName("lists unwritten code apart from failures")
+    void unwrittenCode() {
+        List<Attempt> attempts = List.of(attempt(Student.of("ann"), "B1", "B1 unwritten"));
+        String page = new ClassReport("Raft", attempts, List.of(), Optional.empty(), false).html(attempts);
+        assertTrue(page.contains("<h2>Not started</h2>"), page);
+        assertFalse(page.contains("MB1"), page);
     }
 
     @Test

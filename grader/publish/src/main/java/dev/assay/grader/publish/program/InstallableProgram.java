@@ -104,10 +104,6 @@ public final class InstallableProgram {
         }
         String skeleton = "skeletons/%s/src/main/java".formatted(id);
         bundle.addAll(SHARE + skeleton + "/", project.resolve(skeleton));
-        String matrix = "solutions/%s/matrix.txt".formatted(id);
-        if (Files.exists(project.resolve(matrix))) {
-            bundle.add(SHARE + matrix, Files.readAllBytes(project.resolve(matrix)));
-        }
     }
 
     private static String resource(String name) throws IOException {
