@@ -31,7 +31,7 @@ final class Metered {
 
     /** The copies of this machine, in the folder for temporary files. */
     static Library library() throws IOException {
-        return Library.in(Path.of(System.getProperty("java.io.tmpdir"), "assay-bench-library"), runtime(), text -> {});
+        return Library.in(Path.of(System.getProperty("java.io.tmpdir"), "assay-bench-library"), runtime(), false, text -> {});
     }
 
     static Path runtime() {

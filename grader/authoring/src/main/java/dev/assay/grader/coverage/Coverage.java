@@ -27,7 +27,6 @@ public final class Coverage {
     private final Function<ExaminationRequest, ExaminationResult> examine;
     private final ProgramBlocks blocks;
     private final Map<String, PassedTest> passed = new HashMap<>();
-    private final Map<String, Outcome> notPassed = new HashMap<>();
 
     private record PassedTest(Outcome outcome, BitSet reached, long wallMillis) {}
 
@@ -75,27 +74,10 @@ public final class Coverage {
             Outcome outcome = run.outcomes().getFirst();
             BitSet reached = new BitSet();
             BLOCK.matcher(run.printed()).results().forEach(block -> reached.set(Integer.parseInt(block.group(1))));
-            if (!outcome.hasPassed()) {
-                notPassed.put(outcome.testId(), outcome);
-            } else if (run.printedDroppedChars() == 0 && !reached.isEmpty()) {
+            if (outcome.hasPassed() && run.printedDroppedChars() == 0 && !reached.isEmpty()) {
                 passed.put(outcome.testId(), new PassedTest(outcome, reached, run.facts().wallMillis()));
             }
         }
-    }
-
-    /** The outcome of a test that has failed here, or run out of fuel; empty for all others. */
-    public Optional<Outcome> failure(String testId) {
-        return Optional.ofNullable(notPassed.get(testId));
-    }
-
-    /**
-     * The lines of a source file that a test runs, counted from 1.
-     *
-     * @param fileName the name of the file, without folders; files of the same name count as one
-     * @return empty if that is not known: the test has not passed, or the program prints more than is kept
-     */
-    public Optional<BitSet> lines(String testId, String fileName) {
-        return Optional.ofNullable(passed.get(testId)).map(test -> blocks.lines(test.reached(), fileName));
     }
 
     /** How long a test took here, in milliseconds, at least 1. It differs from run to run: good for an order only. */

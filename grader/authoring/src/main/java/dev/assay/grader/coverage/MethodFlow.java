@@ -13,7 +13,6 @@ import java.lang.classfile.instruction.IncrementInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
-import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.LoadInstruction;
 import java.lang.classfile.instruction.LookupSwitchInstruction;
 import java.lang.classfile.instruction.NewMultiArrayInstruction;
@@ -39,8 +38,6 @@ import java.util.stream.Stream;
 final class MethodFlow {
     private final List<Vertex> vertices = new ArrayList<>();
     private final BitSet blockStarts = new BitSet();
-    /** For each instruction its line in the source, from 1; 0 where the class file does not say. */
-    private final List<Integer> lines = new ArrayList<>();
 
     /**
      * @param meaning equal for instructions that do the same and have the same kinds of handlers, in whatever class file
@@ -53,13 +50,9 @@ final class MethodFlow {
     MethodFlow(CodeModel code) {
         List<Instruction> instructions = new ArrayList<>();
         Map<Label, Integer> at = new HashMap<>();
-        int line = 0;
         for (CodeElement element : code) {
             if (element instanceof Instruction instruction) {
                 instructions.add(instruction);
-                lines.add(line);
-            } else if (element instanceof LineNumber number) {
-                line = number.line();
             } else if (element instanceof LabelTarget target) {
                 at.put(target.label(), instructions.size());
             }
@@ -93,17 +86,6 @@ final class MethodFlow {
 
     boolean startsBlock(int index) {
         return blockStarts.get(index);
-    }
-
-    /** The source lines of some blocks, which are known by the indexes of their first instructions. */
-    BitSet lines(BitSet blocks) {
-        BitSet found = new BitSet();
-        for (int index = 0; index < size(); index++) {
-            if (blocks.get(blockStarts.previousSetBit(index))) {
-                found.set(lines.get(index));
-            }
-        }
-        return found;
     }
 
     /**

@@ -39,8 +39,6 @@ final class ProgramBlocks {
     /** In a JUnit lab, the tests and resources that travel with the program; otherwise empty. */
     private final SortedMap<String, byte[]> tests;
     private final Map<String, Map<String, NumberedMethod>> methods = new HashMap<>();
-    /** By the name of a class that of its source file, without folders; empty where the class file does not say. */
-    private final Map<String, String> sourceFiles = new HashMap<>();
 
     /** A block's number is {@code first} plus the index of its first instruction. */
     private record NumberedMethod(int first, MethodFlow flow) {}
@@ -53,9 +51,6 @@ final class ProgramBlocks {
         for (Map.Entry<String, byte[]> type : classes.entrySet()) {
             Map<String, NumberedMethod> numbered = new HashMap<>();
             ClassModel model = ClassFile.of().parse(type.getValue());
-            sourceFiles.put(type.getKey(), model.findAttribute(Attributes.sourceFile())
-                    .map(source -> source.sourceFile().stringValue())
-                    .orElse(""));
             for (Map.Entry<String, CodeModel> code : code(model).entrySet()) {
                 MethodFlow flow = new MethodFlow(code.getValue());
                 numbered.put(code.getKey(), new NumberedMethod(first, flow));
@@ -63,18 +58,6 @@ final class ProgramBlocks {
             }
             methods.put(type.getKey(), numbered);
         }
-    }
-
-    /** The lines of some blocks that stand in source files of this name, without folders. */
-    BitSet lines(BitSet blocks, String fileName) {
-        BitSet lines = new BitSet();
-        methods.forEach((name, ofClass) -> {
-            if (sourceFiles.get(name).equals(fileName)) {
-                ofClass.values().forEach(method -> lines.or(
-                        method.flow().lines(blocks.get(method.first(), method.first() + method.flow().size()))));
-            }
-        });
-        return lines;
     }
 
     /**

@@ -24,13 +24,6 @@ public record MutantResult(Mutant mutant, SolutionResult result) {
                 : List.of();
     }
 
-    /** The ids of the tests that have ended in this way. */
-    public List<String> tests(Outcome.Status status) {
-        return result instanceof SolutionResult.Examined examined
-                ? examined.outcomes().stream().filter(one -> one.status() == status).map(Outcome::testId).toList()
-                : List.of();
-    }
-
     /** Whether it met its tests and passed them all: nothing tells it from the original. */
     public boolean isUnnoticed() {
         return result instanceof SolutionResult.Examined && failures().isEmpty();

@@ -1,6 +1,7 @@
 package dev.assay.grader.coverage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -128,18 +129,11 @@ class CoverageTest {
     }
 
     @Test
-    void it_tells_the_lines_that_a_test_runs() {
-        assertEquals(List.of(3, 6, 9, 11), coverage.lines("A3", "Solution.java").orElseThrow().stream()
-                .filter(line -> line > 0).boxed().toList());
-        assertTrue(coverage.lines("A3", "Other.java").orElseThrow().isEmpty());
-    }
-
-    @Test
-    void of_a_test_that_fails_it_tells_the_outcome_and_no_lines() {
+    void a_test_that_fails_is_run_for_every_version() {
         Coverage flawed = whole.coverage(program(SOURCE.replace("return 6", "return 9")), all -> all, 1);
-        assertEquals("It is 9", flawed.failure("A3").orElseThrow().message());
-        assertEquals(Optional.empty(), flawed.lines("A3", "Solution.java"));
-        assertEquals(Optional.empty(), flawed.failure("A2"));
+        var isAffected = flawed.affectedBy(whole.classes(program(SOURCE.replace("return 6", "return 9"))));
+        assertTrue(isAffected.test("A3"));
+        assertFalse(isAffected.test("A2"));
     }
 
     @Test

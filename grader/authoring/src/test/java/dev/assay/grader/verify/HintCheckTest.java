@@ -46,7 +46,7 @@ class HintCheckTest {
                 List.of("fee", "feee", "listed"));
 
         List<String> messages =
-                HintCheck.unknownRules(List.of(test), List.of(new Guidance.Rule("listed", "")), Stream.of(jar));
+                HintCheck.unknownRules(List.of(test), List.of(new Guidance.Rule("listed", "", List.of())), Stream.of(jar));
 
         assertEquals(
                 List.of("feee"),

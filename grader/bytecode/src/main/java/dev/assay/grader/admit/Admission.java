@@ -27,11 +27,6 @@ public sealed interface Admission {
             excused = List.copyOf(excused);
             given = Map.copyOf(given);
         }
-
-        /** Classes without forbidden places, which a debugger gets as they are. */
-        public Admitted(SortedMap<String, byte[]> classes) {
-            this(classes, classes, List.of(), List.of(), Map.of());
-        }
     }
 
     /**

@@ -41,15 +41,10 @@ public record Library(Path jar, List<String> exports) {
      *
      * @param cache a folder for generated files, created when it is missing
      * @param runtime the jar or class folder that holds {@code dev.assay.simulator.fuel}
+     * @param hasThreads for a lab with threads, whose copies have the same names, but report to the scheduler
      * @param announce told, in a sentence, when they have to be made
      * @throws IOException if the folder cannot be written
      */
-    public static Library in(Path cache, Path runtime, Consumer<String> announce)
-            throws IOException {
-        return in(cache, runtime, false, announce);
-    }
-
-    /** The same, optionally for a lab with threads. Its copies have the same names, but report to the scheduler. */
     public static Library in(Path cache, Path runtime, boolean hasThreads, Consumer<String> announce) throws IOException {
         Optional<Library> existing = find(cache, runtime, hasThreads, announce);
         if (existing.isPresent()) {

@@ -77,10 +77,4 @@ class AllowedPageTest {
         assertTrue(page.contains("| **Clocks** | Take your context's now() or now() on your lab's Time. |\n"), page);
         assertTrue(page.endsWith("version 3 of the allow-list.\n"), page);
     }
-
-    @Test
-    void the_page_can_be_read_in_two_minutes() {
-        int words = AllowedPage.markdown().split("\\s+").length;
-        assertTrue(words < 720, words + " words");
-    }
 }

@@ -22,7 +22,7 @@ final class Verified {
         for (Path each : contract) {
             urls.add(each.toUri().toURL());
         }
-        urls.add(Library.in(cache, TinyLab.runtime(), text -> {}).jar().toUri().toURL());
+        urls.add(Library.in(cache, TinyLab.runtime(), false, text -> {}).jar().toUri().toURL());
         lab = new URLClassLoader(urls.toArray(URL[]::new), Verified.class.getClassLoader());
     }
 

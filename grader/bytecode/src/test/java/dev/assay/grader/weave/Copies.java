@@ -27,7 +27,7 @@ public final class Copies {
         Map<String, byte[]> classes = LibraryTest.classes(new Workshop(folder).library().jar());
         originals = new Hierarchy(runtime::bytes);
         copies = new Hierarchy(classes::get);
-        relocation = new Relocation(originals);
+        relocation = new Relocation(originals, _ -> null);
         substitutes = LibraryRelocator.substitutes(runtime);
     }
 

@@ -96,8 +96,8 @@ class LibraryTest {
     @Tag("slow")
     void makingItTwiceGivesTheSameClasses(@TempDir Path folder) throws Exception {
         Path runtime = TinyLab.runtime();
-        Path one = Library.in(folder.resolve("one"), runtime, text -> {}).jar();
-        Path two = Library.in(folder.resolve("two"), runtime, text -> {}).jar();
+        Path one = Library.in(folder.resolve("one"), runtime, false, text -> {}).jar();
+        Path two = Library.in(folder.resolve("two"), runtime, false, text -> {}).jar();
         assertEquals(one.getFileName(), two.getFileName());
         assertEquals(-1, Files.mismatch(one, two));
         assertEquals(List.of(one.getFileName()), files(one.getParent()), "nothing else is left behind");

@@ -38,12 +38,6 @@ public enum Audience {
                 .toList());
     }
 
-    /** @deprecated the same as {@link #of(Scorecard, LabManifest)} */
-    @Deprecated
-    public Scorecard of(Scorecard whole, LabManifest lab, RuleSentences unused) {
-        return of(whole, lab);
-    }
-
     /**
      * The recordings that this audience may see. Students get those of public tests: what a server sends, saves and
      * remarks is computed from what happens to it, which in a hidden test is hidden. With full feedback they also get

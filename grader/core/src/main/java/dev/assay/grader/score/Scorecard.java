@@ -75,13 +75,6 @@ public record Scorecard(
         this(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, unwritten, steps, List.of());
     }
 
-    /** A scorecard without unwritten methods and steps. */
-    public Scorecard(
-            LabName lab, Grader grader, SubmissionName submission, Status status, int score, int max,
-            List<PartScore> parts, List<TestScore> tests, List<Diagnostic> diagnostics, List<Refusal> refusals) {
-        this(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, List.of(), List.of());
-    }
-
     /** The same scorecard with another view of its tests. */
     public Scorecard withTests(List<TestScore> others) {
         return new Scorecard(
@@ -170,11 +163,6 @@ public record Scorecard(
         /** A lab that is not a JUnit lab, and therefore names no runtime. */
         public LabName(String id, String title, String version, String digest, Optional<String> overrides) {
             this(id, title, version, digest, overrides, Optional.empty());
-        }
-
-        /** A lab as it states itself. */
-        public LabName(String id, String title, String version, String digest) {
-            this(id, title, version, digest, Optional.empty());
         }
     }
 

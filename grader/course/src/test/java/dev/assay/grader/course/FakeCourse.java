@@ -224,7 +224,7 @@ public final class FakeCourse implements AutoCloseable {
 
     public static byte[] score(int points) {
         return ScoreJson.bytes(new Scorecard(
-                new Scorecard.LabName(LAB, "Key/value server", "1", IDENTITY.labDigest()),
+                new Scorecard.LabName(LAB, "Key/value server", "1", IDENTITY.labDigest(), Optional.empty()),
                 new Scorecard.Grader(IDENTITY.graderVersion(), IDENTITY.jdk()),
                 new Scorecard.SubmissionName(Optional.empty(), List.of()),
                 Scorecard.Status.GRADED,
@@ -233,7 +233,7 @@ public final class FakeCourse implements AutoCloseable {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of()));
+                List.of(), List.of(), List.of()));
     }
 
     public void importList(String name, String text) throws Exception {

@@ -116,11 +116,6 @@ public record Guidance(
         public Rule {
             steps = List.copyOf(steps);
         }
-
-        /** A rule that names no steps. */
-        public Rule(String id, String hint) {
-            this(id, hint, List.of());
-        }
     }
 
     /** The last step, up to the given one, that a rule names; the given one if there is none. */

@@ -32,17 +32,6 @@ public record Step(
         needs = needs.map(List::copyOf);
     }
 
-    /** A step that needs all earlier steps. */
-    public Step(
-            String id,
-            String title,
-            List<String> methods,
-            List<String> tests,
-            List<String> stress,
-            List<String> parts) {
-        this(id, title, methods, tests, stress, parts, Optional.empty());
-    }
-
     /** Whether this step directly needs an earlier one. Steps that share a method always do. */
     boolean buildsOn(Step earlier) {
         return needs.map(ids -> ids.contains(earlier.id)).orElse(true)

@@ -94,11 +94,6 @@ public record FailedRun(
         public Verdict {
             history = List.copyOf(history);
         }
-
-        /** A verdict without a history. */
-        public Verdict(String rule, String message, int schedule, OptionalInt event) {
-            this(rule, message, schedule, event, List.of());
-        }
     }
 
     /**
@@ -275,11 +270,6 @@ public record FailedRun(
         public Replay {
             acts = List.copyOf(acts);
             edits = List.copyOf(edits);
-        }
-
-        /** A run with the draws of its seed. */
-        public Replay(long seed, List<Long> acts, int steps, String course) {
-            this(seed, acts, List.of(), steps, course);
         }
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ReplayAnswerTest {
     private static final String END = ":0123456789abcdef";
     private static final String OTHER_END = ":fedcba9876543210";
-    private static final FailedRun.Replay BEFORE = new FailedRun.Replay(1, List.of(), 3, "AaBbCc" + END);
+    private static final FailedRun.Replay BEFORE = new FailedRun.Replay(1, List.of(), List.of(), 3, "AaBbCc" + END);
 
     private static ReplayAnswer answer(String rule, String course) {
         return ReplayAnswer.of(BEFORE, "M2", rule, rule, course);

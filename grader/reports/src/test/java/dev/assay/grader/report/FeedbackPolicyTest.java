@@ -50,7 +50,7 @@ class FeedbackPolicyTest {
                 SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.allPassed());
         return new Scorecard(
                 any.lab(), any.grader(), any.submission(), any.status(), 0, 100_00, any.parts(), List.of(test),
-                List.of(), List.of());
+                List.of(), List.of(), List.of(), List.of());
     }
 
     private static LabManifest manifest(Feedback level, Visibility visibility) {

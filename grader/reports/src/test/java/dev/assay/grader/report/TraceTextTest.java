@@ -62,7 +62,7 @@ class TraceTextTest {
     void hostile() {
         String hostile = "\u001b[2J\u202e\r\n::error::";
         FailedRun run = new FailedRun(
-                new FailedRun.Verdict(hostile, hostile, 0, OptionalInt.of(0)),
+                new FailedRun.Verdict(hostile, hostile, 0, OptionalInt.of(0), List.of()),
                 List.of(new FailedRun.Lane(0, hostile, FailedRun.LaneKind.NODE)),
                 List.of(new FailedRun.Message(
                         0, 0, 0, hostile, List.of(new FailedRun.Field(hostile, hostile)), OptionalInt.of(0), 0,

@@ -34,12 +34,6 @@ public record DiscoveredTests(
         situations = List.copyOf(situations);
     }
 
-    /** The tests of a lab that lists no situations. */
-    public DiscoveredTests(
-            List<LabManifest.Test> tests, Map<String, String> partTitles, Map<String, String> keeps, List<String> problems) {
-        this(tests, partTitles, keeps, problems, List.of());
-    }
-
     static DiscoveredTests of(Discovered discovered) {
         List<LabManifest.Test> tests = new ArrayList<>();
         Map<String, String> partTitles = new TreeMap<>();

@@ -121,7 +121,7 @@ class ExaminationTranscriptFuzzTest {
                         Combinators.combine(texts, numbers).as((text, number) -> new Printed(text, number)),
                         texts.map(ChildFailed::new),
                         texts.map(Ready::new),
-                        Arbitraries.of(new Done(), new Discovered(List.of(), List.of("a problem"))))
+                        Arbitraries.of(new Done(), new Discovered(List.of(), List.of("a problem"), List.of())))
                 .map(Frame.class::cast)
                 .list().ofSize(4);
     }

@@ -263,7 +263,7 @@ class ExaminerTest {
             {READY, new Started("P1"), new Done()},
             {READY, PRINTED},
             {READY, new Done()}, // leaves out all tests
-            {READY, new Discovered(List.of(), List.of())},
+            {READY, new Discovered(List.of(), List.of(), List.of())},
             {READY, PAPER.order()},
             afterP1(passed("P1")), // a second verdict
             afterP1(new Started("P1")),
@@ -328,12 +328,12 @@ class ExaminerTest {
                 traced("A1", 1, event(1, 0, -1)), new Skipped("A2", "A1"), new Started("B1"), passed("B1"),
                 new Started("B2"), passed("B2"), PRINTED, new Done())));
         FailedRun run = outcomes.of("A1").orElseThrow().trace().orElseThrow();
-        assertEquals(new FailedRun.Verdict("M1", "Wrong.", 2, OptionalInt.of(1)), run.verdict());
+        assertEquals(new FailedRun.Verdict("M1", "Wrong.", 2, OptionalInt.of(1), List.of()), run.verdict());
         assertEquals("S0\\u{202e}", run.lanes().getFirst().name());
         assertEquals("\\u{1b}[2Jelection", run.events().getFirst().what());
         assertTrue(run.events().getFirst().journal().getFirst().length() <= 1_000);
         assertEquals(
-                new FailedRun.Replay(4711, List.of(3L, -1L), 2, "AaBb:0123456789abcdef"), run.replay().orElseThrow());
+                new FailedRun.Replay(4711, List.of(3L, -1L), List.of(), 2, "AaBb:0123456789abcdef"), run.replay().orElseThrow());
         assertEquals(Optional.empty(), outcomes.of("B1").orElseThrow().trace());
         assertTrue(((ExaminationOrder) FrameCodec.read(new ByteArrayInputStream(orders.toByteArray()))).withTraces());
     }
@@ -523,7 +523,7 @@ class ExaminerTest {
                         List.of(new Discovered.Test(
                                 "A1", "A", "First", "Steps", true, 4, 10, "Walk.", "rule", List.of("P1"), "It stays.",
                                 "lab.A#a", List.of("walk"))),
-                        List.of("a problem")),
+                        List.of("a problem"), List.of()),
                 new Done());
         when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(child);
         DiscoveredTests discovery = examiner.discover(SampleLab.LAB);

@@ -44,7 +44,7 @@ class ColdStartIT {
         Installation program = Installation.fromSystemProperties();
         Lab lab = program.labFolders().lab("key-value-server");
         try (Grader grader = Grader.verdictFirst(program, _ -> {})) {
-            Library.in(program.cache(), program.simulatorJar(), _ -> {});
+            Library.in(program.cache(), program.simulatorJar(), false, _ -> {});
             var warm = (Grader.Graded.Verdict) grader.grade(lab, sources.toString(), Grader.Watcher.NOBODY);
             assertFalse(warm.traces().isEmpty());
             assertEquals(

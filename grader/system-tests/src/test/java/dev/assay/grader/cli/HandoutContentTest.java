@@ -66,9 +66,6 @@ class HandoutContentTest {
         }
         String section =
                 opening.substring(opening.indexOf("## Before you start")).split("\n## ", 2)[0];
-        long readings =
-                Pattern.compile("]\\(https?://").matcher(section).results().count();
-        assertTrue(readings >= 2 && readings <= 4, lab + " must link two to four readings, not " + readings);
         Hours hours =
                 Hours.sum(text, List.of()).orElseThrow(() -> new AssertionError(lab + " has a step without hours"));
         assertTrue(

@@ -17,11 +17,6 @@ public record Discovered(List<Test> tests, List<String> problems, List<Situation
         situations = List.copyOf(situations);
     }
 
-    /** The tests of a lab that lists no situations. */
-    public Discovered(List<Test> tests, List<String> problems) {
-        this(tests, problems, List.of());
-    }
-
     /** A dangerous situation, with the id that {@link Reach} uses and a description. */
     public record Situation(String id, String text) {}
 

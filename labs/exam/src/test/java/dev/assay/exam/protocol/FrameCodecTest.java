@@ -99,7 +99,7 @@ class FrameCodecTest {
                     List.of(new Discovered.Test(
                             "A1", "A", "First", "Says", true, 4, 10, "hint", "rule", List.of("P1"), "", "lab.A#a",
                             List.of("walk"))),
-                    List.of("a problem")),
+                    List.of("a problem"), List.of()),
             new ChildFailed("no lab"),
             new Done());
 

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ final class StepUpdateTest {
             List.of(step("1", "A1 A2", "A"), step("2", "B1", "B"), step("3", "C1", "C"));
 
     private static Step step(String id, String tests, String parts) {
-        return new Step(id, "Title", List.of("Stack.m" + id), words(tests), List.of(), words(parts));
+        return new Step(id, "Title", List.of("Stack.m" + id), words(tests), List.of(), words(parts), Optional.empty());
     }
 
     private static List<String> words(String text) {
@@ -82,7 +83,7 @@ final class StepUpdateTest {
     @Test
     void theManifestKeepsStepsAndHints(@TempDir Path folder) throws IOException {
         LabManifest plain = lab("A1", "A2", "B1", "C1");
-        LabManifest lab = plain.withRulesAndSteps(List.of(new Guidance.Rule("DEADLOCK", "Order the locks.")), STEPS);
+        LabManifest lab = plain.withRulesAndSteps(List.of(new Guidance.Rule("DEADLOCK", "Order the locks.", List.of())), STEPS);
 
         assertEquals(lab, LabManifest.read(Files.writeString(folder.resolve("lab.json"), lab.json())));
         assertFalse(plain.json().contains("\"steps\"") || plain.json().contains("\"rules\""));

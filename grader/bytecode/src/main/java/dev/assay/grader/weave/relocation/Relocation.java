@@ -93,10 +93,6 @@ public final class Relocation {
         return SINGLES;
     }
 
-    public Relocation(Hierarchy hierarchy) {
-        this(hierarchy, _ -> null);
-    }
-
     /** @param overrides the name that a runtime gives a class in spite of the rules here, or null if they apply */
     public Relocation(Hierarchy hierarchy, UnaryOperator<String> overrides) {
         this.hierarchy = hierarchy;

@@ -70,7 +70,7 @@ class CourseAssignmentTest {
     @Test
     void theScorecardShowsItsTitleAndPoints() throws IOException {
         Scorecard card = new Scorecard(
-                new Scorecard.LabName(LAB, "Server", "1", ""),
+                new Scorecard.LabName(LAB, "Server", "1", "", Optional.empty()),
                 new Scorecard.Grader("", ""),
                 new Scorecard.SubmissionName(Optional.empty(), List.of()),
                 Scorecard.Status.GRADED,
@@ -79,7 +79,7 @@ class CourseAssignmentTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(), List.of(), List.of());
         Scorecard shown = withStep("1").shown("a", labs.lab(LAB).manifest(), card);
         assertEquals(List.of("Clerk", 15_00, 30_00), List.of(shown.lab().title(), shown.score(), shown.max()));
     }

@@ -27,7 +27,7 @@ class CausalChainTest {
 
     private static String chain(OptionalInt failed, List<Message> messages, List<Event> events) {
         return CausalChain.of(new FailedRun(
-                new FailedRun.Verdict("M2", "", 0, failed), List.of(), messages, events, 0, Optional.empty()));
+                new FailedRun.Verdict("M2", "", 0, failed, List.of()), List.of(), messages, events, 0, Optional.empty()));
     }
 
     @Test

@@ -35,10 +35,6 @@ final class FailureSection {
     private final FailedRun run;
     private final EventWords words;
 
-    FailureSection(String testId, FailedRun run) {
-        this(testId, run, new Excerpt(List.of()));
-    }
-
     FailureSection(String testId, FailedRun run, Excerpt excerpt) {
         this.excerpt = excerpt;
         this.testId = testId;

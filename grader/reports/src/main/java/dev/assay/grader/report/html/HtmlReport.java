@@ -52,14 +52,6 @@ public final class HtmlReport {
      * The bytes of a check.html: the failures of public tests with their drawings, and nothing about points.
      *
      * @param card of a submission whose tests have run
-     */
-    public static byte[] ofCheck(Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces) {
-        return ofCheck(card, sources, traces, TerminalCard.Style.DEFAULT.startedAs("./assay"), List.of());
-    }
-
-    /**
-     * The same, with plots and with commands that work in the student's project.
-     *
      * @param origin how the command that writes the page was run
      */
     public static byte[] ofCheck(

@@ -24,16 +24,6 @@ public final class TraceFigure {
     private TraceFigure() {}
 
     /**
-     * The diagram as a part of a page that looks like the report.
-     *
-     * @param id a name that no other diagram on the page has
-     * @param title what it shows, for those who hear it
-     */
-    public static Element element(FailedRun run, String id, String title) {
-        return new Diagram(run, new EventWords(run)).drawn(id, title);
-    }
-
-    /**
      * The text of an SVG file, which needs no other. The same run gives the same text.
      *
      * @param title what it shows, for those who hear it

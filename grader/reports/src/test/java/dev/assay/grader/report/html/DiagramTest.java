@@ -148,7 +148,7 @@ class DiagramTest {
     void empty() {
         FailedRun run = SampleRuns.doubleVote();
         FailedRun none = new FailedRun(run.verdict(), run.lanes(), List.of(), List.of(), 3, run.replay());
-        assertTrue(new FailureSection("T", none).told(true).toString().contains("(0 steps)"));
+        assertTrue(new FailureSection("T", none, new Excerpt(List.of())).told(true).toString().contains("(0 steps)"));
     }
 
     @Test
@@ -187,7 +187,7 @@ class DiagramTest {
                 events,
                 0,
                 Optional.empty());
-        String page = new FailureSection("T", run).told(true).toString();
+        String page = new FailureSection("T", run, new Excerpt(List.of())).told(true).toString();
         assertTrue(page.contains("wakes up from sleep") && page.contains("a pauses"), page);
         assertFalse(page.contains("timer has") || page.contains("its timer") || page.contains("network"), page);
     }

@@ -22,7 +22,7 @@ class EventEffectsTest {
                 0, 0, OptionalInt.of(0), EventKind.TIMER, "t", OptionalInt.empty(), journal, List.of(), List.of(),
                 false);
         FailedRun run = new FailedRun(
-                new FailedRun.Verdict("M1", "No.", 0, OptionalInt.empty()),
+                new FailedRun.Verdict("M1", "No.", 0, OptionalInt.empty(), List.of()),
                 List.of(lane(0), lane(1), lane(2), lane(3)), List.of(messages), List.of(event), 0, Optional.empty());
         return EventEffects.of(event, new EventWords(run));
     }

@@ -53,7 +53,7 @@ class HistoryDiagramTest {
         FailedRun run = new FailedRun(
                 new FailedRun.Verdict("linearizable", "sentence", 0, OptionalInt.empty(), List.of(WRITE, hostile)),
                 List.of(new FailedRun.Lane(0, "S0", FailedRun.LaneKind.NODE)), List.of(), List.of(), 0, Optional.empty());
-        String page = new FailureSection("P1", run).told(true).toString();
+        String page = new FailureSection("P1", run, new Excerpt(List.of())).told(true).toString();
         assertTrue(page.contains("&lt;script&gt;" + "x".repeat(21) + "…</text>"), page);
         assertFalse(page.contains("<script"));
     }

@@ -119,8 +119,8 @@ final class SampleRuns {
 
     private FailedRun failed(String rule, String message, int omitted) {
         return new FailedRun(
-                new Verdict(rule, message, 16, OptionalInt.of(events.getLast().id())), lanes, messages, events, omitted,
-                Optional.of(new Replay(0x5eedL, List.of(), events.size(), "00")));
+                new Verdict(rule, message, 16, OptionalInt.of(events.getLast().id()), List.of()), lanes, messages, events, omitted,
+                Optional.of(new Replay(0x5eedL, List.of(), List.of(), events.size(), "00")));
     }
 
     private int message(int sentBy, int from, int to, String type, Fate fate, boolean isDoubled) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** What a page and a figure show of a run of services. */
 class ServiceTraceTest {
     private static final FailedRun RUN = new FailedRun(
-            new FailedRun.Verdict("API", "It threw.", 0, OptionalInt.of(2)),
+            new FailedRun.Verdict("API", "It threw.", 0, OptionalInt.of(2), List.of()),
             List.of(new Lane(0, "a", LaneKind.NODE), new Lane(1, "counters", LaneKind.PUPPET)),
             List.of(new FailedRun.Message(
                     0,
@@ -46,7 +46,7 @@ class ServiceTraceTest {
             0,
             Optional.empty());
 
-    private final String page = new FailureSection("T", RUN).told(true).toString();
+    private final String page = new FailureSection("T", RUN, new Excerpt(List.of())).told(true).toString();
 
     private static Event request(int id, Duration time, String... journal) {
         return new Event(

@@ -99,11 +99,11 @@ class ClassFeedbackTest {
         List<TestScore> tests = List.of(score("P1", open, 0), score("A1", hidden, 100_00));
         int points = hidden == TestStatus.PASSED ? 100_00 : 0;
         byte[] json = ScoreJson.bytes(new Scorecard(
-                new Scorecard.LabName(LAB, "Raft", "1", IDENTITY.labDigest()),
+                new Scorecard.LabName(LAB, "Raft", "1", IDENTITY.labDigest(), Optional.empty()),
                 new Scorecard.Grader(IDENTITY.graderVersion(), IDENTITY.jdk()),
                 new Scorecard.SubmissionName(Optional.of(submission.digest()), List.of()), Scorecard.Status.GRADED,
                 points, 100_00, List.of(new Scorecard.PartScore("A", "One server", points, 100_00)), tests, List.of(),
-                List.of()));
+                List.of(), List.of(), List.of()));
         GradeKey key = new GradeKey(submission.digest(), IDENTITY);
         Fixtures.enroll(store, student);
         store.keep(submission);
