@@ -12,6 +12,7 @@ import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.student.StudentPackage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -140,6 +141,7 @@ class PracticeIT {
 
         Program.Result stress = inside.run("stress", "--runs", "1");
         assertEquals(0, stress.exitCode(), stress.toString());
+        assertNotice(stress);
 
         // Any command that uses the project's copy of the tests now fails.
         Files.write(project.resolve(".assay/labs/" + LAB + "/public.jar"), new Bundle().zipped());
@@ -156,6 +158,47 @@ class PracticeIT {
         installed.run("class", "grade", "--lab", LAB, "--submissions", "in");
         Program.Result export = installed.run("class", "export", "--lab", LAB);
         assertTrue(export.out().contains(LAB + ",8,8,"), export.toString());
+    }
+
+    @Test
+    void anInstalledAssaySaysWhenTheProjectsCopyOfTheLabDiffers() throws Exception {
+        solved(StudentPackage.Contents.DEFAULT);
+        addBug();
+        Program installed = new Program(folder);
+        assertNoNotice(installed.run("check", "--test", "P1"));
+
+        try (var jar = FileSystems.newFileSystem(folder.resolve(".assay/labs/" + LAB + "/public.jar"))) {
+            Files.writeString(jar.getPath("added.txt"), "mine");
+        }
+
+        assertNotice(installed.run("check", "--test", "P1"));
+        Program.Result stress = installed.run("stress");
+        assertNotice(stress);
+        Matcher trace = Pattern.compile("rerun assay replay (\\S+)").matcher(stress.out());
+        assertTrue(trace.find(), stress.out());
+        assertNotice(installed.run("replay", trace.group(1)));
+        assertNoNotice(installed.run("check", "--test", "P1", "--no-own-tests"));
+    }
+
+    @Test
+    void oneProjectsLabNeverChecksAnotherFolder() throws Exception {
+        Path ada = folder.resolve("ada");
+        bundle(LAB, StudentPackage.Contents.DEFAULT).writeFolder(ada);
+        Files.write(ada.resolve(".assay/labs/" + LAB + "/public.jar"), new Bundle().zipped());
+        new Bundle().addAll("", Checkout.root().resolve("solutions/" + LAB + "/reference")).writeFolder(folder.resolve("bob"));
+
+        assertNoNotice(new Program(ada).run("check", "../bob"));
+    }
+
+    private static void assertNotice(Program.Result result) {
+        for (String text : List.of(result.err(), result.out())) {
+            assertTrue(text.contains("project's copy") && text.contains("--no-own-tests"), result.toString());
+        }
+    }
+
+    private static void assertNoNotice(Program.Result result) {
+        assertEquals(0, result.exitCode(), result.toString());
+        assertFalse(result.toString().contains("project's copy"), result.toString());
     }
 
     @Test

@@ -108,15 +108,16 @@ public final class CheckCommand extends LabCommand {
     private boolean verbose;
 
     /** What is checked. */
-    private record Subject(Installation program, Lab lab, String path, Optional<EarlierSolution> earlier) {}
+    private record Subject(Installation program, Lab lab, String path, Optional<EarlierSolution> earlier, CopyNotice notice) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         Installation installed = program();
         Installation program = project.addTo(installed, first, second);
         LabAndPath named = LabAndPath.named(first, second, program, spec);
-        Subject subject =
-                new Subject(program, named.lab(), named.path(), on.of(named.lab(), program.labFolders()));
+        Subject subject = new Subject(
+                program, named.lab(), named.path(), on.of(named.lab(), program.labFolders()), CopyNotice.of(installed, named.lab()));
+        subject.notice().beforeRun(terminal);
         subject.earlier().ifPresent(own -> terminal.say(("using your own %s solution in %s; grading uses the supplied"
                 + " one")
                 .formatted(own.lab().manifest().id(), own.path())));
@@ -210,6 +211,7 @@ public final class CheckCommand extends LabCommand {
 
     private void tell(Scorecard card, List<PlotTable> plots, List<SourceFile> sources, Subject subject) throws IOException {
         terminal.out().print(TerminalCard.progress(card, style(subject), selection.showsAllFailures(), plots, sources));
+        subject.notice().besideVerdict(terminal);
         if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
             terminal.out().println(subject.lab().manifest().has(Capability.PUBLIC_POINTS)
                     ? "These are the points of the tests that you have. Your course may grade with more tests."

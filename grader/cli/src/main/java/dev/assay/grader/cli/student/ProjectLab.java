@@ -8,6 +8,7 @@ import dev.assay.grader.lab.LabPack;
 import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.update.Edition;
 import dev.assay.grader.update.StudentProject;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,8 @@ import picocli.CommandLine.Option;
  * Students can change that copy, so no command that grades may use this class.
  */
 final class ProjectLab {
+    private static final String GIT = "git:";
+
     @Option(
             names = "--no-own-tests",
             description = "Run no test code from the project: skip its own tests, and use the installed lab instead of"
@@ -53,7 +56,7 @@ final class ProjectLab {
     }
 
     /** An installed lab, reduced to the steps and tests that the project lists. The project's own copy is unchanged. */
-    static Lab assigned(Installation program, String labId, String path) {
+    static Lab assigned(Installation program, String labId, String path) throws IOException {
         Lab lab = program.labFolders().lab(labId);
         return labs(program, path)
                 .map(labs -> labs.resolve(labId).resolve(Lab.MANIFEST))
@@ -63,11 +66,29 @@ final class ProjectLab {
                 .orElse(lab);
     }
 
-    /** The labs of the project at the path, or else of the current one. A project's launcher keeps to its own. */
-    private static Optional<Path> labs(Installation program, String path) {
-        return StudentProject.around(path)
-                .or(() -> StudentProject.around("."))
-                .map(project -> project.resolve(Edition.HOME).resolve("labs"))
+    /** The labs of the project that contains the path. A project's launcher keeps to its own. */
+    private static Optional<Path> labs(Installation program, String path) throws IOException {
+        Optional<Path> project = StudentProject.around(path);
+        Optional<Path> current = StudentProject.around(".");
+        if (project.isEmpty() && current.isPresent() && isInside(path, current.get())) {
+            project = current;
+        }
+        return project.map(folder -> folder.resolve(Edition.HOME).resolve("labs"))
                 .filter(labs -> program.root().isPresent() && !labs.equals(program.labs()));
+    }
+
+    /** Whether a folder, an archive or the DIR of {@code git:DIR@REF} is in the project. */
+    private static boolean isInside(String path, Path project) throws IOException {
+        File place = new File(path);
+        if (path.startsWith(GIT)) {
+            // Both DIR and REF may contain an @.
+            for (int at = path.lastIndexOf('@'); at > 0; at = path.lastIndexOf('@', at - 1)) {
+                place = new File(path.substring(GIT.length(), at));
+                if (place.isDirectory()) {
+                    break;
+                }
+            }
+        }
+        return place.exists() && place.toPath().toRealPath().startsWith(project.toRealPath());
     }
 }

@@ -127,19 +127,23 @@ public final class ReplayCommand extends LabCommand {
             print(trace.run());
             return ExitCode.HOLDS;
         }
-        Installation program = programFor(trace);
+        Installation installed = program();
+        Installation program = programFor(installed, trace);
         Lab lab = course.on(program.labFolders().lab(trace.lab().id()));
         if (debug && !lab.manifest().has(Capability.SIMULATED_SERVERS)) {
             throw usage("--debug is not available for simulated threads; use --all-steps to see what each thread did");
         }
-        return answer(trace, replay(program, lab, trace));
+        CopyNotice notice = CopyNotice.of(installed, lab);
+        notice.beforeRun(terminal);
+        int exitCode = answer(trace, replay(program, lab, trace));
+        notice.besideVerdict(terminal);
+        return exitCode;
     }
 
     /** Uses the project's copy of the lab only for a trace that it recorded, and so never for the trace of a grade. */
-    private Installation programFor(TraceFile trace) throws IOException {
+    private Installation programFor(Installation installed, TraceFile trace) throws IOException {
         Predicate<Installation> hasRecorded = program -> program.labFolders().validLabs().stream()
                 .anyMatch(lab -> lab.manifest().id().equals(trace.lab().id()) && Replayer.isOfThisBuild(lab, trace));
-        Installation installed = program();
         Installation withCopy = project.addTo(installed, null, path);
         return !withCopy.equals(installed) && hasRecorded.test(withCopy) && !hasRecorded.test(installed) ? withCopy : installed;
     }
@@ -154,16 +158,22 @@ public final class ReplayCommand extends LabCommand {
                     "%s is an explore session; to debug it, run the test that was saved next to it in your IDE"
                             .formatted(file));
         }
-        Installation program = project.addTo(program(), null, path);
+        Installation installed = program();
+        Installation program = project.addTo(installed, null, path);
         PlaySource.Saved saved = (PlaySource.Saved) PlaySource.read(file, program.labFolders(), spec);
         PlayReplay replay = new PlayReplay(terminal, saved);
         String code = LabAndPath.path(null, path, program);
-        return path == null && steps
-                ? replay.list()
-                : PlayErrors.explaining(terminal, spec, () -> {
-                    saved.requireSameLab(code, program.labFolders(), spec);
-                    return replay.run(program, code, steps);
-                });
+        if (path == null && steps) {
+            return replay.list();
+        }
+        CopyNotice notice = CopyNotice.of(installed, saved.lab());
+        notice.beforeRun(terminal);
+        return PlayErrors.explaining(terminal, spec, () -> {
+            saved.requireSameLab(code, program.labFolders(), spec);
+            int exitCode = replay.run(program, code, steps);
+            notice.besideVerdict(terminal);
+            return exitCode;
+        });
     }
 
     private byte[] bytes() {

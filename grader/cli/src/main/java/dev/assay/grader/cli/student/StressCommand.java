@@ -126,8 +126,17 @@ public final class StressCommand extends LabCommand {
         if (runs < 1 || runs > MAX_RUNS) {
             throw usage("--runs is %d; it must be from 1 to %d".formatted(runs, MAX_RUNS));
         }
-        Installation program = project.addTo(program(), first, second);
+        Installation installed = program();
+        Installation program = project.addTo(installed, first, second);
         LabAndPath named = LabAndPath.named(first, second, program, spec);
+        CopyNotice notice = CopyNotice.of(installed, named.lab());
+        notice.beforeRun(terminal);
+        int exitCode = search(program, named);
+        notice.besideVerdict(terminal);
+        return exitCode;
+    }
+
+    private int search(Installation program, LabAndPath named) throws IOException {
         ContractEdits.warning(named.path()).ifPresent(terminal::say);
         if (!named.lab().manifest().has(Capability.SEEDED_SCHEDULES)) {
             named.requireSimulation(spec);
