@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,12 +18,24 @@ import java.util.zip.ZipInputStream;
 
 /**
  * Says whose work a bundle has in it besides ours, and under which licences. It is made from the jars that are really
- * there, whose own licence files are repeated, so that it cannot be out of date.
+ * there, whose own licence files are repeated, and {@code licences.properties} supplies what a jar lacks.
  */
 public final class ThirdPartyNotices {
     private static final Pattern JAR = Pattern.compile("(?:.*/)?((?:org\\.jacoco\\.|javax\\.)?[A-Za-z0-9][A-Za-z0-9_-]*?)-([0-9][^/]*)\\.jar");
     private static final Pattern LICENCE_FILE =
-            Pattern.compile("META-INF/(LICENSE|NOTICE)[^/]*|licenses/[^/]*|.*\\.license", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("(?!.*\\.class$)((.*/)?((LICENSE|NOTICE)[^/]*|licenses/[^/]*)|.*\\.license)", Pattern.CASE_INSENSITIVE);
+    private static final Pattern COPYRIGHT = Pattern.compile("Copyright (\\([cC]\\)|\\d{4})");
+
+    /** A phrase from the terms of each licence, which a mere reference to the licence lacks. */
+    private static final Map<String, String> TERMS = Map.of(
+            "0BSD", "Permission to use, copy, modify",
+            "Apache-2.0", "Grant of Copyright License",
+            "BSD-2-Clause", "Redistribution and use in source and binary forms",
+            "BSD-3-Clause", "Redistribution and use in source and binary forms",
+            "EPL-1.0", "THE ACCOMPANYING PROGRAM IS PROVIDED",
+            "EPL-2.0", "THE ACCOMPANYING PROGRAM IS PROVIDED",
+            "MIT", "Permission is hereby granted");
+
     private static final String OURS = "assay-";
 
     /** The name of the notice beside a lab's copy of Checkstyle. */
@@ -31,10 +44,14 @@ public final class ThirdPartyNotices {
     private ThirdPartyNotices() {}
 
     static String ofCheckstyle(String version) {
-        try (InputStream in = ThirdPartyNotices.class.getResourceAsStream(CHECKSTYLE)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n").replace("@version@", version);
+        return resource(CHECKSTYLE).replace("@version@", version) + "\n" + resource("licences/LGPL-2.1.txt");
+    }
+
+    private static String resource(String name) {
+        try (InputStream in = Objects.requireNonNull(ThirdPartyNotices.class.getResourceAsStream(name), name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
         } catch (IOException e) {
-            throw new UncheckedIOException(CHECKSTYLE + " cannot be read", e);
+            throw new UncheckedIOException(name + " cannot be read", e);
         }
     }
 
@@ -42,7 +59,7 @@ public final class ThirdPartyNotices {
      * Adds the notices for all jars that are in the bundle by now.
      *
      * @param path where they go
-     * @throws IllegalStateException if nobody has written down under which licence a library comes; says where to
+     * @throws IllegalStateException if a library's licence, its text or its copyright notice is missing
      * @throws IOException if a jar cannot be read
      */
     public static void addTo(Bundle bundle, String path) throws IOException {
@@ -60,7 +77,7 @@ public final class ThirdPartyNotices {
                                     .formatted(library) + "grader/publish");
                 }
                 libraries.add("%s: %s".formatted(library, licence));
-                for (String text : textsIn(item.getValue().bytes())) {
+                for (String text : noticesOf(jar.group(1), item.getValue().bytes(), licences)) {
                     texts.computeIfAbsent(text, unused -> new ArrayList<>()).add(library);
                 }
             }
@@ -71,6 +88,29 @@ public final class ThirdPartyNotices {
         texts.forEach((text, of) -> notices.append("\n%s\nFrom %s:\n\n%s\n".formatted(
                 "-".repeat(80), String.join(", ", of.stream().distinct().toList()), text)));
         bundle.add(path, notices.toString());
+    }
+
+    private static List<String> noticesOf(String name, byte[] jar, Properties licences) throws IOException {
+        List<String> texts = textsIn(jar);
+        if (licences.containsKey(name + ".texts")) {
+            for (String file : licences.getProperty(name + ".texts").split(" ", -1)) {
+                texts.add(resource("licences/" + file + ".txt").strip());
+            }
+        }
+        String terms = TERMS.get(licences.getProperty(name));
+        if (terms == null) {
+            throw new IllegalStateException("%s has a new kind of licence; add it to ThirdPartyNotices.TERMS".formatted(name));
+        }
+        String missing = "the %s of %s is missing; add %2$s.%s to licences.properties in grader/publish";
+        if (texts.stream().noneMatch(text -> text.replaceAll("\\s+", " ").contains(terms))) {
+            throw new IllegalStateException(missing.formatted("licence text", name, "texts"));
+        }
+        if (licences.containsKey(name + ".copyright")) {
+            texts.addFirst(licences.getProperty(name + ".copyright"));
+        } else if (texts.stream().noneMatch(COPYRIGHT.asPredicate())) {
+            throw new IllegalStateException(missing.formatted("copyright notice", name, "copyright"));
+        }
+        return texts;
     }
 
     private static Properties licences() throws IOException {
