@@ -14,7 +14,7 @@
   <parent>
     <groupId>dev.assay</groupId>
     <artifactId>assay</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -202,11 +202,16 @@
                   </restrict>
                   <path location="${project.build.directory}/${project.build.finalName}.jar"/>
                 </copy>
-                <copy todir="${next}/box">
-                  <fileset dir="${labs}/exam/target/box"/>
+                <!-- Poms name Assay's jars in box/, run/ and junit/ by their paths, which therefore have no version. -->
+                <copy todir="${next}">
+                  <fileset dir="${labs}/exam/target" includes="box/*"/>
+                  <fileset dir="${labs}/runner/target" includes="run/*"/>
+                  <firstmatchmapper>
+                    <regexpmapper from="^(.*assay-[a-z]+)-[0-9].*$$" to="\1.jar"/>
+                    <identitymapper/>
+                  </firstmatchmapper>
                 </copy>
-                <!-- The poms of lab packs and projects from earlier releases name these jars with their old version.
-                     Installation.EARLIER_VERSIONS lists the same versions. -->
+                <!-- The poms of lab packs and projects from these releases name the jars with a version. -->
                 <copy todir="${next}" enablemultiplemappings="true">
                   <fileset dir="${labs}/exam/target" includes="box/assay-*"/>
                   <fileset dir="${labs}/runner/target" includes="run/assay-*"/>
@@ -216,12 +221,9 @@
                     <globmapper from="*-${project.version}.jar" to="*-0.3.0.jar"/>
                     <globmapper from="*-${project.version}.jar" to="*-0.4.0.jar"/>
                     <globmapper from="*-${project.version}.jar" to="*-0.5.0.jar"/>
+                    <globmapper from="*-${project.version}.jar" to="*-0.6.0.jar"/>
                   </compositemapper>
                 </copy>
-                <copy todir="${next}/run">
-                  <fileset dir="${labs}/runner/target/run"/>
-                </copy>
-                <!-- Poms name these jars by their paths, which therefore have no version. -->
                 <copy file="${dev.assay:assay-cases:jar}" tofile="${next}/junit/assay-cases.jar"/>
                 <copy file="${dev.assay:assay-efficiency:jar}" tofile="${next}/junit/assay-efficiency.jar"/>
                 <copy todir="${next}/junit" flatten="true">

@@ -39,23 +39,23 @@
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-kit</artifactId>
-      <version>0.6.0</version>
+      <version>1</version>
       <scope>system</scope>
-      <systemPath>${project.basedir}/../../grader/cli/target/assay/box/assay-kit-0.6.0.jar</systemPath>
+      <systemPath>${project.basedir}/../../grader/cli/target/assay/box/assay-kit.jar</systemPath>
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-simulator</artifactId>
-      <version>0.6.0</version>
+      <version>1</version>
       <scope>system</scope>
-      <systemPath>${project.basedir}/../../grader/cli/target/assay/box/assay-simulator-0.6.0.jar</systemPath>
+      <systemPath>${project.basedir}/../../grader/cli/target/assay/box/assay-simulator.jar</systemPath>
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-exam</artifactId>
-      <version>0.6.0</version>
+      <version>1</version>
       <scope>system</scope>
-      <systemPath>${project.basedir}/../../grader/cli/target/assay/box/assay-exam-0.6.0.jar</systemPath>
+      <systemPath>${project.basedir}/../../grader/cli/target/assay/box/assay-exam.jar</systemPath>
     </dependency>
   </dependencies>
 

@@ -17,7 +17,6 @@
     <assay.lab>primary-backup</assay.lab>
     <!-- Assay's folder. You compile against the same jars that the grader uses. -->
     <assay.home>${project.basedir}/../../grader/cli/target/assay</assay.home>
-    <assay.version>0.6.0</assay.version>
   </properties>
 
   <dependencyManagement>
@@ -37,14 +36,14 @@
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-kit</artifactId>
-      <version>${assay.version}</version>
+      <version>1</version>
       <scope>system</scope>
-      <systemPath>${assay.home}/box/assay-kit-${assay.version}.jar</systemPath>
+      <systemPath>${assay.home}/box/assay-kit.jar</systemPath>
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-primary-backup</artifactId>
-      <version>${assay.version}</version>
+      <version>1</version>
       <scope>system</scope>
       <systemPath>${assay.home}/labs/primary-backup/contract.jar</systemPath>
     </dependency>
@@ -53,16 +52,16 @@
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-simulator</artifactId>
-      <version>${assay.version}</version>
+      <version>1</version>
       <scope>system</scope>
-      <systemPath>${assay.home}/box/assay-simulator-${assay.version}.jar</systemPath>
+      <systemPath>${assay.home}/box/assay-simulator.jar</systemPath>
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-exam</artifactId>
-      <version>${assay.version}</version>
+      <version>1</version>
       <scope>system</scope>
-      <systemPath>${assay.home}/box/assay-exam-${assay.version}.jar</systemPath>
+      <systemPath>${assay.home}/box/assay-exam.jar</systemPath>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -47,7 +47,7 @@ public final class NewLab {
         values.put("lab.type", Arrays.stream(id.split("-"))
                 .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
                 .collect(Collectors.joining()));
-        values.put("assay.version", program.versionOf("assay-kit"));
+        values.put("assay.version", program.version());
         values.put("junit.version", program.versionOf("junit-jupiter-api"));
         values.put("jqwik.version", program.versionOf("jqwik-api"));
         this.template = new LabTemplate(Map.copyOf(values));

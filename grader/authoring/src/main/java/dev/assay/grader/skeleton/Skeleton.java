@@ -199,7 +199,7 @@ public final class Skeleton {
         int release = lab.manifest().setup().release();
         String dependencies = TestDependencies.xml(bundled, courseLibraries, folder, home);
         if (lab.manifest().has(Capability.SIMULATED_THREADS) && !home.equals(PACK_HOME)) {
-            dependencies += TestDependencies.exam(home, installation.versionOf("assay-kit"));
+            dependencies += TestDependencies.exam(home);
         }
         String pom = filled("junit-pom.xml.template", lab.manifest(), Layout.below("", labId, "", TESTS))
                 .replace(end, dependencies + end)
@@ -279,9 +279,10 @@ public final class Skeleton {
         String recent = wanted.replaceFirst(" *<\\?m2e ignore\\?>\\n", "");
         String early = recent.replaceFirst(" *<!--[^\\n]*-->\\n *<argLine>[^<]*</argLine>\\n", "")
                 .replace("<trimStackTrace>false", "<trimStackTrace>true");
-        return path.equals("pom.xml") && !isInAssaysCheckout()
-                && Installation.EARLIER_VERSIONS.stream().anyMatch(version -> Stream.of(recent, early).anyMatch(released ->
-                        present.equals(released.replaceFirst("<assay\\.version>[^<]*", "<assay.version>" + version))));
+        // Before 0.7.0, it named Assay's jars with their version.
+        String unversioned = present.replaceFirst(" *<assay\\.version>0\\.[1-6]\\.0</assay\\.version>\\n", "")
+                .replace("-${assay.version}.jar", ".jar").replace("${assay.version}", "1");
+        return path.equals("pom.xml") && !isInAssaysCheckout() && List.of(wanted, recent, early).contains(unversioned);
     }
 
     private static int firstDifference(String one, String other) {
@@ -329,7 +330,6 @@ public final class Skeleton {
                 Map.entry("launcher", layout.launcher()),
                 Map.entry("setup", isInAssaysCheckout() ? CHECKOUT_SETUP : PACK_SETUP),
                 Map.entry("assay.home", layout.home()),
-                Map.entry("assay.version", installation.versionOf("assay-kit")),
                 Map.entry("junit.version", installation.versionOf("junit-jupiter-api")),
                 Map.entry("jqwik.version", installation.versionOf("jqwik-api")));
         try (InputStream in = Skeleton.class.getResourceAsStream(template)) {

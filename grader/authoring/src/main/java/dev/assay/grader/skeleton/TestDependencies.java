@@ -74,14 +74,14 @@ final class TestDependencies {
     }
 
     /** The elements for the jars that apply a project's {@link TestSettings}. */
-    static String exam(String home, String version) {
+    static String exam(String home) {
         return Stream.of("assay-kit", "assay-simulator", "assay-exam")
                 .map(name -> DEPENDENCY.formatted(
                         "dev.assay",
                         name,
-                        version,
-                        "<scope>system</scope>\n      <systemPath>%s/box/%s-%s.jar</systemPath>"
-                                .formatted(home, name, version)))
+                        "1",
+                        "<scope>system</scope>\n      <systemPath>%s/box/%s.jar</systemPath>"
+                                .formatted(home, name)))
                 .collect(Collectors.joining());
     }
 

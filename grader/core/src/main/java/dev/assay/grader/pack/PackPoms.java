@@ -116,6 +116,8 @@ public final class PackPoms {
     }
 
     private static String essence(String pom) {
-        return DISPLAY_NAME.matcher(UNDERSTOOD.matcher(pom).replaceAll("")).replaceAll("");
+        // Before 0.7.0, a pom named Assay's jars with their version.
+        String unversioned = pom.replace("-${assay.version}.jar", ".jar");
+        return DISPLAY_NAME.matcher(UNDERSTOOD.matcher(unversioned).replaceAll("")).replaceAll("");
     }
 }

@@ -31,7 +31,7 @@ public final class ProjectUpdate {
     private static final String DRAFT = Edition.HOME + "/update.tmp";
     private static final String POM = "pom.xml";
     private static final Pattern POM_VERSION = Pattern.compile("<assay\\.version>([\\w.-]+)</assay\\.version>");
-    private static final Pattern POM_JAR = Pattern.compile("(\\.assay/box/assay-[a-z]+-)\\d.*\\.jar");
+    private static final Pattern POM_JAR = Pattern.compile("(\\.assay/box/assay-[a-z]+)(-\\d.*)?\\.jar");
 
     private final StudentProject project;
     private final Edition edition;
@@ -72,14 +72,15 @@ public final class ProjectUpdate {
         }
     }
 
-    /** A pom.xml names Assay's jars with their version. One that the student has edited must keep working. */
+    /** Before 0.7.0, a pom.xml named Assay's jars with their version. An edited one must keep working. */
     private void addJarsForKeptPom() throws IOException {
         Matcher version = POM_VERSION.matcher(new String(project.content(POM).orElse(new byte[0]), UTF_8));
         if (version.find()) {
-            Map.copyOf(files).forEach((path, bytes) -> {
+            // In this order, a real jar comes before the empty one that forwards to it.
+            new TreeMap<>(files).reversed().forEach((path, bytes) -> {
                 Matcher jar = POM_JAR.matcher(path);
                 if (jar.matches()) {
-                    files.putIfAbsent(jar.group(1) + version.group(1) + ".jar", bytes);
+                    files.putIfAbsent(jar.group(1) + "-" + version.group(1) + ".jar", bytes);
                 }
             });
         }

@@ -27,13 +27,10 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     /** The file in {@link #labs()} that marks a program that was published without labs. */
     public static final String NO_LABS = "no-labs.txt";
 
-    /** The versions of earlier releases, which the poms of their lab packs and student projects name. */
-    public static final List<String> EARLIER_VERSIONS = List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0");
-
     private static final String HOME_PROPERTY = "assay.home";
     private static final String ROOT_PROPERTY = "assay.root";
     private static final String CACHE_PROPERTY = "assay.cache";
-    private static final Pattern ALIAS = Pattern.compile("(assay-[a-z]+-)(.+)\\.jar");
+    private static final Pattern ALIAS = Pattern.compile("(assay-[a-z]+)-[0-9].*\\.jar");
 
     /** Copies the list. */
     public Installation {
@@ -96,7 +93,7 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     }
 
     /**
-     * Copies of Assay's jars in box/ and run/ under the {@link #EARLIER_VERSIONS}. Assay itself never loads them.
+     * Copies of Assay's jars in box/ and run/ with a version in their names, for older poms. Assay itself never loads them.
      */
     public List<Path> aliasJars() {
         List<Path> all = Stream.of("box", "run").map(home::resolve).filter(Files::isDirectory)
@@ -110,10 +107,7 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
 
     private static boolean isAlias(Path jar, List<Path> all) {
         Matcher name = ALIAS.matcher(jar.getFileName().toString());
-        return name.matches() && EARLIER_VERSIONS.contains(name.group(2)) && all.stream()
-                .map(other -> ALIAS.matcher(other.getFileName().toString()))
-                .anyMatch(other -> other.matches() && other.group(1).equals(name.group(1))
-                        && !EARLIER_VERSIONS.contains(other.group(2)));
+        return name.matches() && all.contains(jar.resolveSibling(name.group(1) + ".jar"));
     }
 
     /** The jars that only {@code assay run} needs, in alphabetical order. Empty in packages that leave them out. */
@@ -231,14 +225,23 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
      * @throws IllegalStateException if it is not among the child's jars
      */
     public String versionOf(String artifact) {
+        return versionOf(artifact, "box");
+    }
+
+    /** The release of Assay, such as {@code 0.7.0}. */
+    public String version() {
+        return versionOf("assay-grader-core", "lib");
+    }
+
+    private String versionOf(String artifact, String folder) {
         Pattern name = Pattern.compile(Pattern.quote(artifact) + "-([0-9][^/]*)\\.jar");
-        return childJars().stream()
+        return jars(jars().resolve(folder)).stream()
                 .map(jar -> name.matcher(jar.getFileName().toString()))
                 .filter(Matcher::matches)
                 .map(jar -> jar.group(1))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
-                        "%s is missing in %s; rebuild Assay".formatted(artifact, home.resolve("box"))));
+                        "%s is missing in %s; rebuild Assay".formatted(artifact, home.resolve(folder))));
     }
 
     private Path childJar(String name) {

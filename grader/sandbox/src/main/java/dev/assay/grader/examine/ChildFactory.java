@@ -112,7 +112,7 @@ final class ChildFactory implements ChildProcess.Source {
         List<String> flags = standardFlags(JvmChildProcess.FLAGS, usesMockito ? installation.testLibraries() : List.of());
         flags.add("--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED");
         Path agent = installation.childJars().stream()
-                .filter(jar -> jar.getFileName().toString().startsWith("assay-exam-")).findFirst().orElseThrow();
+                .filter(jar -> jar.getFileName().toString().startsWith("assay-exam")).findFirst().orElseThrow();
         flags.add("-javaagent:" + agent.toAbsolutePath());
         List<Path> classPath = Stream.concat(installation.childJars().stream(), installation.testLibraries().stream()).toList();
         return JvmChildProcess.startWriting(sandbox, Optional.of(confinement().orElseThrow()),

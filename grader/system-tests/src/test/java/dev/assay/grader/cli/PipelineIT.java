@@ -57,7 +57,7 @@ class PipelineIT {
     private static final Pattern EXPRESSION = Pattern.compile("\\$\\{\\{ (.*?) }}");
     private static final Path ACTION = Checkout.root().resolve(".github/actions/grade");
 
-    private final String version = Installation.fromSystemProperties().versionOf("assay-kit");
+    private final String version = Installation.fromSystemProperties().version();
     private final String name = "assay-" + version + "-no-labs";
     private final String releasePath = "/owner/assay/releases/download/v" + version;
     private Path folder;

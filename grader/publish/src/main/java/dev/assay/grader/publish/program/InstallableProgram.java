@@ -46,7 +46,7 @@ public final class InstallableProgram {
 
     /** The name of the folder and of the archives, without their endings: {@code assay-0.1.0}. */
     public String name() {
-        return "assay-" + installation.versionOf("assay-kit") + (hasLabs ? "" : "-no-labs");
+        return "assay-" + installation.version() + (hasLabs ? "" : "-no-labs");
     }
 
     /**
@@ -75,7 +75,7 @@ public final class InstallableProgram {
             bundle.add("labs/" + Installation.NO_LABS, "This copy of Assay was published without the built-in labs.\n");
         }
         bundle.add("README.md", resource(hasLabs ? "README.md" : "README-no-labs.md")
-                .replace("@version@", installation.versionOf("assay-kit")));
+                .replace("@version@", installation.version()));
         bundle.add("Containerfile", resource("Containerfile"));
         bundle.add(".dockerignore", resource("dockerignore"));
         bundle.add("LICENSE", Files.readString(checkout.resolve("LICENSE")));
