@@ -66,6 +66,9 @@ jobs:
     timeout-minutes: 90
     permissions:
       contents: write
+      # For the attestation.
+      id-token: write
+      attestations: write
     env:
       TAG: ${{ github.ref_name }}
     steps:
@@ -87,9 +90,10 @@ jobs:
       - run: ./assay publish students --out handed-out
       - run: ./assay publish program --out handed-out
       - run: ./assay publish program --no-labs --out handed-out
+      - run: .github/bill-of-materials "handed-out/assay-${TAG#v}.cdx.json"
       - name: Checksums
         working-directory: handed-out
-        run: sha256sum -- *.zip *.tar.gz > SHA256SUMS
+        run: sha256sum -- *.zip *.tar.gz *.cdx.json > SHA256SUMS
       - name: Try the action with these archives
         id: trial
         uses: ./.github/actions/grade
@@ -103,7 +107,12 @@ jobs:
       - env:
           SCORE: ${{ steps.trial.outputs.score }}
         run: test "$SCORE" = 100
+      # In a private copy, attestations need GitHub Enterprise Cloud.
+      - if: ${{ !github.event.repository.private }}
+        uses: actions/attest-build-provenance@a2bbfa25375fe432b6a289bc6b6cd05ecd0c4c32 # v4.1.0
+        with:
+          subject-checksums: handed-out/SHA256SUMS
       - name: Release
         env:
           GH_TOKEN: ${{ github.token }}
-        run: gh release create "$TAG" --verify-tag --notes-file "$RUNNER_TEMP/notes.md" handed-out/*.zip handed-out/*.tar.gz handed-out/SHA256SUMS
+        run: gh release create "$TAG" --verify-tag --notes-file "$RUNNER_TEMP/notes.md" handed-out/*.zip handed-out/*.tar.gz handed-out/*.cdx.json handed-out/SHA256SUMS

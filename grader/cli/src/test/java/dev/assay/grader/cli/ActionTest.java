@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +70,13 @@ class ActionTest {
                 export PATH="$PATH:$PWD" ASSAY=./assay SUBMISSION=. PUBLIC=true REQUIRE_ALL_TESTS=true FAIL_UNDER=
                 CACHE_FOLDER=cache %s bash "$ACTION/grade" || [ $? = 2 ]
                 """.formatted(variables)));
+    }
+
+    @Test
+    void aReleaseAttestsAndPublishesItsBillOfMaterials() throws Exception {
+        String workflow = Files.readString(Checkout.root().resolve(".github/workflows/release.yml"));
+        String inOrder = String.join("(?s:.*)", "attestations: write", "run: .github/bill-of-materials", "cdx.json > SHA256SUMS", "subject-checksums: handed-out/SHA256SUMS", "gh release create .*cdx.json");
+        assertTrue(Pattern.compile(inOrder).matcher(workflow).find(), workflow);
     }
 
     private String run(String script) throws Exception {
