@@ -80,8 +80,7 @@ final class TestDependencies {
                         "dev.assay",
                         name,
                         "1",
-                        "<scope>system</scope>\n      <systemPath>%s/box/%s.jar</systemPath>"
-                                .formatted(home, name)))
+                        "<scope>system</scope>\n      <systemPath>%s/box/%s.jar</systemPath>".formatted(home, name)))
                 .collect(Collectors.joining());
     }
 

@@ -45,8 +45,8 @@ class HintCheckTest {
                 "c.Tests#fees",
                 List.of("fee", "feee", "listed"));
 
-        List<String> messages =
-                HintCheck.unknownRules(List.of(test), List.of(new Guidance.Rule("listed", "", List.of())), Stream.of(jar));
+        List<String> messages = HintCheck.unknownRules(
+                List.of(test), List.of(new Guidance.Rule("listed", "", List.of())), Stream.of(jar));
 
         assertEquals(
                 List.of("feee"),

@@ -75,7 +75,13 @@ class ActionTest {
     @Test
     void aReleaseAttestsAndPublishesItsBillOfMaterials() throws Exception {
         String workflow = Files.readString(Checkout.root().resolve(".github/workflows/release.yml"));
-        String inOrder = String.join("(?s:.*)", "attestations: write", "run: .github/bill-of-materials", "cdx.json > SHA256SUMS", "subject-checksums: handed-out/SHA256SUMS", "gh release create .*cdx.json");
+        String inOrder = String.join(
+                "(?s:.*)",
+                "attestations: write",
+                "run: .github/bill-of-materials",
+                "cdx.json > SHA256SUMS",
+                "subject-checksums: handed-out/SHA256SUMS",
+                "gh release create .*cdx.json");
         assertTrue(Pattern.compile(inOrder).matcher(workflow).find(), workflow);
     }
 

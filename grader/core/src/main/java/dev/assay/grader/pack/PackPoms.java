@@ -118,6 +118,8 @@ public final class PackPoms {
     private static String essence(String pom) {
         // Before 0.7.0, a pom named Assay's jars with their version.
         String unversioned = pom.replace("-${assay.version}.jar", ".jar");
-        return DISPLAY_NAME.matcher(UNDERSTOOD.matcher(unversioned).replaceAll("")).replaceAll("");
+        return DISPLAY_NAME
+                .matcher(UNDERSTOOD.matcher(unversioned).replaceAll(""))
+                .replaceAll("");
     }
 }

@@ -233,7 +233,9 @@ public final class FakeCourse implements AutoCloseable {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(), List.of(), List.of()));
+                List.of(),
+                List.of(),
+                List.of()));
     }
 
     public void importList(String name, String text) throws Exception {

@@ -187,11 +187,7 @@ class IdentityTest {
         Ledger ledger = course.book.ledger();
         List<Attempt> compared = ledger.latestByGroup(FakeCourse.LAB);
         ClassReport report = new ClassReport(
-                "KV",
-                ledger.attempts(FakeCourse.LAB),
-                course.term().marks(),
-                Optional.empty(),
-                false);
+                "KV", ledger.attempts(FakeCourse.LAB), course.term().marks(), Optional.empty(), false);
 
         assertEquals(
                 List.of("ann", "cy", "eve"),

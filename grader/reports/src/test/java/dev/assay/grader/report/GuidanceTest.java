@@ -31,7 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a student is told of hidden failures: statements, hints by rule, where to start, and the feedback levels. */
 class GuidanceTest {
     private static final LabManifest LAB = withGuidance(new Guidance(
-            List.of(new Guidance.Rule("cause", "Hint of the rule.", List.of()), new Guidance.Rule("symptom", "", List.of())),
+            List.of(
+                    new Guidance.Rule("cause", "Hint of the rule.", List.of()),
+                    new Guidance.Rule("symptom", "", List.of())),
             List.of("B"),
             List.of(new LabManifest.Test(
                     "X1",

@@ -51,7 +51,9 @@ class StepsTest {
             List.of(test("P1", 0), test("P2", 0), test("P3", 0), test("P4", 0), test("A1", 60_00), test("A2", 40_00)),
             List.of(),
             new Guidance(
-                    List.of(new Guidance.Rule("cause", "", List.of()), new Guidance.Rule("owner", "The rule's hint.", List.of())),
+                    List.of(
+                            new Guidance.Rule("cause", "", List.of()),
+                            new Guidance.Rule("owner", "The rule's hint.", List.of())),
                     List.of(),
                     List.of(),
                     List.of(
@@ -61,9 +63,24 @@ class StepsTest {
                                     List.of("Ring.add"),
                                     List.of("P2", "P3"),
                                     List.of(),
-                                    List.of("A"), Optional.empty()),
-                            new Step("B", "Weights", List.of("Ring.add"), List.of("P4"), List.of(), List.of(), Optional.empty()),
-                            new Step("C", "Table", List.of("Table.fill"), List.of("P1"), List.of(), List.of(), Optional.empty()))));
+                                    List.of("A"),
+                                    Optional.empty()),
+                            new Step(
+                                    "B",
+                                    "Weights",
+                                    List.of("Ring.add"),
+                                    List.of("P4"),
+                                    List.of(),
+                                    List.of(),
+                                    Optional.empty()),
+                            new Step(
+                                    "C",
+                                    "Table",
+                                    List.of("Table.fill"),
+                                    List.of("P1"),
+                                    List.of(),
+                                    List.of(),
+                                    Optional.empty()))));
 
     private static LabManifest.Test test(String id, int points) {
         return new LabManifest.Test(
@@ -255,14 +272,22 @@ class StepsTest {
                         List.of(),
                         List.of(),
                         List.of(
-                                new Step("A", "One", List.of("add"), List.of("P1", "P2", "A1"), List.of(), List.of(), Optional.empty()),
+                                new Step(
+                                        "A",
+                                        "One",
+                                        List.of("add"),
+                                        List.of("P1", "P2", "A1"),
+                                        List.of(),
+                                        List.of(),
+                                        Optional.empty()),
                                 new Step(
                                         "2",
                                         "Two",
                                         List.of("Ring.add"),
                                         List.of("P2", "P3", "P4"),
                                         List.of("X1"),
-                                        List.of(), Optional.empty()))));
+                                        List.of(),
+                                        Optional.empty()))));
         assertEquals(List.of(), LAB.problems("lab.json"));
         assertEquals(
                 List.of(
@@ -319,7 +344,10 @@ class StepsTest {
     void thePageShowsTheStepsAndOneCauseOnce() {
         Scorecard card = check(List.of(FILL), failed("P1", "API", FILL), threw("P2"), threw("P3"), passed("P4"));
 
-        String page = new String(HtmlReport.ofCheck(card, List.of(), Map.of(), TerminalCard.Style.DEFAULT.startedAs("./assay"), List.of()), StandardCharsets.UTF_8);
+        String page = new String(
+                HtmlReport.ofCheck(
+                        card, List.of(), Map.of(), TerminalCard.Style.DEFAULT.startedAs("./assay"), List.of()),
+                StandardCharsets.UTF_8);
 
         assertEquals(2, page.split("It threw", -1).length, page);
         assertTrue(page.contains("<li id=\"P3\">"), page);
@@ -368,7 +396,8 @@ class StepsTest {
                         List.of("Ring.m" + id),
                         List.of("P" + id),
                         List.of("X" + id),
-                        id.equals("2") ? List.of("A") : List.of(), Optional.empty()))
+                        id.equals("2") ? List.of("A") : List.of(),
+                        Optional.empty()))
                 .toList();
         return new LabManifest(
                 "ring",
@@ -467,7 +496,13 @@ class StepsTest {
                         List.of("A"),
                         List.of(),
                         List.of(new Step(
-                                "A", "Estimates", List.of("Ring.add"), List.of("P2"), List.of(), List.of("A"), Optional.empty()))));
+                                "A",
+                                "Estimates",
+                                List.of("Ring.add"),
+                                List.of("P2"),
+                                List.of(),
+                                List.of("A"),
+                                Optional.empty()))));
         String checked = shown(card(lab.withPublicTests(), List.of(), passed("P2")), false);
         assertTrue(checked.contains("answered\nOnly grading checks all answers of step A."), checked);
         Scorecard graded = card(lab, List.of(), passed("P2"), passed("A1"));

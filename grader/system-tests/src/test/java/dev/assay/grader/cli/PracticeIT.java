@@ -185,7 +185,9 @@ class PracticeIT {
         Path ada = folder.resolve("ada");
         bundle(LAB, StudentPackage.Contents.DEFAULT).writeFolder(ada);
         Files.write(ada.resolve(".assay/labs/" + LAB + "/public.jar"), new Bundle().zipped());
-        new Bundle().addAll("", Checkout.root().resolve("solutions/" + LAB + "/reference")).writeFolder(folder.resolve("bob"));
+        new Bundle()
+                .addAll("", Checkout.root().resolve("solutions/" + LAB + "/reference"))
+                .writeFolder(folder.resolve("bob"));
 
         assertNoNotice(new Program(ada).run("check", "../bob"));
     }

@@ -83,7 +83,8 @@ final class StepUpdateTest {
     @Test
     void theManifestKeepsStepsAndHints(@TempDir Path folder) throws IOException {
         LabManifest plain = lab("A1", "A2", "B1", "C1");
-        LabManifest lab = plain.withRulesAndSteps(List.of(new Guidance.Rule("DEADLOCK", "Order the locks.", List.of())), STEPS);
+        LabManifest lab =
+                plain.withRulesAndSteps(List.of(new Guidance.Rule("DEADLOCK", "Order the locks.", List.of())), STEPS);
 
         assertEquals(lab, LabManifest.read(Files.writeString(folder.resolve("lab.json"), lab.json())));
         assertFalse(plain.json().contains("\"steps\"") || plain.json().contains("\"rules\""));

@@ -38,13 +38,14 @@ record CopyNotice(Optional<String> tests) {
                     ? NONE
                     : ofCopy(id, "differs from the installed lab", "--no-own-tests");
         } catch (InvalidLab | ZipException e) {
-            return ofCopy(id, "cannot be compared with the installed lab (%s)".formatted(e.getMessage()), "--no-own-tests");
+            return ofCopy(
+                    id, "cannot be compared with the installed lab (%s)".formatted(e.getMessage()), "--no-own-tests");
         }
     }
 
     private static CopyNotice ofCopy(String id, String relation, String options) {
-        return new CopyNotice(Optional.of(
-                "the project's copy of %s, which %s. To run no tests from the project, add %s".formatted(id, relation, options)));
+        return new CopyNotice(Optional.of("the project's copy of %s, which %s. To run no tests from the project, add %s"
+                .formatted(id, relation, options)));
     }
 
     void beforeRun(Terminal terminal) {
@@ -58,7 +59,12 @@ record CopyNotice(Optional<String> tests) {
     }
 
     private static boolean isPublishedFrom(Path copy, Lab lab) throws IOException {
-        for (Path jar : List.of(lab.contractJar(), lab.publicJar(), lab.librariesJar(), lab.checkstyleJar(), lab.checkstyleConfigJar())) {
+        for (Path jar : List.of(
+                lab.contractJar(),
+                lab.publicJar(),
+                lab.librariesJar(),
+                lab.checkstyleJar(),
+                lab.checkstyleConfigJar())) {
             if (!hasSameContents(copy.resolve(jar.getFileName()), jar)) {
                 return false;
             }
@@ -66,7 +72,9 @@ record CopyNotice(Optional<String> tests) {
         // These are never published, but the test process would load them.
         return Stream.of(lab.hiddenJar(), lab.referenceJar(), lab.versionsJar())
                         .allMatch(jar -> Files.notExists(copy.resolve(jar.getFileName())))
-                && LabManifest.read(copy.resolve(Lab.MANIFEST)).json().equals(lab.manifest().forStudents().json());
+                && LabManifest.read(copy.resolve(Lab.MANIFEST))
+                        .json()
+                        .equals(lab.manifest().forStudents().json());
     }
 
     /** Publishing repacks a jar, and checksums can be forged, so this compares the bytes of the files inside. */
@@ -84,7 +92,8 @@ record CopyNotice(Optional<String> tests) {
             }
             for (String name : names(ours)) {
                 byte[] expected = ours.getInputStream(ours.getEntry(name)).readAllBytes();
-                if (!Arrays.equals(expected, theirs.getInputStream(theirs.getEntry(name)).readNBytes(expected.length + 1))) {
+                if (!Arrays.equals(
+                        expected, theirs.getInputStream(theirs.getEntry(name)).readNBytes(expected.length + 1))) {
                     return false;
                 }
             }
@@ -93,6 +102,10 @@ record CopyNotice(Optional<String> tests) {
     }
 
     private static List<String> names(ZipFile jar) {
-        return jar.stream().filter(entry -> !entry.isDirectory() || entry.getSize() != 0).map(ZipEntry::getName).sorted().toList();
+        return jar.stream()
+                .filter(entry -> !entry.isDirectory() || entry.getSize() != 0)
+                .map(ZipEntry::getName)
+                .sorted()
+                .toList();
     }
 }

@@ -79,7 +79,9 @@ class CourseAssignmentTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(), List.of(), List.of());
+                List.of(),
+                List.of(),
+                List.of());
         Scorecard shown = withStep("1").shown("a", labs.lab(LAB).manifest(), card);
         assertEquals(List.of("Clerk", 15_00, 30_00), List.of(shown.lab().title(), shown.score(), shown.max()));
     }

@@ -46,7 +46,8 @@ class ServiceTraceTest {
             0,
             Optional.empty());
 
-    private final String page = new FailureSection("T", RUN, new Excerpt(List.of())).told(true).toString();
+    private final String page =
+            new FailureSection("T", RUN, new Excerpt(List.of())).told(true).toString();
 
     private static Event request(int id, Duration time, String... journal) {
         return new Event(
