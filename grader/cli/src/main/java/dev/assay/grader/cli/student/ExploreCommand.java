@@ -12,6 +12,7 @@ import dev.assay.grader.explore.PlayRunners;
 import dev.assay.grader.explore.PlayServer;
 import dev.assay.grader.explore.PlaySession;
 import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.LabManifest;
@@ -151,7 +152,10 @@ public final class ExploreCommand extends LabCommand {
         if (watch) {
             subject.requireWatchable(spec);
         }
-        return subject;
+        // A file that --scenario names may start in a stress test.
+        return file.filter(source -> source.lab().manifest().parts().contains(Guidance.STRESS))
+                .map(source -> new LabAndPath(source.lab(), subject.path()))
+                .orElse(subject);
     }
 
     /** Ends only with the process. {@code sources} is null unless they are watched. */

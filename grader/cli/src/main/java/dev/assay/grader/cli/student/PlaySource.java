@@ -87,7 +87,9 @@ sealed interface PlaySource {
 
     private static Lab lab(
             LabFolders labFolders, String id, String version, String test, Function<String, ParameterException> usage) {
-        Lab lab = labFolders.lab(id).withPublicTests();
+        Lab whole = labFolders.lab(id);
+        boolean isStress = whole.manifest().guidance().stress().stream().anyMatch(one -> one.id().equals(test));
+        Lab lab = isStress ? whole.withStressTests() : whole.withPublicTests();
         if (!test.isEmpty() && lab.manifest().test(test).isEmpty()) {
             throw usage.apply("was recorded in %s, which is not a public test of %s; only public tests can be explored"
                     .formatted(test, id));
