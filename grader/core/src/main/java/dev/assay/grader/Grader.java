@@ -4,6 +4,7 @@ import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
@@ -83,6 +84,11 @@ public final class Grader implements AutoCloseable {
         } catch (Stages.NoVerdict failure) {
             return stages.trouble(sources, failure);
         }
+    }
+
+    /** Reads submissions for a lab in the way that grading does. */
+    public Intake intake(Lab lab) {
+        return resources.builder.intake(lab);
     }
 
     /** What a grade in this lab depends on besides the submission. */

@@ -14,7 +14,6 @@ import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
-import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.junit.TestMethods;
@@ -55,7 +54,7 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
     }
 
     SubmittedSources intake(String path) throws Rejected {
-        return timer.in("intake", () -> LabIntake.of(request.lab()).read(path));
+        return timer.in("intake", () -> resources.builder.intake(request.lab()).read(path));
     }
 
     EarlierSolution.Built buildEarlier() throws Rejected {
@@ -82,7 +81,7 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
     }
 
     Plan plan(SubmissionBuild.Ready program, EarlierSolution.Built earlier) {
-        List<SourceFile> files = program.sources().program().files();
+        List<SourceFile> files = program.compiled().files();
         UnwrittenCode unwritten = UnwrittenCode.in(lab, program.compiled(), files);
         var marked = StubMarks.addedTo(earlier.with(program.admitted()), unwritten.stubs());
         ExaminationRequest all = ExaminationRequest.of(lab, marked)

@@ -5,16 +5,24 @@ import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.ReferenceSolution;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.LabClasses;
 import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.io.JavaLexer;
 import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Reads, compiles and checks a student's code, for every command that runs it. Safe for use by several threads. */
 public final class SubmissionBuilder {
@@ -36,7 +44,7 @@ public final class SubmissionBuilder {
      */
     public SubmissionBuild build(Lab lab, String path) throws Rejected {
         try {
-            return build(lab, LabIntake.of(lab).read(path), new StepTimer(_ -> {}));
+            return build(lab, intake(lab).read(path), new StepTimer(_ -> {}));
         } catch (Rejected rejected) {
             return SubmissionBuild.Failed.of(rejected);
         }
@@ -44,7 +52,7 @@ public final class SubmissionBuilder {
 
     SubmissionBuild build(Lab lab, SubmittedSources sources, StepTimer timer) {
         return switch (timer.in(
-                "compile", () -> compiler.compile(sources.program(), Compiler.Contract.of(lab, installation)))) {
+                "compile", () -> compile(lab, sources.program()))) {
             case Compiled.Diagnostics errors ->
                 new SubmissionBuild.Failed(Optional.of(sources), errors.diagnostics(), List.of());
             case Compiled.Classes classes ->
@@ -54,6 +62,37 @@ public final class SubmissionBuilder {
                     case Admission.Admitted admitted -> new SubmissionBuild.Ready(sources, classes, admitted);
                 };
         };
+    }
+
+    Intake intake(Lab lab) {
+        return LabIntake.of(lab, installation);
+    }
+
+    /** Adds the skeleton's files that the submission lacks, if it does not compile or cannot be tested without them. */
+    private Compiled compile(Lab lab, SubmittedSources program) {
+        Compiler.Contract contract = Compiler.Contract.of(lab, installation);
+        Compiled alone = compiler.compile(program, contract);
+        if (alone instanceof Compiled.Classes classes && classes.bytes().keySet().containsAll(contract.testedClasses())) {
+            return alone;
+        }
+        LabClasses expected = intake(lab).expected();
+        Set<String> used = new HashSet<>(contract.testedClasses());
+        used.removeAll(expected.assigned());
+        // The skeleton's entry class must not take the place of one that the student has renamed.
+        String solution = contract.solution().substring(contract.solution().lastIndexOf('.') + 1);
+        if (program.files().stream().noneMatch(file -> JavaLexer.words(file.text()).anyMatch(solution::equals))) {
+            used.add(contract.entry());
+        }
+        if (alone instanceof Compiled.Classes classes && used.stream().noneMatch(type -> expected.all().contains(type) && !classes.bytes().containsKey(type))) {
+            return alone;
+        }
+        List<SourceFile> lacked = expected.lackedBy(
+                        Stream.concat(program.files().stream(), contract.given().stream()).toList(), used);
+        Compiled completed = lacked.isEmpty() ? alone : compiler.compile(program.withSkeleton(lacked), contract);
+        boolean isSkeletonBroken = completed instanceof Compiled.Diagnostics(List<Diagnostic> errors)
+                && errors.stream().anyMatch(error -> error.severity() == Diagnostic.Severity.ERROR
+                        && lacked.stream().map(SourceFile::path).anyMatch(error.file()::equals));
+        return isSkeletonBroken ? alone : completed;
     }
 
     SortedMap<String, byte[]> reference(Lab lab) {

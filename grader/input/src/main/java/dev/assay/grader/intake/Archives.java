@@ -17,7 +17,7 @@ public final class Archives {
             ".tbz", ".txz", ".tzst", ".zipx", ".jar", ".rar", ".gz", ".bz2", ".xz", ".zst", ".lzh", ".lha", ".arj",
             ".ace", ".cab", ".dmg", ".iso");
 
-    private static final int BLOCK_BYTES = 512;
+    static final int BLOCK_BYTES = 512;
 
     private Archives() {}
 
@@ -37,6 +37,13 @@ public final class Archives {
     /** Whether a file is named like an archive, of a kind that can be read or not. */
     public static boolean isNamedLikeOne(String fileName) {
         return stem(fileName).isPresent();
+    }
+
+    /** Whether a file starts like an archive, of a kind that can be read or not. */
+    static boolean startsLikeOne(byte[] head) {
+        return begins(head, 0, 'P', 'K', 3, 4) || begins(head, 0, '7', 'z', 0xBC, 0xAF) || begins(head, 0, 0x1F, 0x8B)
+                || begins(head, 0, 'B', 'Z', 'h') || begins(head, 0, 0xFD, '7', 'z', 'X', 'Z')
+                || begins(head, 257, 'u', 's', 't', 'a', 'r') || otherKind(head, new byte[0]).isPresent();
     }
 
     /**

@@ -60,6 +60,11 @@ interface FileTree extends AutoCloseable {
         return copy(entry, maxBytes, out) ? Optional.of(out.toByteArray()) : Optional.empty();
     }
 
+    /** The first bytes of a file; none if they cannot be read without the rest, or not at all. */
+    default byte[] head(Entry entry) {
+        return new byte[0];
+    }
+
     /**
      * Opens an archive in this tree for random access. The caller closes it.
      *

@@ -22,18 +22,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A folder on the disk. */
+/** Files on the disk, and the contents of folders, as one folder. */
 final class FolderTree implements FileTree {
     /** Whether Java takes the names of files for UTF-8; in the locale C it does not. */
     private static final boolean SEES_UTF8 = "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
 
-    private final Path root;
+    private final List<UploadList.Part> parts;
     private final IntakeLimits limits;
     private final UnpackBudget budget;
     private final Map<Entry, Path> files = new HashMap<>();
 
-    FolderTree(Path root, IntakeLimits limits, UnpackBudget budget) {
-        this.root = root;
+    FolderTree(List<UploadList.Part> parts, IntakeLimits limits, UnpackBudget budget) {
+        this.parts = parts;
         this.limits = limits;
         this.budget = budget;
     }
@@ -43,7 +43,16 @@ final class FolderTree implements FileTree {
     public List<Entry> entries() throws IOException, Rejected {
         record Folder(Path path, String name, int depth) {}
         List<Entry> entries = new ArrayList<>();
-        Deque<Folder> toVisit = new ArrayDeque<>(List.of(new Folder(root, "", 0)));
+        Deque<Folder> toVisit = new ArrayDeque<>();
+        files.clear();
+        for (UploadList.Part part : parts) {
+            if (Files.isDirectory(part.path())) {
+                toVisit.add(new Folder(part.path(), "", 0));
+            } else {
+                boolean isFile = Files.isRegularFile(part.path(), LinkOption.NOFOLLOW_LINKS);
+                entries.add(add(part.name(), isFile ? Kind.FILE : Kind.LINK, part.path()));
+            }
+        }
         while (!toVisit.isEmpty()) {
             Folder folder = toVisit.removeLast();
             try (DirectoryStream<Path> children = Files.newDirectoryStream(folder.path())) {
@@ -71,8 +80,7 @@ final class FolderTree implements FileTree {
                             toVisit.add(new Folder(child, path, folder.depth() + 1));
                         }
                     } else {
-                        entries.add(new Entry(path, is.isRegularFile() ? Kind.FILE : Kind.OTHER));
-                        files.put(entries.getLast(), child);
+                        entries.add(add(path, is.isRegularFile() ? Kind.FILE : Kind.OTHER, child));
                     }
                 }
             } catch (DirectoryIteratorException e) {
@@ -87,6 +95,25 @@ final class FolderTree implements FileTree {
         return entries;
     }
 
+    /** A second file of one name is listed as if it were in a folder of its own. */
+    private Entry add(String path, Kind kind, Path file) {
+        Entry entry = new Entry(path, kind);
+        for (int copy = 2; files.putIfAbsent(entry, file) != null; copy++) {
+            entry = new Entry("copy " + copy + "/" + path, kind);
+        }
+        return entry;
+    }
+
+    @Override
+    public byte[] head(Entry entry) {
+        try (InputStream in = Files.newInputStream(files.get(entry), LinkOption.NOFOLLOW_LINKS)) {
+            return in.readNBytes(Archives.BLOCK_BYTES);
+        } catch (IOException e) {
+            DiskFailure.throwIfCauseOf(e);
+            return new byte[0];
+        }
+    }
+
     /** Trailing dots and spaces do not hide an uploaded source, unless another file has the plain name. */
     private static String uploadName(Path file) {
         String plain = UnpackedNames.trimmed(UnpackedNames.of(file));
@@ -97,7 +124,7 @@ final class FolderTree implements FileTree {
     @Override
     public boolean copy(Entry entry, long maxBytes, OutputStream out) throws IOException {
         try (InputStream in = Files.newInputStream(files.get(entry), LinkOption.NOFOLLOW_LINKS)) {
-            return FileTree.transfer(in, maxBytes, out) <= maxBytes;
+            return Files.size(files.get(entry)) <= maxBytes && FileTree.transfer(in, maxBytes, out) <= maxBytes;
         }
     }
 

@@ -4,25 +4,20 @@ import dev.assay.grader.io.UnpackedNames;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Takes in what somebody hands in: a folder, an archive of any of the kinds that {@link Archives} reads, a single Java
@@ -31,7 +26,7 @@ import java.util.TreeMap;
  * <p>If there is a folder {@code src/main/java} with Java sources in it, at the top or further down, those are the
  * submission; otherwise all Java sources are, but those under {@code src/test}. If there are none, but an archive with
  * sources lies in there, that is the submission. {@link #forPackage} narrows this to one lab. Everything else is ignored
- * and only listed. Text is UTF-8; a byte order mark and the line ends of other systems are taken away, so that a
+ * and only listed, unless it declares a class that is missing ({@link GapFilling}). Text is decoded by {@link SourceText}, so that a
  * program has one digest wherever it was written.
  */
 public final class Intake {
@@ -40,6 +35,7 @@ public final class Intake {
     private final Set<String> classes;
     private final boolean takesTests;
     private final Set<String> tested;
+    private final LabClasses expected;
 
     /** An intake with the standard limits. */
     public Intake() {
@@ -48,10 +44,12 @@ public final class Intake {
 
     /** An intake with limits of one's own. */
     public Intake(IntakeLimits limits) {
-        this(limits, "", Set.of(), false, Set.of());
+        this(limits, "", Set.of(), false, Set.of(), LabClasses.UNKNOWN);
     }
 
-    private Intake(IntakeLimits limits, String studentPackage, Set<String> classes, boolean takesTests, Set<String> tested) {
+    private Intake(IntakeLimits limits, String studentPackage, Set<String> classes, boolean takesTests, Set<String> tested,
+            LabClasses expected) {
+        this.expected = expected;
         this.tested = tested;
         this.takesTests = takesTests;
         this.classes = classes;
@@ -66,7 +64,7 @@ public final class Intake {
      * @param name the lab's student package, such as {@code raft}
      */
     public Intake forPackage(String name) {
-        return new Intake(limits, name, Set.of(), false, Set.of());
+        return new Intake(limits, name, Set.of(), false, Set.of(), LabClasses.UNKNOWN);
     }
 
     /**
@@ -86,7 +84,86 @@ public final class Intake {
     public Intake forLab(LabManifest lab, Set<String> tested) {
         Set<String> all = Set.copyOf(lab.junit().map(JUnitSettings::classes).orElse(List.of()));
         return new Intake(
-                limits, lab.studentPackage(), all, !lab.goals().isEmpty(), tested.isEmpty() ? all : Set.copyOf(tested));
+                limits, lab.studentPackage(), all, !lab.goals().isEmpty(), tested.isEmpty() ? all : Set.copyOf(tested),
+                expected);
+    }
+
+    /** The same intake, which looks for these classes in files of any name. */
+    public Intake expecting(LabClasses lab) {
+        return new Intake(limits, studentPackage, classes, takesTests, tested, lab);
+    }
+
+    /** The classes that it looks for. */
+    public LabClasses expected() {
+        return expected;
+    }
+
+    private SourceSearch search(UnpackBudget budget) {
+        return new SourceSearch(limits, budget, studentPackage, classes, takesTests, tested, expected);
+    }
+
+    /**
+     * A submission with the account of its files.
+     *
+     * @param sources empty if it cannot be read; the report's only doubt is then the reason
+     */
+    public record Received(Optional<SubmittedSources> sources, IntakeReport report) {}
+
+    /**
+     * Reads a submission like {@link #read}, and looks for work that would not be tested.
+     *
+     * @throws Rejected if the path names nothing that could be a submission
+     */
+    public Received receive(String path) throws Rejected {
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        try {
+            return searching(path, (tree, search) -> {
+                try {
+                    SourceSearch.Found found = search.in(tree);
+                    SubmittedSources sources = read(found);
+                    List<Project.Source> taken = new ArrayList<>(found.sources());
+                    taken.addAll(found.tests().values());
+                    IntakeAudit audit = new IntakeAudit(expected, taken, search.seen());
+                    return new Received(Optional.of(sources), audit.report(search.unopened(), sources.notes()));
+                } catch (Rejected rejected) {
+                    files.putAll(IntakeAudit.contents(
+                            search.seen().stream().limit(limits.sources()).map(Project.Source::file).toList()));
+                    throw rejected;
+                }
+            });
+        } catch (Rejected rejected) {
+            if (rejected.kind() == Rejected.Kind.USAGE) {
+                throw rejected;
+            }
+            if (files.isEmpty() && !path.startsWith(GitLocation.PREFIX) && Files.isRegularFile(Path.of(path))) {
+                files.putAll(contained(path, () -> IntakeAudit.contents(
+                        UploadList.read(Path.of(path)).isEmpty() ? List.of(alone(Path.of(path))) : List.of())));
+            }
+            return new Received(Optional.empty(), new IntakeReport(List.of(rejected.getMessage()), List.of(), List.of(), files));
+        }
+    }
+
+    /** The account of sources whose upload is no longer at hand. */
+    public IntakeReport audit(SubmittedSources stored) {
+        List<Project.Source> sources = stored.files().stream()
+                .map(file -> new Project.Source(
+                        new SubmittedFile(new FolderTree(List.of(), limits, new UnpackBudget(limits)), "",
+                                new FileTree.Entry(file.path(), FileTree.Kind.FILE)),
+                        file.path(), Optional.of(new SourceText(file.text(), false)),
+                        SourceOutline.of(file.path(), file.text()), true))
+                .toList();
+        return new IntakeAudit(expected, sources, sources).report(Map.of(), List.of());
+    }
+
+    /** The simple names of the classes that would be graded in a submission; none if it cannot be read. */
+    public Set<String> classesIn(String path) {
+        try {
+            return searching(path, (tree, search) -> search.in(tree).sources().stream()
+                    .flatMap(source -> source.outline().types().stream())
+                    .collect(Collectors.toSet()));
+        } catch (Rejected e) {
+            return Set.of(); // Reading the submission reports the reason.
+        }
     }
 
     /**
@@ -121,7 +198,7 @@ public final class Intake {
 
     private HistoryWalk.Version version(GitRepository repository, String tree) throws IOException {
         UnpackBudget budget = new UnpackBudget(limits);
-        try (SourceSearch search = new SourceSearch(limits, budget, studentPackage, classes, takesTests, tested)) {
+        try (SourceSearch search = search(budget)) {
             HistoryWalk.Version version;
             try {
                 String digest = read(new GitTree(repository, tree, limits, budget), search).digest();
@@ -145,7 +222,7 @@ public final class Intake {
             return searching(path, (tree, search) -> {
                 try {
                     search.in(tree);
-                    return true;
+                    return search.hasSources();
                 } catch (Rejected e) {
                     return search.hasSources();
                 }
@@ -202,7 +279,7 @@ public final class Intake {
     private <T> T searching(String path, Search<T> work) throws Rejected {
         return contained(path, () -> {
             UnpackBudget budget = new UnpackBudget(limits);
-            try (SourceSearch search = new SourceSearch(limits, budget, studentPackage, classes, takesTests, tested)) {
+            try (SourceSearch search = search(budget)) {
                 if (!path.startsWith(GitLocation.PREFIX)) {
                     try (FileTree tree = tree(path, budget)) {
                         return work.in(tree, search);
@@ -222,15 +299,21 @@ public final class Intake {
         Path file = Path.of(path);
         // An empty text is the working folder to Java, and a variable that was not set to everybody else.
         if (Files.isDirectory(file) && !path.isEmpty()) {
-            return new FolderTree(file, limits, budget);
+            return new FolderTree(List.of(new UploadList.Part("", file)), limits, budget);
         }
         if (!Files.isRegularFile(file)) {
             throw notThere(path);
         }
-        if (SubmissionPaths.isSource(UnpackedNames.trimmed(UnpackedNames.of(file)))) {
-            return new SingleFile(file);
+        List<UploadList.Part> uploads = UploadList.read(file);
+        if (!uploads.isEmpty()) {
+            return new FolderTree(uploads, limits, budget);
         }
-        if (Archives.isNamedLikeOne(UnpackedNames.of(file)) || isArchiveOfSources(file)) {
+        SubmittedFile alone = alone(file);
+        FileReading.Content content = new FileReading(limits).of(alone);
+        if (SubmissionPaths.isSource(alone.name()) || (content instanceof FileReading.Text text && text.outline().isWhole())) {
+            return alone.tree();
+        }
+        if (Archives.isNamedLikeOne(alone.name()) || (content == FileReading.Opaque.ARCHIVE && isArchiveOfSources(file))) {
             if (Files.size(file) > limits.archiveBytes()) {
                 throw Rejected.archiveTooLarge(limits);
             }
@@ -241,12 +324,10 @@ public final class Intake {
     }
 
     /** Tells an archive that lacks its extension from an office document. */
-    private boolean isArchiveOfSources(Path file) throws IOException {
+    private boolean isArchiveOfSources(Path file) throws IOException, Rejected {
         try (FileTree tree = Archives.open(Files.newByteChannel(file), limits, new UnpackBudget(limits))) {
             return tree.entries().stream().map(FileTree.Entry::path)
                     .anyMatch(path -> SubmissionPaths.isSource(path) || Archives.isNamedLikeOne(path));
-        } catch (Rejected e) {
-            return false; // The caller refuses the file.
         }
     }
 
@@ -255,38 +336,32 @@ public final class Intake {
                 "%s does not exist; give a folder, an archive or git:DIR@REF".formatted(SubmissionPaths.shown(path)));
     }
 
-    /** A source that was handed in alone. */
-    private record SingleFile(Path file) implements FileTree {
-        @Override
-        public List<Entry> entries() {
-            return List.of(new Entry(UnpackedNames.trimmed(UnpackedNames.of(file)), Kind.FILE));
-        }
-
-        @Override
-        public boolean copy(Entry entry, long maxBytes, OutputStream out) throws IOException {
-            try (InputStream in = Files.newInputStream(file)) {
-                return FileTree.transfer(in, maxBytes, out) <= maxBytes;
-            }
-        }
+    private SubmittedFile alone(Path file) throws IOException, Rejected {
+        UploadList.Part part = new UploadList.Part(UnpackedNames.trimmed(UnpackedNames.of(file)), file.toRealPath());
+        FileTree tree = new FolderTree(List.of(part), limits, new UnpackBudget(limits));
+        return new SubmittedFile(tree, "", tree.entries().getFirst());
     }
 
     SubmittedSources read(FileTree tree) throws IOException, Rejected {
-        try (SourceSearch search = new SourceSearch(limits, new UnpackBudget(limits), studentPackage, classes, takesTests, tested)) {
+        try (SourceSearch search = search(new UnpackBudget(limits))) {
             return read(tree, search);
         }
     }
 
     private SubmittedSources read(FileTree tree, SourceSearch search) throws IOException, Rejected {
-        SourceSearch.Found found = search.in(tree);
+        return read(search.in(tree));
+    }
+
+    private SubmittedSources read(SourceSearch.Found found) throws IOException, Rejected {
         if (found.sources().size() > limits.sources()) {
             throw Rejected.ungradable("the submission has %d Java source files; the limit is %d"
                     .formatted(found.sources().size(), limits.sources()));
         }
-        List<Map.Entry<String, FileTree.Entry>> program = found.sources().stream()
-                .map(source -> Map.entry(source.path().substring(found.root().length()), source))
-                .toList();
-        List<SourceFile> files = new ArrayList<>(texts(found.tree(), paths(program)));
+        List<SourceFile> files = new ArrayList<>(texts(paths(found.sources())));
         List<Diagnostic> notes = new ArrayList<>(found.notes());
+        found.sources().stream()
+                .filter(source -> source.content().filter(SourceText::isGuess).isPresent())
+                .forEach(source -> notes.add(Diagnostic.warning(source.path(), "was read as windows-1252; save it as UTF-8")));
         files.addAll(tests(found, files, notes));
         if (files.isEmpty()) {
             Rejected.ifAny(notes.stream().map(note -> Diagnostic.error(note.file(), note.message())).toList());
@@ -304,7 +379,7 @@ public final class Intake {
         program.forEach(file -> taken.add(SubmissionPaths.folded(file.path())));
         int tried = 0;
         long chars = 0;
-        for (Map.Entry<String, FileTree.Entry> test : found.tests().entrySet()) {
+        for (Map.Entry<String, Project.Source> test : found.tests().entrySet()) {
             String path = SubmittedSources.TEST_ROOT + test.getKey();
             String shown = SubmissionPaths.shown(path);
             if (++tried > limits.sources() || chars > limits.totalBytes()) {
@@ -316,7 +391,7 @@ public final class Intake {
                 if (!taken.add(SubmissionPaths.folded(path))) {
                     throw Rejected.ungradable("has the same name as another file on some file systems; rename it");
                 }
-                tests.addAll(texts(found.tree(), paths(List.of(Map.entry(path, test.getValue())))));
+                tests.addAll(texts(paths(List.of(test.getValue().at(path)))));
                 chars += tests.getLast().text().length();
             } catch (Rejected unreadable) {
                 notes.add(Diagnostic.warning(shown, "was ignored: it " + unreadable.diagnostics().getFirst().message()));
@@ -326,12 +401,12 @@ public final class Intake {
     }
 
     /** Gives each source its clean path, if it can have one. */
-    private Map<String, FileTree.Entry> paths(List<Map.Entry<String, FileTree.Entry>> sources) throws Rejected {
-        Map<String, FileTree.Entry> byPath = new TreeMap<>();
+    private Map<String, Project.Source> paths(List<Project.Source> sources) throws Rejected {
+        Map<String, Project.Source> byPath = new TreeMap<>();
         Map<String, String> byFolded = new HashMap<>();
         List<Diagnostic> flaws = new ArrayList<>();
-        for (Map.Entry<String, FileTree.Entry> source : sources) {
-            String raw = source.getKey();
+        for (Project.Source source : sources.stream().sorted(Comparator.comparing(Project.Source::path)).toList()) {
+            String raw = source.path();
             String shown = SubmissionPaths.shown(raw);
             if (raw.length() > limits.pathChars()) {
                 flaws.add(Diagnostic.error(shown, "has a path of more than %d characters; shorten it"
@@ -356,19 +431,18 @@ public final class Intake {
                         .formatted(SubmissionPaths.shown(twin))));
                 continue;
             }
-            byPath.put(path, source.getValue());
+            byPath.put(path, source);
         }
         Rejected.ifAny(flaws);
         return byPath;
     }
 
-    private List<SourceFile> texts(FileTree tree, Map<String, FileTree.Entry> byPath)
-            throws IOException, Rejected {
+    private List<SourceFile> texts(Map<String, Project.Source> byPath) throws IOException, Rejected {
         List<SourceFile> files = new ArrayList<>();
         List<Diagnostic> flaws = new ArrayList<>();
         long total = 0;
-        for (Map.Entry<String, FileTree.Entry> source : byPath.entrySet()) {
-            Optional<byte[]> bytes = tree.read(source.getValue(), limits.sourceBytes());
+        for (Map.Entry<String, Project.Source> source : byPath.entrySet()) {
+            Optional<byte[]> bytes = source.getValue().file().tree().read(source.getValue().entry(), limits.sourceBytes());
             total += bytes.map(some -> some.length).orElse(0);
             if (total > limits.totalBytes() + 1L) {
                 throw Rejected.ungradable(
@@ -383,38 +457,9 @@ public final class Intake {
                 }
                 continue;
             }
-            text(source.getKey(), bytes.get(), flaws)
-                    .ifPresent(text -> files.add(SourceFile.of(source.getKey(), text)));
+            files.add(SourceFile.of(source.getKey(), SourceText.of(bytes.get()).text()));
         }
         Rejected.ifAny(flaws);
         return files;
-    }
-
-    private static Optional<String> text(String path, byte[] bytes, List<Diagnostic> flaws) {
-        if (bytes.length >= 2 && (bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF
-                || bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE)) {
-            flaws.add(Diagnostic.error(path, "is encoded in UTF-16; save it as UTF-8"));
-            return Optional.empty();
-        }
-        CharsetDecoder utf8 = StandardCharsets.UTF_8
-                .newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT);
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        CharBuffer out = CharBuffer.allocate(bytes.length);
-        CoderResult result = utf8.decode(in, out, true);
-        String text = normalized(out.flip().toString());
-        if (result.isError()) {
-            int line = 1 + (int) text.chars().filter(c -> c == '\n').count();
-            flaws.add(Diagnostic.error(path, line, "is not valid UTF-8 (byte 0x%02X in this line); save it as UTF-8"
-                    .formatted(in.get(in.position()))));
-            return Optional.empty();
-        }
-        return Optional.of(text);
-    }
-
-    private static String normalized(String text) {
-        String unmarked = text.startsWith("\uFEFF") ? text.substring(1) : text;
-        return unmarked.replace("\r\n", "\n").replace('\r', '\n');
     }
 }

@@ -2,6 +2,7 @@ package dev.assay.grader.intake;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -11,11 +12,12 @@ import java.util.stream.Collectors;
  *
  * @param tree where they can be read
  * @param archive the path of the archive that is this tree, with a slash at its end; empty for the submission itself
+ * @param depth how many archives are around it
  * @param root the source root in the tree, with a slash at its end; empty for sources that are under none
  * @param sources at least one, sorted by path
  * @param entries everything in the tree, sorted by path
  */
-record Project(FileTree tree, String archive, String root, List<Source> sources, List<FileTree.Entry> entries) {
+record Project(FileTree tree, String archive, int depth, String root, List<Source> sources, List<FileTree.Entry> entries) {
     private static final Pattern COPY_WORD =
             Pattern.compile("(?<![a-z])(copy|kopie|copie|copia|conflict|conflicted|backup|bak|old)(?![a-z])");
 
@@ -24,11 +26,35 @@ record Project(FileTree tree, String archive, String root, List<Source> sources,
      *
      * @param path relative to the project's root
      * @param isOfLab whether it declares the lab's package or is in that package's folder
+     * @param content empty if the file is too large, cannot be read or is not text
      */
-    record Source(FileTree.Entry entry, String path, SourceOutline outline, boolean isOfLab) {
+    record Source(SubmittedFile file, String path, Optional<SourceText> content, SourceOutline outline, boolean isOfLab) {
+        FileTree.Entry entry() {
+            return file.entry();
+        }
+
+        String text() {
+            return content.map(SourceText::text).orElse("");
+        }
+
         /** The file name without {@code .java}. */
         String stem() {
-            return path.substring(path.lastIndexOf('/') + 1, path.length() - ".java".length());
+            return path.substring(path.lastIndexOf('/') + 1, path.length() - (SubmissionPaths.isSource(path) ? ".java".length() : 0));
+        }
+
+        /** Whether the compiler accepts it under its path. */
+        boolean isWellNamed() {
+            return SubmissionPaths.isSource(path) && SubmissionPaths.flaw(path).isEmpty()
+                    && outline.publicType().stream().allMatch(SubmissionPaths.canonical(stem())::equals);
+        }
+
+        /** Whether it equals another source, apart from comments and spacing. */
+        boolean hasCode(String other) {
+            return content.isPresent() && (text().equals(other) || SourceText.code(text()).equals(SourceText.code(other)));
+        }
+
+        Source at(String otherPath) {
+            return new Source(file, otherPath, content, outline, isOfLab);
         }
     }
 
@@ -52,8 +78,13 @@ record Project(FileTree tree, String archive, String root, List<Source> sources,
     }
 
     /** Whether this is a later state of another project: it has all of its files, and less unwritten code. */
-    boolean continues(Project other) {
-        return placeholders() < other.placeholders() && stems().containsAll(other.stems());
+    boolean continues(Project other, LabClasses lab) {
+        return stems().containsAll(other.stems())
+                && (placeholders() < other.placeholders() || (other.isSkeleton(lab) && !isSkeleton(lab)));
+    }
+
+    private boolean isSkeleton(LabClasses lab) {
+        return labSources().stream().allMatch(lab::isSkeleton);
     }
 
     private Set<String> stems() {

@@ -1,10 +1,11 @@
 package dev.assay.grader.intake;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Chooses the project to grade: of those that have the lab's package, the one nearest to the top, unless another one
@@ -14,7 +15,8 @@ final class ProjectChoice {
     private static final Comparator<Project> NEAREST_FIRST = Comparator.comparing(
                     (Project project) -> !project.archive().isEmpty())
             .thenComparing(project -> Project.isNamedLikeCopy(project.archive()))
-            .thenComparing(project -> project.root().isEmpty())
+            .thenComparingInt(Project::depth)
+.thenComparing(project -> project.root().isEmpty())
             .thenComparingLong(
                     project -> project.root().chars().filter(c -> c == '/').count())
             .thenComparing(project -> Project.isNamedLikeCopy(project.root()));
@@ -28,7 +30,7 @@ final class ProjectChoice {
      * @param notes receives a warning for each project of the lab that is not chosen
      * @throws Rejected if two different projects have an equal claim
      */
-    static Project of(List<Project> projects, String studentPackage, IntakeLimits limits, List<Diagnostic> notes)
+    static Project of(List<Project> projects, String studentPackage, LabClasses lab, List<Diagnostic> notes)
             throws Rejected {
         boolean hasLab = projects.stream().anyMatch(Project::isOfLab);
         List<Project> candidates = projects.stream()
@@ -37,12 +39,12 @@ final class ProjectChoice {
                 .toList();
         Project chosen = candidates.getFirst();
         for (Project other : candidates) {
-            chosen = other.continues(chosen) ? other : chosen;
+            chosen = !other.equals(chosen) && other.continues(chosen, lab) ? other : chosen;
         }
         List<Project> others = new ArrayList<>(candidates);
         others.remove(chosen);
         for (Project other : others) {
-            boolean isRival = haveEqualClaim(chosen, other) && !chosen.continues(other);
+            boolean isRival = haveEqualClaim(chosen, other) && !chosen.continues(other, lab);
             if (isRival && !hasLab) {
                 throw Rejected.ungradable(
                         "the submission has no sources %s, only other projects (%s, %s); add the project for this lab"
@@ -51,7 +53,7 @@ final class ProjectChoice {
                                         chosen.shown(),
                                         other.shown()));
             }
-            if (!hasLab || haveSameSources(chosen, other, limits)) {
+            if (!hasLab || haveSameSources(chosen, other) || (!lab.all().isEmpty() && agree(chosen, other))) {
                 continue;
             }
             if (isRival) {
@@ -73,29 +75,29 @@ final class ProjectChoice {
     /** How deep a project is inside its archive says nothing about which of two archives is meant. */
     private static boolean haveEqualClaim(Project chosen, Project other) {
         boolean areTwoArchives = !chosen.archive().isEmpty()
-                && !other.archive().isEmpty()
+                && chosen.depth() == other.depth()
                 && !chosen.archive().equals(other.archive());
         return areTwoArchives
                 ? Project.isNamedLikeCopy(chosen.archive()) || !Project.isNamedLikeCopy(other.archive())
                 : NEAREST_FIRST.compare(chosen, other) == 0;
     }
 
-    private static boolean haveSameSources(Project one, Project other, IntakeLimits limits) {
+    private static boolean haveSameSources(Project one, Project other) {
         List<Project.Source> ours = one.labSources();
         List<Project.Source> theirs = other.labSources();
-        if (ours.size() != theirs.size() || ours.size() > limits.sources()) {
-            return false;
-        }
-        for (int i = 0; i < ours.size(); i++) {
-            Optional<byte[]> our = SourceSearch.peek(one.tree(), ours.get(i).entry(), limits);
-            Optional<byte[]> their =
-                    SourceSearch.peek(other.tree(), theirs.get(i).entry(), limits);
-            if (!ours.get(i).path().equals(theirs.get(i).path())
-                    || our.isEmpty()
-                    || !Arrays.equals(our.get(), their.orElse(null))) {
-                return false;
-            }
-        }
-        return true;
+        return ours.size() == theirs.size()
+                && IntStream.range(0, ours.size()).allMatch(i -> ours.get(i).path().equals(theirs.get(i).path())
+                        && ours.get(i).content().isPresent()
+                        && ours.get(i).content().equals(theirs.get(i).content()));
+    }
+
+    /** Whether no class differs between two projects, so that they can be parts of one. */
+    private static boolean agree(Project one, Project other) {
+        Map<String, String> texts = new HashMap<>();
+        one.labSources().forEach(source -> source.outline().qualifiedTypes().forEach(type -> texts.put(type, source.text())));
+        return other.labSources().stream().allMatch(source -> source.outline().qualifiedTypes().stream()
+                .filter(texts::containsKey)
+                .map(texts::get)
+                .allMatch(source.text()::equals));
     }
 }

@@ -2,7 +2,6 @@ package dev.assay.grader.intake;
 
 import dev.assay.grader.intake.Project.Source;
 import dev.assay.grader.io.JavaLexer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -19,11 +19,7 @@ import java.util.stream.Collectors;
  * warning: sources outside the lab's package that the lab does not use, and copies of another source.
  */
 final class SourceChoice {
-    /** Of several files that declare a class, the first in this order is the original. */
-    private static final Comparator<Source> ORIGINAL_FIRST = Comparator.comparing(
-                    (Source source) -> !source.outline().types().contains(source.stem()))
-            .thenComparing(source -> Project.isNamedLikeCopy(folder(source.path())))
-            .thenComparing(source -> !("/" + folder(source.path()))
+    private static final Comparator<Source> BEST_PLACED_FIRST = Comparator.comparing((Source source) -> !("/" + folder(source.path()))
                     .endsWith("/" + source.outline().packageName().replace('.', '/') + "/"))
             .thenComparingLong(
                     source -> source.path().chars().filter(c -> c == '/').count());
@@ -44,8 +40,7 @@ final class SourceChoice {
      * @return at least one source
      * @throws Rejected if a link or an unreadable folder may hide one of the sources
      */
-    static List<Source> of(Project project, String studentPackage, IntakeLimits limits, List<Diagnostic> notes)
-            throws Rejected {
+    static List<Source> of(Project project, String studentPackage, LabClasses lab, IntakeLimits limits, List<Diagnostic> notes) throws Rejected {
         List<Source> chosen =
                 project.isOfLab() ? withoutUnused(project, studentPackage, limits, notes) : project.sources();
         Set<String> folders =
@@ -62,7 +57,7 @@ final class SourceChoice {
                         || project.placeholders() > 0
                         || entry.path().startsWith(project.root().replaceFirst("main/java/$", "")))
                 .forEach(entry -> notes.add(Diagnostic.warning(SubmissionPaths.shown(entry.path()), SUBMODULE)));
-        return withoutCopies(chosen, notes);
+        return withoutCopies(chosen, lab, notes);
     }
 
     /** Rejects those of the entries that are submodules, unreadable, or links named like a source or a folder. */
@@ -100,8 +95,7 @@ final class SourceChoice {
         Set<String> used = new HashSet<>();
         project.sources().forEach(source -> foreignPackages.add(firstName(source)));
         for (Source source : ofLab) {
-            SourceSearch.peek(project.tree(), source.entry(), limits).stream()
-                    .flatMap(bytes -> JavaLexer.words(new String(bytes, StandardCharsets.UTF_8)))
+            JavaLexer.words(source.text())
                     .filter(word -> foreignTypes.contains(word) || foreignPackages.contains(word))
                     .forEach(used::add);
         }
@@ -139,11 +133,17 @@ final class SourceChoice {
         return source.outline().packageName().split("\\.", 2)[0];
     }
 
-    private static List<Source> withoutCopies(List<Source> sources, List<Diagnostic> notes) {
+    /** Of two different files with an equal claim both stay, and the compiler reports them. */
+    private static List<Source> withoutCopies(List<Source> sources, LabClasses lab, List<Diagnostic> notes) {
+        Map<String, Boolean> isSkeleton = new HashMap<>();
+        Comparator<Source> order = Comparator.comparing((Source source) -> !source.outline().types().contains(source.stem()))
+                .thenComparing(source -> Project.isNamedLikeCopy(folder(source.path())))
+                .thenComparing(source -> isSkeleton.computeIfAbsent(source.path(), _ -> lab.isSkeleton(source)))
+                .thenComparing(BEST_PLACED_FIRST);
         Map<String, Source> originals = new HashMap<>();
-        for (Source source : sources.stream().sorted(ORIGINAL_FIRST).toList()) {
+        for (Source source : sources) {
             if (source.outline().types().contains(source.stem())) {
-                originals.putIfAbsent(source.outline().packageName() + "." + source.stem(), source);
+                originals.merge(source.outline().packageName() + "." + source.stem(), source, BinaryOperator.minBy(order));
             }
         }
         List<Source> kept = new ArrayList<>();
@@ -154,7 +154,8 @@ final class SourceChoice {
                     .stream()
                             .sorted()
                             .map(type -> originals.get(source.outline().packageName() + "." + type))
-                            .filter(other -> other != null && ORIGINAL_FIRST.compare(other, source) < 0)
+                            .filter(other -> other != null && !other.equals(source))
+.filter(other -> order.compare(other, source) < 0 || other.text().equals(source.text()))
                             .findFirst()
                             .orElse(null);
             if (original == null) {

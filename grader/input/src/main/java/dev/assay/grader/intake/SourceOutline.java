@@ -3,6 +3,7 @@ package dev.assay.grader.intake;
 import dev.assay.grader.io.JavaLexer;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -12,13 +13,17 @@ import java.util.regex.Pattern;
  * @param packageName empty if it has no package declaration
  * @param types the simple names of its top-level types
  * @param placeholders how many lines still look like a skeleton's unwritten code
+ * @param publicType the type after which the compiler wants the file to be named; empty if any name will do
+ * @param isWhole whether the text consists only of complete declarations, unlike notes that quote code
  */
-public record SourceOutline(String packageName, Set<String> types, int placeholders) {
+public record SourceOutline(String packageName, Set<String> types, int placeholders, Optional<String> publicType, boolean isWhole) {
     /** The outline of a file that was not read. */
-    static final SourceOutline UNKNOWN = new SourceOutline("", Set.of(), 0);
+    static final SourceOutline UNKNOWN = new SourceOutline("", Set.of(), 0, Optional.empty(), false);
 
     private static final int MAX_TYPES = 20;
     private static final Set<String> TYPE_KEYWORDS = Set.of("class", "interface", "enum", "record");
+    private static final Set<String> DECLARATION_STARTS = Set.of(
+            "package import class interface enum record public private static final abstract sealed non strictfp void @ ; ) ,".split(" ", -1));
     private static final Pattern STUB =
             Pattern.compile("throw new UnsupportedOperationException\\(\"\\w+\\.\\w+\"\\);");
 
@@ -36,10 +41,13 @@ public record SourceOutline(String packageName, Set<String> types, int placehold
                 .filter(line -> !line.startsWith("//")
                         && (line.contains(" // TODO") || STUB.matcher(line).matches()))
                 .count();
-        Set<String> types = found.hasMain && found.packageName.isEmpty() && !path.isEmpty()
-                ? Set.of(path.replaceAll(".*/|\\.java$", ""))
-                : Set.copyOf(found.types);
-        return new SourceOutline(found.packageName.toString(), types, (int) placeholders);
+        boolean isCompact = found.hasMain && found.packageName.isEmpty() && !path.isEmpty();
+        Optional<String> named = isCompact
+                ? Optional.of(path.replaceFirst("(?s).*[/\\\\]", "").replaceFirst("(?s)\\P{javaJavaIdentifierPart}.*", ""))
+                : found.publicType;
+        Set<String> types = isCompact ? Set.of(named.orElseThrow()) : Set.copyOf(found.types);
+        boolean isWhole = !types.isEmpty() && found.depth == 0 && found.isAtStart() && (isCompact || !found.hasProse);
+        return new SourceOutline(found.packageName.toString(), types, (int) placeholders, named, isWhole);
     }
 
     /** The fully qualified names of its top-level types, sorted. */
@@ -56,9 +64,20 @@ public record SourceOutline(String packageName, Set<String> types, int placehold
         private String previous = "";
         private boolean isInPackageName;
         private boolean hasMain;
+        private boolean hasProse;
+        private boolean isPublic;
+        private Optional<String> publicType = Optional.empty();
         private int depth;
 
+        boolean isAtStart() {
+            return previous.isEmpty() || previous.equals(";") || previous.equals("}");
+        }
+
         void accept(String token) {
+            if (depth == 0) {
+                hasProse |= isAtStart() && !DECLARATION_STARTS.contains(token);
+                isPublic = token.equals("public") || (isPublic && !isAtStart());
+            }
             if (isInPackageName) {
                 // A name ends at its semicolon, or at the next word if the semicolon is missing.
                 isInPackageName = token.equals(".") || previous.equals(".") || previous.equals("package");
@@ -72,6 +91,7 @@ public record SourceOutline(String packageName, Set<String> types, int placehold
                     && Character.isJavaIdentifierStart(token.codePointAt(0))
                     && types.size() < MAX_TYPES) {
                 types.add(token);
+                publicType = isPublic && publicType.isEmpty() ? Optional.of(token) : publicType;
             }
             hasMain |= depth == 0 && previous.equals("void") && token.equals("main");
             previous = token;

@@ -2,18 +2,19 @@ package dev.assay.grader.intake;
 
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,7 +32,6 @@ final class SourceSearch implements AutoCloseable {
     private static final int MAX_OTHER_FILES = 50;
     private static final int MAX_PACKS = 20;
     private static final int MAX_NOTES = 20;
-    private static final int MAX_OUTLINED_BYTES = 32 << 20;
 
     /** Archives beside an unfinished project may hold the finished one. Larger ones are taken to be data. */
     private static final int MAX_OPTIONAL_ARCHIVE_BYTES = 16 << 20;
@@ -47,12 +47,16 @@ final class SourceSearch implements AutoCloseable {
     private final List<Diagnostic> unreadable = new ArrayList<>();
     private final List<FileTree> opened = new ArrayList<>();
     private final List<Intake.Work<List<Project>>> otherFiles = new ArrayList<>();
-    private final TreeSet<String> seen = new TreeSet<>();
+    private final Deque<Intake.Work<List<Project>>> spareArchives = new ArrayDeque<>();
+    private final Map<SubmittedFile, Project.Source> seen = new LinkedHashMap<>();
+    private final Map<SubmittedFile, String> unopened = new LinkedHashMap<>();
+    private final List<Project.Source> candidates = new ArrayList<>();
+    private final LabClasses lab;
+    private final FileReading reading;
+    private boolean hasClassFiles;
     private boolean hasSources;
     private boolean hasLabSources;
     private int archives;
-    private int outlined;
-    private long outlinedBytes;
 
     /**
      * @param studentPackage the lab's package; empty if every source counts as the lab's
@@ -61,7 +65,9 @@ final class SourceSearch implements AutoCloseable {
      * @param tested the classes that belong to the program even if their source has tests
      */
     SourceSearch(IntakeLimits limits, UnpackBudget budget, String studentPackage, Set<String> classes, boolean takesTests,
-            Set<String> tested) {
+            Set<String> tested, LabClasses lab) {
+        this.lab = lab;
+        this.reading = new FileReading(limits);
         this.tested = tested;
         this.takesTests = takesTests;
         this.classes = classes;
@@ -74,15 +80,14 @@ final class SourceSearch implements AutoCloseable {
     /**
      * Where they lie.
      *
-     * @param tree what they can be read from
-     * @param root the source root in it, with a slash at its end; empty if they lie about freely
+     * @param root the source root, with a slash at its end; empty if they lie about freely
      * @param sources the sources of the program, sorted by path; at least one unless there are tests
      * @param tests the sources of the tests, by their paths below {@code src/test/java}
      * @param ignored paths of everything else in the tree
      * @param notes what was found and not taken, though somebody may have meant it
      */
     record Found(
-            FileTree tree, String root, List<FileTree.Entry> sources, SortedMap<String, FileTree.Entry> tests,
+            String root, List<Project.Source> sources, SortedMap<String, Project.Source> tests,
             List<String> ignored, List<Diagnostic> notes) {}
 
     /**
@@ -92,40 +97,57 @@ final class SourceSearch implements AutoCloseable {
      */
     Found in(FileTree tree) throws IOException, Rejected {
         List<Project> projects = search(tree, "", 0);
-        String noSources = noSources();
-        if (!hasSources) {
-            // Any file may be an archive. Most are not, so their failures are neither reported nor counted.
-            int reported = unreadable.size();
-            for (int i = 0; i < Math.min(otherFiles.size(), MAX_OTHER_FILES); i++) {
-                archives = opened.size();
-                projects.addAll(otherFiles.get(i).run());
-            }
-            unreadable.subList(reported, unreadable.size()).clear();
+        // A large file in an archive shows its kind only once it is unpacked.
+        for (int i = 0; !hasSources && i < Math.min(otherFiles.size(), MAX_OTHER_FILES); i++) {
+            projects.addAll(otherFiles.get(i).run());
         }
-        if (projects.isEmpty()) {
-            for (Map.Entry<FileTree, TestSources> alone : tests.entrySet()) {
-                if (!alone.getValue().isEmpty()) {
-                    return new Found(alone.getKey(), "", List.of(), alone.getValue().of(""), List.of(), List.of());
-                }
-            }
-            Rejected.ifAny(unreadable);
-            throw Rejected.ungradable(noSources);
+        // These can fill gaps and hold copies, but never displace the sources beside them.
+        boolean hasProject = hasLabSources && !projects.isEmpty();
+        while (!spareArchives.isEmpty()) {
+            List<Project> spare = spareArchives.pop().run();
+            projects.addAll(hasProject ? List.of() : spare);
         }
         List<Diagnostic> notes = new ArrayList<>();
-        Project project = ProjectChoice.of(projects, studentPackage, limits, notes);
-        List<FileTree.Entry> sources = SourceChoice.of(project, studentPackage, limits, notes).stream()
-                .map(Project.Source::entry)
-                .toList();
+        Optional<Project> project =
+                projects.isEmpty() ? Optional.empty() : Optional.of(ProjectChoice.of(projects, studentPackage, lab, notes));
+        List<Project.Source> chosen =
+                project.isEmpty() ? List.of() : SourceChoice.of(project.get(), studentPackage, lab, limits, notes);
+        List<Project.Source> sources = new GapFilling(chosen, lab, notes).from(candidates, limits);
+        hasLabSources |= sources.size() > chosen.size();
+        String root = project.map(Project::root).orElse("");
+        SortedMap<String, Project.Source> own = new TreeMap<>();
+        project.ifPresent(one -> own.putAll(tests.get(one.tree()).of(root)));
+        // Tests may have been uploaded apart from the program.
+        tests.forEach((other, found) -> {
+            boolean isPart = sources.stream().anyMatch(source -> source.file().tree() == other)
+                    || (other == tree && projects.stream().noneMatch(one -> one.tree() == other));
+            if (project.filter(one -> one.tree() == other).isEmpty() && (own.isEmpty() || isPart)) {
+                found.of("").forEach(own::putIfAbsent);
+            }
+        });
+        if (sources.isEmpty() && own.isEmpty()) {
+            Rejected.ifAny(unreadable);
+            throw Rejected.ungradable(noSources());
+        }
         unreadable.forEach(one -> notes.add(Diagnostic.warning(one.file(), "was ignored: " + one.message())));
-        Set<FileTree.Entry> graded = new HashSet<>(sources);
-        SortedMap<String, FileTree.Entry> own = tests.get(project.tree()).of(project.root());
-        graded.addAll(own.values());
-        List<String> ignored = project.entries().stream()
+        Set<FileTree.Entry> graded = new HashSet<>();
+        Stream.concat(sources.stream(), own.values().stream()).forEach(source -> graded.add(source.entry()));
+        List<String> ignored = project.stream()
+                .flatMap(one -> one.entries().stream())
                 .filter(entry -> !graded.contains(entry))
                 .map(FileTree.Entry::path)
                 .toList();
-        return new Found(
-                project.tree(), project.root(), sources, own, ignored, notes.subList(0, Math.min(notes.size(), MAX_NOTES)));
+        return new Found(root, sources, own, ignored, notes.subList(0, Math.min(notes.size(), MAX_NOTES)));
+    }
+
+    /** Every file that the search has examined, except for archives with sources. */
+    List<Project.Source> seen() {
+        return List.copyOf(seen.values());
+    }
+
+    /** The files that may have sources but could not be examined, each with the reason. */
+    Map<SubmittedFile, String> unopened() {
+        return unopened;
     }
 
     /** Whether the search has come upon Java sources, in whatever state; to be asked after it. */
@@ -143,31 +165,80 @@ final class SourceSearch implements AutoCloseable {
         entries.sort(Comparator.comparing(FileTree.Entry::path));
         List<String> ofPacks = packFolders(entries);
         TestSources found = tests.computeIfAbsent(tree, _ -> new TestSources());
-        List<FileTree.Entry> files = entries.stream()
-                .filter(entry -> ofPacks.stream().noneMatch(entry.path()::startsWith))
-                .filter(entry -> entry.kind() == FileTree.Kind.FILE && !SubmissionPaths.isIgnored(entry.path()))
-                .filter(entry -> !(takesTests && found.take(tree, entry, tested, limits)))
-                .filter(entry -> !root(entry).isEmpty() || !("/" + entry.path()).contains("/" + TEST_ROOT))
+        List<SubmittedFile> files = entries.stream()
+                .filter(entry -> entry.kind() == FileTree.Kind.FILE && ofPacks.stream().noneMatch(entry.path()::startsWith))
+                // Only so many files are read, so those that are most likely the lab's come first.
+                .sorted(Comparator.comparing((FileTree.Entry file) -> !SubmissionPaths.isSource(file.path()))
+                        .thenComparing(file -> !("/" + file.path()).contains("/" + packageFolder))
+                        .thenComparing(file -> root(file).isEmpty()))
+                .map(entry -> new SubmittedFile(tree, archive, entry))
                 .toList();
-        files.forEach(file -> seen.add(file.path()));
-        List<Project> projects = projects(tree, archive, files, entries);
+        List<String> projectFolders = files.stream().map(file -> root(file.entry())).filter(root -> !root.isEmpty())
+                .map(root -> root.substring(0, root.length() - SOURCE_ROOT.length())).distinct().limit(MAX_PACKS).toList();
+        Map<String, List<Project.Source>> byRoot = new TreeMap<>();
+        List<SubmittedFile> packed = new ArrayList<>();
+        for (SubmittedFile file : files) {
+            String path = file.entry().path();
+            String root = root(file.entry());
+            boolean isTest = root.isEmpty() && ("/" + path).contains("/" + TEST_ROOT);
+            hasClassFiles |= path.endsWith(".class");
+            if (!mayBeWork(file, isTest, root.isEmpty() && projectFolders.stream().anyMatch(path::startsWith))) {
+                continue;
+            }
+            FileReading.Content content = reading.of(file);
+            Project.Source source = source(file, root, content);
+            seen.put(file, source);
+            if (content == FileReading.Opaque.ARCHIVE) {
+                packed.add(file);
+            } else if (content == FileReading.Opaque.UNREAD && !SubmissionPaths.isSource(path)) {
+                otherFiles.add(() -> inArchive(file, depth + 1, Need.GUESS));
+            } else if (!(takesTests && found.take(source, tested)) && !isTest) {
+                candidates.add(source);
+                if (SubmissionPaths.isSource(path) && !SubmissionPaths.isIgnored(path)) {
+                    byRoot.computeIfAbsent(root, _ -> new ArrayList<>()).add(source);
+                }
+            }
+        }
+        List<Project> projects = new ArrayList<>();
+        byRoot.forEach((root, sources) -> projects.add(new Project(tree, archive, depth, root, sorted(sources), entries)));
         boolean hasLab = projects.stream().anyMatch(Project::isOfLab);
         hasSources |= !projects.isEmpty() || !found.isEmpty();
         hasLabSources |= hasLab || (projects.isEmpty() && !found.isEmpty());
-        if (projects.stream().noneMatch(project -> project.isOfLab() && project.placeholders() == 0)) {
-            boolean opensLibraries = projects.isEmpty() && found.isEmpty();
-            for (FileTree.Entry file : files) {
-                if (Archives.isNamedLikeOne(file.path()) && (opensLibraries || !file.path().endsWith(".jar"))) {
-                    projects.addAll(inArchive(tree, file, archive, depth + 1, hasLab));
-                } else if (!hasSources && !file.path().endsWith(".class")) {
-                    otherFiles.add(() -> inArchive(tree, file, archive, depth + 1, false));
-                }
+        boolean isFinished = projects.stream().anyMatch(project -> project.isOfLab() && project.placeholders() == 0);
+        boolean opensLibraries = projects.isEmpty() && found.isEmpty();
+        for (SubmittedFile file : packed) {
+            boolean isLibrary = !opensLibraries && file.name().endsWith(".jar");
+            Need need = hasLab ? Need.OPTIONAL : Need.REQUIRED;
+            if (!isFinished && !isLibrary && Archives.isNamedLikeOne(file.name())) {
+                projects.addAll(inArchive(file, depth + 1, need));
+            } else if (!isLibrary || file.name().equals(file.entry().path())) {
+                spareArchives.add(() -> inArchive(file, depth + 1, need));
             }
         }
         if (projects.isEmpty() && found.isEmpty()) {
             SourceChoice.refuseHidden(entries);
         }
         return projects;
+    }
+
+    /**
+     * Whether a file is worth reading.
+     *
+     * @param isAuxiliary whether it is in a Maven project but outside the source root, like build files and handouts
+     */
+    private boolean mayBeWork(SubmittedFile file, boolean isTest, boolean isAuxiliary) {
+        String name = file.name();
+        boolean isSource = SubmissionPaths.isSource(name);
+        if (IgnoredNames.isFile(name)) {
+            return name.equals(".java") || (Archives.isNamedLikeOne(name) && !name.startsWith("._") && !isTest)
+                    || (isSource && name.startsWith("#"));
+        }
+        boolean isNamedAfterClass = lab.all().stream().anyMatch(file::isNamedAfter);
+        if (isTest) {
+            return isSource && (takesTests || isNamedAfterClass);
+        }
+        return isNamedAfterClass || Archives.isNamedLikeOne(name) || name.toLowerCase(Locale.ROOT).contains(".java")
+                || !(isAuxiliary || name.endsWith(".class"));
     }
 
     /**
@@ -196,83 +267,76 @@ final class SourceSearch implements AutoCloseable {
         return at < 0 ? "" : file.path().substring(0, at + SOURCE_ROOT.length());
     }
 
-    private List<Project> projects(
-            FileTree tree, String archive, List<FileTree.Entry> files, List<FileTree.Entry> entries) {
-        // Only so many sources are outlined, so those that are most likely the lab's come first.
-        List<FileTree.Entry> sources = files.stream()
-                .filter(file -> SubmissionPaths.isSource(file.path()))
-                .sorted(Comparator.comparing((FileTree.Entry file) -> !("/" + file.path()).contains("/" + packageFolder))
-                        .thenComparing(file -> root(file).isEmpty()))
-                .toList();
-        Map<String, List<Project.Source>> byRoot = new TreeMap<>();
-        for (FileTree.Entry file : sources) {
-            String root = root(file);
-            String path = file.path().substring(root.length());
-            SourceOutline outline = outline(tree, file);
-            boolean isOfLab = studentPackage.isEmpty()
-                    || (outline.packageName() + ".").startsWith(studentPackage + ".")
-                    || path.startsWith(packageFolder)
-                    || (root.isEmpty() && outline.packageName().isEmpty() && path.contains("/" + packageFolder));
-            byRoot.computeIfAbsent(root, _ -> new ArrayList<>()).add(new Project.Source(file, path, outline, isOfLab));
+    private Project.Source source(SubmittedFile file, String root, FileReading.Content content) {
+        String path = file.entry().path().substring(root.length());
+        if (!(content instanceof FileReading.Text(SourceText text, SourceOutline outline))) {
+            return new Project.Source(file, path, Optional.empty(), SourceOutline.UNKNOWN, isOfLab(root, path, ""));
         }
-        List<Project> projects = new ArrayList<>();
-        byRoot.forEach((root, inRoot) -> {
-            inRoot.sort(Comparator.comparing(Project.Source::path));
-            if (!classes.isEmpty() && inRoot.stream().noneMatch(this::declaresLabClass)) {
-                inRoot.replaceAll(source -> new Project.Source(source.entry(), source.path(), source.outline(), false));
-            }
-            projects.add(new Project(tree, archive, root, inRoot, entries));
-        });
-        return projects;
+        return new Project.Source(file, path, Optional.of(text), outline, isOfLab(root, path, outline.packageName()));
+    }
+
+    private boolean isOfLab(String root, String path, String packageName) {
+        return studentPackage.isEmpty()
+                || (packageName + ".").startsWith(studentPackage + ".")
+                || path.startsWith(packageFolder)
+                || (root.isEmpty() && packageName.isEmpty() && path.contains("/" + packageFolder));
+    }
+
+    /** The sources of one project by path. In a JUnit lab, none is the lab's unless one of them has a class of the lab. */
+    private List<Project.Source> sorted(List<Project.Source> sources) {
+        sources.sort(Comparator.comparing(Project.Source::path));
+        if (!classes.isEmpty() && sources.stream().noneMatch(this::declaresLabClass)) {
+            sources.replaceAll(one -> new Project.Source(one.file(), one.path(), one.content(), one.outline(), false));
+        }
+        return sources;
     }
 
     private boolean declaresLabClass(Project.Source source) {
         return source.outline().qualifiedTypes().stream().anyMatch(classes::contains);
     }
 
-    private SourceOutline outline(FileTree tree, FileTree.Entry source) {
-        if (++outlined > limits.entries() || outlinedBytes > MAX_OUTLINED_BYTES) {
-            return SourceOutline.UNKNOWN;
-        }
-        Optional<byte[]> bytes = peek(tree, source, limits);
-        outlinedBytes += bytes.map(some -> some.length).orElse(limits.sourceBytes());
-        return bytes.map(some -> SourceOutline.of(source.path(), new String(some, StandardCharsets.UTF_8)))
-                .orElse(SourceOutline.UNKNOWN);
-    }
-
-    /**
-     * The contents of a source that may not be graded at all; empty if it is too large or cannot be read. If it is
-     * graded, it is read again and the problem is reported then.
-     */
-    static Optional<byte[]> peek(FileTree tree, FileTree.Entry source, IntakeLimits limits) {
-        try {
-            return tree.read(source, limits.sourceBytes());
-        } catch (IOException | Rejected e) {
-            return Optional.empty();
-        }
-    }
-
     // ----------------------------------------------------------------------------------------------------- archives
 
-    /** @param isOptional whether the lab's sources were found already, so that an unreadable archive does not matter */
-    private List<Project> inArchive(FileTree tree, FileTree.Entry file, String outer, int depth, boolean isOptional)
-            throws IOException, Rejected {
+    /** Why a file is opened as an archive. */
+    private enum Need {
+        /** The lab's sources are not beside it. */
+        REQUIRED,
+        /** They are, but it may have more of them. */
+        OPTIONAL,
+        /** Nothing else has sources. The file is probably no archive, so a failure means nothing. */
+        GUESS
+    }
+
+    private List<Project> inArchive(SubmittedFile file, int depth, Need need) throws IOException, Rejected {
         try {
-            if (depth > MOST_ARCHIVES_DEEP || ++archives > MOST_ARCHIVES) {
+            if (depth > MOST_ARCHIVES_DEEP || (need != Need.GUESS && ++archives > MOST_ARCHIVES)) {
                 throw Rejected.ungradable(
                         "the submission has too many nested archives; submit the project folder itself");
             }
-            SeekableByteChannel channel = tree.open(
-                            file, isOptional ? MAX_OPTIONAL_ARCHIVE_BYTES : limits.archiveBytes(), budget)
-                    .orElseThrow(() -> Rejected.archiveTooLarge(limits));
-            opened.add(Archives.open(channel, limits, budget));
-            return search(opened.getLast(), outer + file.path() + "/", depth);
+            boolean isCapped = need == Need.OPTIONAL && !(file.tree() instanceof FolderTree);
+            Optional<SeekableByteChannel> channel =
+                    file.tree().open(file.entry(), isCapped ? MAX_OPTIONAL_ARCHIVE_BYTES : limits.archiveBytes(), budget);
+            if (channel.isEmpty() && isCapped) {
+                return List.of();
+            }
+            opened.add(Archives.open(channel.orElseThrow(() -> Rejected.archiveTooLarge(limits)), limits, budget));
+            List<Project> projects = search(opened.getLast(), file.place() + "/", depth);
+            if (!projects.isEmpty() || Archives.isNamedLikeOne(file.name())) {
+                seen.remove(file);
+            } else {
+                // An office document counts as one file, and not as its parts.
+                seen.values().removeIf(part -> part.file().archive().equals(file.place() + "/") && !part.outline().isWhole());
+            }
+            return projects;
         } catch (Rejected rejected) {
             if (rejected.kind() == Rejected.Kind.USAGE) {
                 throw rejected;
             }
-            String name = SubmissionPaths.shown(file.path());
-            for (Diagnostic one : isOptional ? List.<Diagnostic>of() : rejected.diagnostics()) {
+            if (need != Need.GUESS) {
+                unopened.put(file, rejected.diagnostics().getFirst().message());
+            }
+            String name = SubmissionPaths.shown(file.entry().path());
+            for (Diagnostic one : need == Need.REQUIRED ? rejected.diagnostics() : List.<Diagnostic>of()) {
                 unreadable.add(Diagnostic.error(one.file().isEmpty() ? name : name + "/" + one.file(), one.message()));
             }
             return List.of();
@@ -291,15 +355,14 @@ final class SourceSearch implements AutoCloseable {
     /** Says what was found instead, where that tells what has gone wrong. */
     private String noSources() {
         String nothing = "the submission contains no Java source files; ";
-        for (String path : seen) {
-            Optional<String> source = SubmissionPaths.sourceWithEnding(path);
-            if (source.isPresent()) {
-                return nothing + "%s has an extra file extension: rename it to %s".formatted(
-                        SubmissionPaths.shown(path), SubmissionPaths.shown(source.get()));
+        for (Project.Source source : candidates) {
+            if (source.outline().isWhole()) {
+                return nothing + "%s has Java code, but no class of this lab; check its package line and its file name"
+                        .formatted(source.file().shown());
             }
         }
         String project = "submit the project folder, which contains src/main/java";
-        return seen.stream().anyMatch(path -> path.endsWith(".class"))
+        return hasClassFiles
                 ? nothing + "class files cannot be graded: " + project
                 : nothing + project;
     }

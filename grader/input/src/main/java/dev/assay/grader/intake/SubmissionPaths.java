@@ -52,17 +52,6 @@ final class SubmissionPaths {
         return path.endsWith(SOURCE);
     }
 
-    /**
-     * What a source should be called to which a system has added an ending that it does not show, {@code A.java.txt}.
-     *
-     * @return empty if it is none
-     */
-    static Optional<String> sourceWithEnding(String path) {
-        int at = path.lastIndexOf(SOURCE + ".");
-        boolean isName = at > 0 && path.indexOf('/', at) < 0;
-        return isName ? Optional.of(path.substring(0, at + SOURCE.length())) : Optional.empty();
-    }
-
     /** Whether a path, taken literally, could lead out of the folder that it is relative to. */
     static boolean leadsOut(String path) {
         String slashed = path.replace('\\', '/');

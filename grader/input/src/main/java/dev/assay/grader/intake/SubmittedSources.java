@@ -2,6 +2,7 @@ package dev.assay.grader.intake;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What is graded: Java sources, and nothing else of what was handed in.
@@ -39,6 +40,14 @@ public record SubmittedSources(List<SourceFile> files, List<String> ignored, Lis
     /** The student's tests and their helper classes, sorted by path. Each path starts with {@link #TEST_ROOT}. */
     public List<SourceFile> tests() {
         return files.stream().filter(file -> file.path().startsWith(TEST_ROOT)).toList();
+    }
+
+    /** The same submission with files of the skeleton that it lacks, and a warning for each. */
+    public SubmittedSources withSkeleton(List<SourceFile> added) {
+        return of(Stream.concat(files.stream(), added.stream()).toList(), ignored).noting(Stream.concat(
+                notes.stream(),
+                added.stream().map(file -> Diagnostic.warning(file.path(), "was not submitted, so the skeleton's file was used")))
+                .toList());
     }
 
     /** The same submission, of which this is to be said. */

@@ -1,10 +1,11 @@
 package dev.assay.grader.intake;
 
-import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -17,33 +18,30 @@ final class TestSources {
             Pattern.compile("(?m)(?:^|;)[ \\t]*import\\s+(?:static\\s+)?(?:org\\.junit|junit\\.framework)\\.");
 
     /** By the folder that contains {@code src/test/java}, the tests by their paths below that root. */
-    private final SortedMap<String, SortedMap<String, FileTree.Entry>> byProject = new TreeMap<>();
+    private final SortedMap<String, SortedMap<String, Project.Source>> byProject = new TreeMap<>();
 
     /** The other tests, by the paths that their packages give them. */
-    private final SortedMap<String, FileTree.Entry> loose = new TreeMap<>();
+    private final SortedMap<String, Project.Source> loose = new TreeMap<>();
 
     /**
      * Takes a file if it is a test, and returns whether it is one.
      *
      * @param labClasses a source that declares one of these classes belongs to the program, even if it has tests
      */
-    boolean take(FileTree tree, FileTree.Entry file, Set<String> labClasses, IntakeLimits limits) {
-        String path = file.path();
-        if (!SubmissionPaths.isSource(path) || ("/" + path).contains("/" + MAIN_ROOT)) {
+    boolean take(Project.Source file, Set<String> labClasses) {
+        String path = file.entry().path();
+        SourceOutline outline = file.outline();
+        if (!(SubmissionPaths.isSource(path) || outline.isWhole()) || ("/" + path).contains("/" + MAIN_ROOT)) {
             return false;
         }
         int root = ("/" + path).indexOf("/" + SubmittedSources.TEST_ROOT);
-        if (root >= 0) {
+        if (root >= 0 && SubmissionPaths.isSource(path)) {
             byProject
                     .computeIfAbsent(path.substring(0, root), _ -> new TreeMap<>())
                     .put(path.substring(root + SubmittedSources.TEST_ROOT.length()), file);
             return true;
         }
-        String text = SourceSearch.peek(tree, file, limits)
-                .map(bytes -> new String(bytes, StandardCharsets.UTF_8).replace("\uFEFF", ""))
-                .orElse("");
-        SourceOutline outline = SourceOutline.of(path, text);
-        if (!JUNIT_IMPORT.matcher(text).find()
+        if (!JUNIT_IMPORT.matcher(file.text()).find()
                 || outline.qualifiedTypes().stream().anyMatch(labClasses::contains)) {
             return false;
         }
@@ -51,9 +49,10 @@ final class TestSources {
                 outline.packageName().isEmpty() ? "" : outline.packageName().replace('.', '/') + "/";
         // Of several copies, the one with the shortest path is taken to be the original.
         loose.merge(
-                folder + path.substring(path.lastIndexOf('/') + 1),
+                folder + (file.isWellNamed() || outline.types().isEmpty() ? file.stem() : outline.publicType().orElse(Collections.min(outline.types()))) + ".java",
                 file,
-                (one, other) -> other.path().length() < one.path().length() ? other : one);
+                BinaryOperator.minBy(Comparator.comparing((Project.Source one) -> !one.isWellNamed())
+                        .thenComparingInt(one -> one.path().length())));
         return true;
     }
 
@@ -66,11 +65,11 @@ final class TestSources {
      *
      * @param programRoot the program's {@code src/main/java} with a slash at its end; empty if it has none
      */
-    SortedMap<String, FileTree.Entry> of(String programRoot) {
+    SortedMap<String, Project.Source> of(String programRoot) {
         if (!programRoot.isEmpty()) {
             return byProject.getOrDefault(programRoot.substring(0, programRoot.length() - MAIN_ROOT.length()), loose);
         }
-        SortedMap<String, FileTree.Entry> tests = new TreeMap<>(loose);
+        SortedMap<String, Project.Source> tests = new TreeMap<>(loose);
         byProject.keySet().stream()
                 .min(Comparator.comparingInt(String::length))
                 .ifPresent(nearest -> tests.putAll(byProject.get(nearest)));

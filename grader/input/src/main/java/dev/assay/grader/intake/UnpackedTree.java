@@ -11,7 +11,7 @@ import org.apache.commons.compress.MemoryLimitException;
 
 /**
  * An archive that has no directory to pick files by, and is therefore unpacked from its beginning to its end: tar and
- * 7z. What intake may ask for is kept in a temporary file: sources, and archives within the archive.
+ * 7z. What intake may ask for is kept in a temporary file: small files, and archives within the archive.
  */
 final class UnpackedTree implements FileTree {
     private final ArchiveListing listing;
@@ -88,12 +88,13 @@ final class UnpackedTree implements FileTree {
      * @param name as the archive has it
      */
     void add(String name, Kind kind, Contents contents) throws IOException, Rejected {
-        Optional<String> path = listing.add(name, kind)
-                .filter(one -> SubmissionPaths.isSource(one) || Archives.isNamedLikeOne(one));
+        Optional<String> path = listing.add(name, kind);
         if (path.isPresent() && kind == Kind.FILE) {
-            long maxBytes = SubmissionPaths.isSource(path.get()) ? limits.sourceBytes() : limits.archiveBytes();
+            long maxBytes = Archives.isNamedLikeOne(path.get()) ? limits.archiveBytes() : limits.sourceBytes();
             long length = FileTree.transfer(contents.open(), maxBytes, scratch);
-            ranges.put(path.get(), new Range(keptBytes, length));
+            if (length <= maxBytes) {
+                ranges.put(path.get(), new Range(keptBytes, length));
+            }
             keptBytes += length;
         }
     }

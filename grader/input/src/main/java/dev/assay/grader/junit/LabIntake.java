@@ -1,10 +1,29 @@
 package dev.assay.grader.junit;
 
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.LabClasses;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.Guidance;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.TextFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sets up the intake for a built lab, which knows more than its manifest about what a submission must contain. */
 public final class LabIntake {
@@ -13,14 +32,50 @@ public final class LabIntake {
     /**
      * The intake for a lab of any kind.
      *
-     * @throws dev.assay.grader.lab.InvalidLab if the lab has goals and its contract jar cannot be read
+     * @throws InvalidLab if its contract jar or its skeleton cannot be read
      */
-    public static Intake of(Lab lab) {
-        if (lab.manifest().goals().isEmpty()) {
-            return new Intake().forLab(lab.manifest());
+    public static Intake of(Lab lab, Installation installation) {
+        LabManifest manifest = lab.manifest();
+        SortedMap<String, SourceFile> skeleton = skeleton(lab, installation);
+        Guidance guidance = manifest.guidance();
+        Set<String> ofSteps = guidance.methodsOfFirstSteps(guidance.steps().size()).stream()
+                .map(method -> method.replaceFirst("\\..*", ""))
+                .collect(Collectors.toSet());
+        Set<String> tested = new HashSet<>();
+        SortedSet<String> all = new TreeSet<>();
+        if (manifest.has(Capability.CONTRACT)) {
+            all.addAll(skeleton.keySet());
+            all.add(manifest.entry());
+        } else {
+            all.addAll(manifest.junit().orElseThrow().classes());
+            byte[] needed = TestJar.read(lab.contractJar()).resources().getOrDefault(TestJar.NEEDED, new byte[0]);
+            new String(needed, StandardCharsets.UTF_8).lines().forEach(tested::add);
         }
-        byte[] needed = TestJar.read(lab.contractJar()).resources().getOrDefault(TestJar.NEEDED, new byte[0]);
-        Set<String> classes = new String(needed, StandardCharsets.UTF_8).lines().collect(Collectors.toSet());
-        return new Intake().forLab(lab.manifest(), classes);
+        // A class that neither the tests nor the skeleton have is a private helper of the reference solution.
+        all.removeIf(type -> !tested.isEmpty() && !tested.contains(type) && !skeleton.containsKey(type));
+        SortedSet<String> assigned = new TreeSet<>(all);
+        if (manifest.has(Capability.CONTRACT) || !guidance.omitted().isEmpty()) {
+            assigned.removeIf(type -> ofSteps.stream().noneMatch(name -> ("." + type).endsWith("." + name)
+                    || (skeleton.containsKey(type) && LabClasses.hasDeclaration(skeleton.get(type).text(), name))));
+        }
+        return new Intake().forLab(manifest, tested).expecting(new LabClasses(all, assigned.isEmpty() ? all : assigned, skeleton));
+    }
+
+    private static SortedMap<String, SourceFile> skeleton(Lab lab, Installation installation) {
+        SortedMap<String, SourceFile> files = new TreeMap<>();
+        installation.skeleton(lab).ifPresent(root -> {
+            try (Stream<Path> paths = Files.walk(root)) {
+                for (Path file : paths.filter(Files::isRegularFile).toList()) {
+                    String path = root.relativize(file).toString().replace('\\', '/');
+                    if (path.matches("[\\p{javaJavaIdentifierPart}/]+\\.java")) {
+                        files.put(path.replaceFirst("\\.java$", "").replace('/', '.'),
+                                SourceFile.of(path, TextFile.read(file).text().replace("\r\n", "\n")));
+                    }
+                }
+            } catch (IOException | UncheckedIOException e) {
+                throw new InvalidLab(List.of("%s cannot be read (%s); run `assay skeleton`".formatted(root, e)));
+            }
+        });
+        return files;
     }
 }

@@ -177,16 +177,13 @@ class IntakeTest {
     }
 
     @Test
-    void a_source_that_is_not_utf8_is_named_with_its_line() throws Exception {
+    void a_source_that_is_not_utf8_is_decoded() throws Exception {
         write("raft/A.java", "class A {\n    // Gr\u00f6\u00dfe\n}".getBytes(StandardCharsets.ISO_8859_1));
         write("raft/B.java", "class B {}".getBytes(StandardCharsets.UTF_16));
-        Rejected rejected = assertThrows(Rejected.class, this::read);
         assertEquals(
-                List.of(
-                        Diagnostic.error("raft/A.java", 2,
-                                "is not valid UTF-8 (byte 0xF6 in this line); save it as UTF-8"),
-                        Diagnostic.error("raft/B.java", "is encoded in UTF-16; save it as UTF-8")),
-                rejected.diagnostics());
+                List.of("class A {\n    // Gr\u00f6\u00dfe\n}", "class B {}"),
+                read().files().stream().map(SourceFile::text).toList());
+        assertEquals(List.of(Diagnostic.warning("raft/A.java", "was read as windows-1252; save it as UTF-8")), read().notes());
     }
 
     @Test

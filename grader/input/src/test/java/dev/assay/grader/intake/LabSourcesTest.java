@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -211,7 +212,7 @@ class LabSourcesTest {
                 @Note("class C {") class D { char c = '}'; class E {} }
                 record F(int g) {}
                 """;
-        assertEquals(new SourceOutline("raft.log", Set.of("D", "F"), 0), SourceOutline.of(text));
+        assertEquals(new SourceOutline("raft.log", Set.of("D", "F"), 0, Optional.empty(), true), SourceOutline.of(text));
     }
 
     @Test

@@ -148,11 +148,11 @@ class GoalTest {
     @Test
     void testsAloneAreASubmissionAndAnUnreadableOneIsLeftOut() throws Exception {
         write("work/src/test/java/d/MyTest.java", TEST);
-        Files.write(folder.resolve("work/src/test/java/d/Bad.java"), new byte[] {(byte) 0xE9, 'x'});
+        Files.write(folder.resolve("work/src/test/java/d/Bad.java"), new byte[1 << 20]);
 
         SubmittedSources sources = read(GOALS, "work");
 
         assertEquals(List.of("src/test/java/d/MyTest.java"), paths(sources));
-        assertTrue(sources.notes().getFirst().message().startsWith("was ignored: it is not valid UTF-8"));
+        assertTrue(sources.notes().getFirst().message().startsWith("was ignored: it is larger than 256 KB"));
     }
 }

@@ -22,7 +22,6 @@ import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
 import dev.assay.grader.course.workflow.ClassUpdate;
 import dev.assay.grader.intake.Wording;
-import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import java.io.IOException;
@@ -147,7 +146,7 @@ final class ClassGradeCommand extends LabCommand {
                 Grader grader = graderForClass(program, line::announce)) {
             ClassGrading grading = new ClassGrading(assignment, grader, grades.store());
             Imports imports = new Imports(
-                    grades, labId, LabIntake.of(lab), uploads -> grading.receive(uploads, atOnce));
+                    grades, labId, grader.intake(lab), uploads -> grading.receive(uploads, atOnce));
             try (UploadFinder finder = find(imports, grades, lab)) {
                 finder.requireAllRows();
                 Ledger before = grades.ledger();

@@ -15,11 +15,12 @@ import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.support.TraceFiles;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.isolate.SandboxStatus;
-import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.lab.Capability;
+import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -288,7 +289,7 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
                 Optional<ReportContent> later =
                         afterDueDate ? Optional.of(full(whole, lab, sources, all)) : Optional.empty();
                 ReportContent content = new ReportContent(
-                        card, sources, traces, audience, sourceRoot(lab), classroom50, later, lab.manifest().tests());
+                        card, sources, traces, audience, sourceRoot(LabIntake.of(lab, program)), classroom50, later, lab.manifest().tests());
                 ReportContent shown = courseFile == null ? content : new ReportContent(
                         assignment().shown(labId, lab.manifest(), card), sources, traces, audience, content.sourceRoot(), classroom50, later, content.labTests());
                 List<Path> written = write(folder, content, shown);
@@ -356,8 +357,8 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
     }
 
     /** From the checkout that a platform works in, for there its paths begin; elsewhere from where we were started. */
-    private String sourceRoot(Lab lab) {
-        String below = LabIntake.of(lab).sourceRoot(path);
+    private String sourceRoot(Intake intake) {
+        String below = intake.sourceRoot(path);
         Path folder = Path.of(path.startsWith("git:") ? "" : path);
         if (!Files.isDirectory(folder)) {
             return below;

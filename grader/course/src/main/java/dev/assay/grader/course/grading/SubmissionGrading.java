@@ -19,7 +19,6 @@ import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.io.Sha256;
-import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.report.RunReport;
 import dev.assay.grader.report.ScoreJson;
@@ -47,7 +46,7 @@ final class SubmissionGrading {
         this.grader = grader;
         this.store = store;
         this.identity = grader.identity(lab);
-        this.intake = LabIntake.of(lab);
+        this.intake = grader.intake(lab);
     }
 
     /** What a grade that is made now depends on beside the submission. */

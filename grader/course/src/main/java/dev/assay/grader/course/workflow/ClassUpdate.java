@@ -25,7 +25,6 @@ import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
 import dev.assay.grader.course.update.UpdateReport;
 import dev.assay.grader.intake.Wording;
-import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabPack;
@@ -177,7 +176,7 @@ public record ClassUpdate(
         recordSettings(Optional.of(request.course()), grades, assignment, grader, program, say);
         ClassGrading grading = new ClassGrading(assignment, grader, grades.store());
         Imports imports =
-                new Imports(grades, labId, LabIntake.of(lab), uploads -> grading.receive(uploads, request.threads()));
+                new Imports(grades, labId, grader.intake(lab), uploads -> grading.receive(uploads, request.threads()));
         boolean isRead = folder.submissions(labId).read(imports);
         LabRepositories repositories = request.repositories().get(labId);
         boolean isFetched = repositories == null

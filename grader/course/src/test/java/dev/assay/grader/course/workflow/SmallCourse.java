@@ -11,6 +11,7 @@ import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.write.MarkTable;
+import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.Installation;
@@ -66,7 +67,8 @@ final class SmallCourse {
             Mockito.mock(Grader.class, Mockito.withSettings().stubOnly().defaultAnswer(call -> switch (call.getMethod()
                     .getName()) {
                 case "identity" -> new GradeInputs("lab", "0.1.0+abc", "25");
-                case "resources" -> Mockito.mock(GraderResources.class);
+                case "intake" -> new Intake().forLab(MANIFEST);
+case "resources" -> Mockito.mock(GraderResources.class);
                 case "grade" -> verdict(call.getArgument(1));
                 default -> Mockito.RETURNS_DEFAULTS.answer(call);
             }));

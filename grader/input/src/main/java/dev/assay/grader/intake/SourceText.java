@@ -1,0 +1,58 @@
+package dev.assay.grader.intake;
+
+import dev.assay.grader.io.JavaLexer;
+import dev.assay.grader.lab.TextFile;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The text of a submitted file, with LF line ends and without a byte order mark.
+ *
+ * @param isGuess whether some bytes were neither UTF-8 nor UTF-16, and were read as windows-1252
+ */
+record SourceText(String text, boolean isGuess) {
+    private static final Charset WINDOWS = Charset.forName("windows-1252");
+    private static final Pattern MULTIBYTE = Pattern.compile("\\P{ASCII}{2}");
+
+    static SourceText of(byte[] bytes) {
+        Charset charset = TextFile.Encoding.of(bytes).map(TextFile.Encoding::charset).orElse(StandardCharsets.UTF_8);
+        if (!charset.equals(StandardCharsets.UTF_8)) {
+            return normalized(new String(bytes, charset), false);
+        }
+        CharsetDecoder utf8 = charset.newDecoder();
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        CharBuffer out = CharBuffer.allocate(bytes.length);
+        boolean isGuess = false;
+        while (utf8.decode(in, out, true).isError()) {
+            isGuess = true;
+            out.put(new String(new byte[] {in.get()}, WINDOWS));
+        }
+        return normalized(out.flip().toString(), isGuess);
+    }
+
+    private static SourceText normalized(String text, boolean isGuess) {
+        String unmarked = text.startsWith("\uFEFF") ? text.substring(1) : text;
+        return new SourceText(unmarked.replace("\r\n", "\n").replace('\r', '\n'), isGuess);
+    }
+
+    /** Whether the first bytes of a file could be those of a text. */
+    static boolean isText(byte[] head) {
+        String text = of(head).text();
+        return !text.startsWith("%PDF") && text.chars().noneMatch(c -> c < '\t');
+    }
+
+    /** Whether another code page, such as GBK or Cyrillic, is likely and would give another program. */
+    boolean mayBeGarbled() {
+        return isGuess && code(text).stream().anyMatch(MULTIBYTE.asPredicate());
+    }
+
+    /** The tokens of a source, without comments and spacing. */
+    static List<String> code(String source) {
+        return JavaLexer.tokens(source).filter(JavaLexer.Token::isCode).map(JavaLexer.Token::decoded).toList();
+    }
+}
