@@ -51,8 +51,7 @@ public final class SubmissionBuilder {
     }
 
     SubmissionBuild build(Lab lab, SubmittedSources sources, StepTimer timer) {
-        return switch (timer.in(
-                "compile", () -> compile(lab, sources.program()))) {
+        return switch (timer.in("compile", () -> compile(lab, sources.program()))) {
             case Compiled.Diagnostics errors ->
                 new SubmissionBuild.Failed(Optional.of(sources), errors.diagnostics(), List.of());
             case Compiled.Classes classes ->
@@ -72,7 +71,8 @@ public final class SubmissionBuilder {
     private Compiled compile(Lab lab, SubmittedSources program) {
         Compiler.Contract contract = Compiler.Contract.of(lab, installation);
         Compiled alone = compiler.compile(program, contract);
-        if (alone instanceof Compiled.Classes classes && classes.bytes().keySet().containsAll(contract.testedClasses())) {
+        if (alone instanceof Compiled.Classes classes
+                && classes.bytes().keySet().containsAll(contract.testedClasses())) {
             return alone;
         }
         LabClasses expected = intake(lab).expected();
@@ -80,18 +80,25 @@ public final class SubmissionBuilder {
         used.removeAll(expected.assigned());
         // The skeleton's entry class must not take the place of one that the student has renamed.
         String solution = contract.solution().substring(contract.solution().lastIndexOf('.') + 1);
-        if (program.files().stream().noneMatch(file -> JavaLexer.words(file.text()).anyMatch(solution::equals))) {
+        if (program.files().stream()
+                .noneMatch(file -> JavaLexer.words(file.text()).anyMatch(solution::equals))) {
             used.add(contract.entry());
         }
-        if (alone instanceof Compiled.Classes classes && used.stream().noneMatch(type -> expected.all().contains(type) && !classes.bytes().containsKey(type))) {
+        if (alone instanceof Compiled.Classes classes
+                && used.stream()
+                        .noneMatch(type -> expected.all().contains(type)
+                                && !classes.bytes().containsKey(type))) {
             return alone;
         }
         List<SourceFile> lacked = expected.lackedBy(
-                        Stream.concat(program.files().stream(), contract.given().stream()).toList(), used);
+                Stream.concat(program.files().stream(), contract.given().stream())
+                        .toList(),
+                used);
         Compiled completed = lacked.isEmpty() ? alone : compiler.compile(program.withSkeleton(lacked), contract);
         boolean isSkeletonBroken = completed instanceof Compiled.Diagnostics(List<Diagnostic> errors)
-                && errors.stream().anyMatch(error -> error.severity() == Diagnostic.Severity.ERROR
-                        && lacked.stream().map(SourceFile::path).anyMatch(error.file()::equals));
+                && errors.stream()
+                        .anyMatch(error -> error.severity() == Diagnostic.Severity.ERROR
+                                && lacked.stream().map(SourceFile::path).anyMatch(error.file()::equals));
         return isSkeletonBroken ? alone : completed;
     }
 

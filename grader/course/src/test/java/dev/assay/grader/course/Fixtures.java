@@ -51,7 +51,9 @@ public final class Fixtures {
                 new Provenance(run, false, Optional.empty(), false, false),
                 Optional.empty(),
                 Optional.empty(),
-                List.of(corrections));
+                List.of(corrections),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public static Submission submission(Student student, String digest, Optional<Instant> time) {

@@ -1,11 +1,13 @@
 package dev.assay.grader.course;
 
 import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.GradeKey;
 import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Reading;
+import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.StoredGrade;
@@ -13,6 +15,7 @@ import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.GradingSettings;
+import dev.assay.grader.course.update.Imports;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.score.Scorecard;
@@ -316,6 +319,27 @@ record ProblemScenarios(FakeCourse course) {
                     course.project("partial", 90);
                     roster(ON_TIME);
                 };
+            case NOT_TESTED -> () -> receipt(List.of("Calc.rar was left out"), List.of());
+            case NOT_WRITTEN -> () -> receipt(List.of(), List.of("kv.Lock"));
+            case UNREAD_REPAIR, POSSIBLY_UNTESTED ->
+                () -> {
+                    update();
+                    course.store.history().record("kv", type.setting(), "bo");
+                };
+            case ATTEMPT_AFTER_REPAIR ->
+                () -> {
+                    roster("ada,partial,2020-10-08 12:00\n" + ON_TIME);
+                    List<Attempt> attempts = course.book.ledger().counted("kv", "ada");
+                    course.decide(new Decision.Repair(
+                            "kv",
+                            "ada",
+                            attempts.getFirst().work(),
+                            attempts.getLast().digest(),
+                            0,
+                            "",
+                            List.of()));
+                    course.update();
+                };
             case DISTANT_TIME -> () -> roster("ada,full,2019-10-09 22:00");
             case NOTHING_GRADABLE, UNGRADABLE ->
                 () -> {
@@ -567,6 +591,15 @@ record ProblemScenarios(FakeCourse course) {
     private void correct(int points, int computed) {
         course.decide(new Decision.Correct(
                 course.latest("ada"), Optional.empty(), Optional.of(points), Optional.of(computed)));
+    }
+
+    private void receipt(List<String> doubts, List<String> unwritten) throws Exception {
+        update();
+        Fact fact = new Receipt(course.latest("bo").digest(), "", doubts, unwritten, List.of(), "").fact("bo");
+        Imports.add(
+                course.book,
+                new Reading(Source.of("kv", Source.Role.COMMAND, "more", course.zone), List.of(fact), List.of()),
+                false);
     }
 
     private void rescore(String labDigest, String status, String testStatus, String... students) throws Exception {

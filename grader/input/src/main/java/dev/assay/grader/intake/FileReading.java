@@ -61,7 +61,8 @@ final class FileReading {
             return Opaque.BINARY;
         }
         SourceText text = SourceText.of(bytes.get());
-        boolean mayBeCode = isSource || (text.text().contains("{") && !text.text().startsWith("<"));
+        boolean mayBeCode =
+                isSource || (text.text().contains("{") && !text.text().startsWith("<"));
         return new Text(text, mayBeCode ? SourceOutline.of(file.name(), text.text()) : SourceOutline.UNKNOWN);
     }
 }

@@ -40,8 +40,10 @@ final class GapFilling {
         chosen.stream().filter(Source::isWellNamed).forEach(this::take);
         for (Source source : candidates) {
             List<String> types = source.outline().qualifiedTypes();
-            if ((SubmissionPaths.isSource(source.path()) || source.outline().isWhole()) && Collections.disjoint(declared, types)) {
-                types.forEach(type -> offers.computeIfAbsent(type, _ -> new ArrayList<>()).add(source));
+            if ((SubmissionPaths.isSource(source.path()) || source.outline().isWhole())
+                    && Collections.disjoint(declared, types)) {
+                types.forEach(type ->
+                        offers.computeIfAbsent(type, _ -> new ArrayList<>()).add(source));
             }
         }
         lab.all().forEach(type -> fill(type, _ -> true));
@@ -51,7 +53,8 @@ final class GapFilling {
         List<Source> all = new ArrayList<>(taken.values());
         // Any other misnamed source stays as it is, and the compiler explains what is wrong with it.
         chosen.stream()
-                .filter(source -> !source.isWellNamed() && Collections.disjoint(declared, source.outline().qualifiedTypes()))
+                .filter(source -> !source.isWellNamed()
+                        && Collections.disjoint(declared, source.outline().qualifiedTypes()))
                 .forEach(all::add);
         return all;
     }
@@ -60,20 +63,23 @@ final class GapFilling {
         Set<String> words = JavaLexer.words(user.text()).collect(Collectors.toSet());
         for (String type : List.copyOf(offers.keySet())) {
             String name = LabClasses.simpleName(type);
-            if (words.contains(name) && taken.values().stream().noneMatch(one -> LabClasses.hasDeclaration(one.text(), name))) {
+            if (words.contains(name)
+                    && taken.values().stream().noneMatch(one -> LabClasses.hasDeclaration(one.text(), name))) {
                 fill(type, offer -> isVisible(offer.outline().packageName(), user));
             }
         }
     }
 
     private static boolean isVisible(String packageName, Source user) {
-        return packageName.equals(user.outline().packageName()) || (!packageName.isEmpty() && user.text().contains(packageName + "."));
+        return packageName.equals(user.outline().packageName())
+                || (!packageName.isEmpty() && user.text().contains(packageName + "."));
     }
 
     private void fill(String type, Predicate<Source> isUsable) {
         offers.getOrDefault(type, List.of()).stream()
                 .filter(isUsable)
-                .filter(source -> Collections.disjoint(declared, source.outline().qualifiedTypes()))
+                .filter(source ->
+                        Collections.disjoint(declared, source.outline().qualifiedTypes()))
                 .min(Comparator.comparing((Source source) -> !source.isWellNamed())
                         .thenComparing(lab::isSkeleton)
                         .thenComparing(source -> !SubmissionPaths.isSource(source.path()))
@@ -84,7 +90,8 @@ final class GapFilling {
                     String path = folder + source.outline().publicType().orElse(LabClasses.simpleName(type)) + ".java";
                     if (!taken.containsKey(path)) {
                         take(source.at(path));
-                        notes.add(Diagnostic.warning(source.file().shown(), "was graded as " + SubmissionPaths.shown(path)));
+                        notes.add(Diagnostic.warning(
+                                source.file().shown(), "was graded as " + SubmissionPaths.shown(path)));
                     }
                 });
     }

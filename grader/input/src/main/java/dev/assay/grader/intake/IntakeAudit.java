@@ -19,10 +19,14 @@ import java.util.stream.Stream;
 /** Compares the graded sources with everything else that was submitted. It does not depend on how they were chosen. */
 final class IntakeAudit {
     private static final int MAX_ITEMS = 10;
+    private static final double MIN_SHARED_WORDS = 0.8;
+
+    private static final int MAX_DOUBT_CHARS = 600;
 
     private final LabClasses lab;
     private final List<Source> taken;
     private final List<Source> others;
+    private final Set<SubmittedFile> graded;
     private final Map<String, Source> byType = new HashMap<>();
     private final Set<String> doubts = new LinkedHashSet<>();
     private final Set<SubmittedFile> suspects = new LinkedHashSet<>();
@@ -31,7 +35,7 @@ final class IntakeAudit {
     IntakeAudit(LabClasses lab, List<Source> taken, List<Source> seen) {
         this.lab = lab;
         this.taken = taken;
-        Set<SubmittedFile> graded = taken.stream().map(Source::file).collect(Collectors.toSet());
+        graded = taken.stream().map(Source::file).collect(Collectors.toSet());
         others = seen.stream().filter(source -> !graded.contains(source.file())).toList();
         taken.forEach(source -> source.outline().qualifiedTypes().forEach(type -> byType.put(type, source)));
     }
@@ -40,19 +44,45 @@ final class IntakeAudit {
     IntakeReport report(Map<SubmittedFile, String> unopened, List<Diagnostic> warnings) {
         others.forEach(this::checkCopy);
         List<String> unwritten = new ArrayList<>();
+        List<Source> foreign = taken.stream()
+                .filter(source -> source.outline().qualifiedTypes().stream().noneMatch(lab.all()::contains))
+                .toList();
+        List<Source> strays = Stream.concat(foreign.stream(), others.stream()).toList();
         for (String type : lab.assigned()) {
-            if (!findElsewhere(type) && !byType.containsKey(type)) {
+            Optional<Source> graded = Optional.ofNullable(byType.get(type));
+            List<Source> holders = (graded.isEmpty() ? Stream.concat(taken.stream(), others.stream()) : strays.stream())
+                    .filter(source -> graded.isEmpty() || !(source.path().endsWith(".class") || isCopy(source, type)))
+                    .filter(source -> mayHold(source, type))
+                    .toList();
+            if (holders.isEmpty() && graded.isEmpty()) {
                 unwritten.add(type);
+            } else if (!holders.isEmpty() && graded.stream().allMatch(lab::isSkeleton)) {
+                holders.forEach(source -> doubtPlace(source, type));
             }
         }
+        for (Source graded : taken) {
+            graded.outline().qualifiedTypes().stream()
+                    .filter(type -> LabClasses.simpleName(type).equals(graded.stem()))
+                    .forEach(type -> (lab.assigned().contains(type) ? strays : others)
+                            .stream()
+                                    .filter(source -> !isCopy(source, type) && isOtherVersion(source, graded, type))
+                                    .findFirst()
+                                    .ifPresent(source -> doubtPlace(source, type)));
+        }
         unopened.forEach((file, why) -> doubt(file, "%s was left out: %s".formatted(file.shown(), why)));
+        // A graded file is stored anyway, except for its original encoding.
+        suspects.removeAll(graded);
         taken.stream()
-                .filter(source -> source.content().filter(SourceText::mayBeGarbled).isPresent())
-                .forEach(source -> doubt(source.file(), source.file().shown() + " is not UTF-8, so its strings may be misread"));
+                .filter(source ->
+                        source.content().filter(SourceText::mayBeGarbled).isPresent())
+                .forEach(source ->
+                        doubt(source.file(), source.file().shown() + " is not UTF-8, so its strings may be misread"));
         List<String> notes = new ArrayList<>();
         warnings.forEach(one -> notes.add((one.file() + " " + one.message()).strip()));
         List<String> rest = others.stream()
-                .filter(source -> warnings.stream().noneMatch(one -> List.of(source.path(), source.file().shown()).contains(one.file())))
+                .filter(source -> warnings.stream()
+                        .noneMatch(one ->
+                                List.of(source.path(), source.file().shown()).contains(one.file())))
                 .map(source -> source.file().shown())
                 .toList();
         if (!rest.isEmpty()) {
@@ -66,59 +96,73 @@ final class IntakeAudit {
         // Notes that quote a class are not a copy of it, unless the file is named after the class.
         copy.outline().qualifiedTypes().stream()
                 .filter(type -> byType.containsKey(type) && doubts.size() < MAX_ITEMS)
-                .filter(type -> copy.outline().isWhole() || SubmissionPaths.isSource(copy.path()) || copy.file().isNamedAfter(type))
+                .filter(type -> copy.outline().isWhole()
+                        || SubmissionPaths.isSource(copy.path())
+                        || copy.file().isNamedAfter(type))
                 .map(byType::get)
                 .filter(graded -> !copy.hasCode(graded.text()) && !lab.isSkeleton(copy))
                 .findFirst()
-                .ifPresent(graded -> doubt(copy.file(),
-                        "%s was left out, and differs from the graded %s".formatted(copy.file().shown(), graded.file().shown())));
+                .ifPresent(graded -> doubt(
+                        copy.file(),
+                        "%s was left out, and differs from the graded %s"
+                                .formatted(copy.file().shown(), graded.file().shown())));
     }
 
-    /** Looks for the work on an assigned class outside its graded file, and returns whether there may be some. */
-    private boolean findElsewhere(String type) {
-        Optional<Source> graded = Optional.ofNullable(byType.get(type));
-        List<Source> holders = Stream.concat(
-                        taken.stream().filter(source -> source.outline().qualifiedTypes().stream().noneMatch(lab.all()::contains)
-                                || (graded.isEmpty() && source.stem().equals(LabClasses.simpleName(type)))),
-                        others.stream())
-                .filter(source -> graded.isEmpty()
-                        || !(source.path().endsWith(".class") || (source.outline().isWhole() && source.outline().qualifiedTypes().contains(type))))
-                .filter(source -> mayHold(source, type))
-                .toList();
-        // Beside a class that the student has worked on, only what looks like another version of its file counts.
-        boolean isStarted = !holders.isEmpty() && graded.filter(source -> !lab.isSkeleton(source)).isPresent();
-        for (Source source : holders) {
-            if (isStarted && !isOtherVersion(source, graded.orElseThrow(), type)) {
-                continue;
-            }
-            String name = LabClasses.simpleName(type);
-            String other = SubmissionPaths.shown(source.outline().packageName());
-            boolean isMisplaced = source.outline().isWhole() && source.outline().types().contains(name) && !source.outline().qualifiedTypes().contains(type);
-            String text = isMisplaced
-                    ? "%s declares %s %s, but the tests need %s".formatted(source.file().shown(), name,
-                            other.isEmpty() ? "without a package" : "in package " + other, type.equals(name) ? "it without a package" : type)
-                    : "%s may be in %s, which %s".formatted(type, source.file().shown(),
-                            taken.contains(source) ? "does not declare that class" : "was left out");
-            if (!taken.contains(source)) {
-                doubt(source.file(), text);
-            } else if (doubts.size() < MAX_ITEMS) {
-                doubts.add(text);
-            }
-        }
-        return !holders.isEmpty();
+    private static boolean isCopy(Source source, String type) {
+        return source.outline().isWhole() && source.outline().qualifiedTypes().contains(type);
     }
 
-    /** Another lab's class of the same name is in the folder of its own package, and a stray version rarely is. */
+    private void doubtPlace(Source source, String type) {
+        String name = LabClasses.simpleName(type);
+        String other = SubmissionPaths.shown(source.outline().packageName());
+        boolean isMisplaced =
+                source.outline().isWhole() && source.outline().types().contains(name) && !isCopy(source, type);
+        doubt(
+                source.file(),
+                isMisplaced
+                        ? "%s declares %s %s, but it must %s"
+                                .formatted(
+                                        source.file().shown(),
+                                        name,
+                                        other.isEmpty() ? "without a package" : "in package " + other,
+                                        type.equals(name) ? "have no package" : "be " + type)
+                        : "%s may be in %s, which %s"
+                                .formatted(
+                                        type,
+                                        source.file().shown(),
+                                        graded.contains(source.file())
+                                                ? "does not declare that class"
+                                                : "was left out"));
+    }
+
+    /** Whether a file may be another version of a graded class, and not another lab's class of the same name. */
     private static boolean isOtherVersion(Source source, Source graded, String type) {
-        String packageName = source.outline().packageName();
         if (!source.outline().isWhole()) {
-            return source.file().isNamedAfter(type) && !source.hasCode(graded.text())
-                    && source.file().name().toLowerCase(Locale.ROOT).contains(".java");
+            return source.file().isNamedAfter(type)
+                    && !source.hasCode(graded.text())
+                    && (source.file().name().toLowerCase(Locale.ROOT).contains(".java")
+                            || LabClasses.hasDeclaration(source.text(), graded.stem()));
         }
-        return source.outline().types().contains(LabClasses.simpleName(type))
-                && (!source.file().place().contains(packageName.replace('.', '/') + "/" + source.file().name())
-                        || packageName.isEmpty()
-                        || source.isOfLab());
+        if (!source.outline().types().contains(graded.stem())) {
+            return false;
+        }
+        String packageName = source.outline().packageName();
+        if (packageName.isEmpty()
+                || !source.file()
+                        .place()
+                        .contains(packageName.replace('.', '/') + "/"
+                                + source.file().name())) {
+            return true;
+        }
+        // In the folder of its own package, it has to be in the same project and have most of the graded class's words.
+        Set<String> words = JavaLexer.words(source.text()).collect(Collectors.toSet());
+        return source.isOfLab()
+                && JavaLexer.words(graded.text())
+                                .distinct()
+                                .mapToInt(word -> words.contains(word) ? 1 : 0)
+                                .average()
+                                .orElse(0)
+                        >= MIN_SHARED_WORDS;
     }
 
     private boolean mayHold(Source source, String type) {
@@ -128,19 +172,26 @@ final class IntakeAudit {
             return source.outline().types().contains(name)
                     || source.stem().equalsIgnoreCase(name)
                     || (!byType.containsKey(type) && LabClasses.hasDeclaration(source.text(), name))
-                    || (source.outline().types().stream().anyMatch(own -> own.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT))
-                                    && !own.contains("Test")
-                                    && taken.stream().noneMatch(user -> !user.equals(source) && user.text().contains(own)))
+                    || (source.outline().types().stream()
+                                    .anyMatch(own -> source.outline().qualifiedTypes().stream()
+                                                    .noneMatch(lab.all()::contains)
+                                            && own.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT))
+                                            && !own.contains("Test")
+                                            && taken.stream()
+                                                    .noneMatch(user -> !user.equals(source)
+                                                            && user.text().contains(own)))
                             && JavaLexer.words(source.text()).noneMatch(name::equals));
         }
         return LabClasses.hasDeclaration(source.text(), name)
                 || (source.file().isNamedAfter(type)
-                        && (source.text().isBlank() || source.text().contains("{") || SubmissionPaths.isSource(source.path())));
+                        && (source.text().isBlank()
+                                || source.text().contains("{")
+                                || SubmissionPaths.isSource(source.path())));
     }
 
     private void doubt(SubmittedFile file, String text) {
         if (doubts.size() < MAX_ITEMS && suspects.add(file)) {
-            doubts.add(text);
+            doubts.add(PrintableText.line(text, MAX_DOUBT_CHARS));
         }
     }
 

@@ -11,7 +11,8 @@ import java.util.SortedMap;
  * @param notes which files were renamed or left out
  * @param leftOut the contents of the ungraded files that the doubts concern, by path; at most {@link #MAX_KEPT_BYTES}
  */
-public record IntakeReport(List<String> doubts, List<String> unwritten, List<String> notes, SortedMap<String, byte[]> leftOut) {
+public record IntakeReport(
+        List<String> doubts, List<String> unwritten, List<String> notes, SortedMap<String, byte[]> leftOut) {
     /** How much of one submission's ungraded files is kept for staff. */
     public static final int MAX_KEPT_BYTES = 4 << 20;
 }

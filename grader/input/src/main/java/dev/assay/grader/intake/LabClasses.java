@@ -32,7 +32,9 @@ public record LabClasses(SortedSet<String> all, SortedSet<String> assigned, Sort
     public static boolean hasDeclaration(String text, String name) {
         return text.contains(name)
                 && Pattern.compile("\\b(?:class|interface|enum|record)[\\s\\h]++" + Pattern.quote(name)
-                        + "\\b[\\s\\h]*+(?:[{<(\\\\]|extends|implements)").matcher(text).find();
+                                + "\\b[\\s\\h]*+(?:[{<(\\\\]|extends|implements)")
+                        .matcher(text)
+                        .find();
     }
 
     /** Whether a source has the skeleton's code, and so none of the student's work. */
@@ -54,8 +56,9 @@ public record LabClasses(SortedSet<String> all, SortedSet<String> assigned, Sort
         for (SourceFile file : files) {
             List<String> types = SourceOutline.of(file.path(), file.text()).qualifiedTypes();
             isOfLab |= types.stream().anyMatch(all::contains);
-            absent.entrySet().removeIf(one -> types.contains(one.getKey())
-                    || ("/" + file.path()).endsWith("/" + simpleName(one.getKey()) + ".java"));
+            absent.entrySet()
+                    .removeIf(one -> types.contains(one.getKey())
+                            || ("/" + file.path()).endsWith("/" + simpleName(one.getKey()) + ".java"));
         }
         List<SourceFile> lacked = new ArrayList<>();
         for (Deque<SourceFile> unread = new ArrayDeque<>(files); isOfLab && !unread.isEmpty() && !absent.isEmpty(); ) {

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
  * @param sources at least one, sorted by path
  * @param entries everything in the tree, sorted by path
  */
-record Project(FileTree tree, String archive, int depth, String root, List<Source> sources, List<FileTree.Entry> entries) {
+record Project(
+        FileTree tree, String archive, int depth, String root, List<Source> sources, List<FileTree.Entry> entries) {
     private static final Pattern COPY_WORD =
             Pattern.compile("(?<![a-z])(copy|kopie|copie|copia|conflict|conflicted|backup|bak|old)(?![a-z])");
 
@@ -28,7 +29,8 @@ record Project(FileTree tree, String archive, int depth, String root, List<Sourc
      * @param isOfLab whether it declares the lab's package or is in that package's folder
      * @param content empty if the file is too large, cannot be read or is not text
      */
-    record Source(SubmittedFile file, String path, Optional<SourceText> content, SourceOutline outline, boolean isOfLab) {
+    record Source(
+            SubmittedFile file, String path, Optional<SourceText> content, SourceOutline outline, boolean isOfLab) {
         FileTree.Entry entry() {
             return file.entry();
         }
@@ -39,18 +41,21 @@ record Project(FileTree tree, String archive, int depth, String root, List<Sourc
 
         /** The file name without {@code .java}. */
         String stem() {
-            return path.substring(path.lastIndexOf('/') + 1, path.length() - (SubmissionPaths.isSource(path) ? ".java".length() : 0));
+            return path.substring(
+                    path.lastIndexOf('/') + 1, path.length() - (SubmissionPaths.isSource(path) ? ".java".length() : 0));
         }
 
         /** Whether the compiler accepts it under its path. */
         boolean isWellNamed() {
-            return SubmissionPaths.isSource(path) && SubmissionPaths.flaw(path).isEmpty()
+            return SubmissionPaths.isSource(path)
+                    && SubmissionPaths.flaw(path).isEmpty()
                     && outline.publicType().stream().allMatch(SubmissionPaths.canonical(stem())::equals);
         }
 
         /** Whether it equals another source, apart from comments and spacing. */
         boolean hasCode(String other) {
-            return content.isPresent() && (text().equals(other) || SourceText.code(text()).equals(SourceText.code(other)));
+            return content.isPresent()
+                    && (text().equals(other) || SourceText.code(text()).equals(SourceText.code(other)));
         }
 
         Source at(String otherPath) {

@@ -16,7 +16,7 @@ final class ProjectChoice {
                     (Project project) -> !project.archive().isEmpty())
             .thenComparing(project -> Project.isNamedLikeCopy(project.archive()))
             .thenComparingInt(Project::depth)
-.thenComparing(project -> project.root().isEmpty())
+            .thenComparing(project -> project.root().isEmpty())
             .thenComparingLong(
                     project -> project.root().chars().filter(c -> c == '/').count())
             .thenComparing(project -> Project.isNamedLikeCopy(project.root()));
@@ -86,18 +86,21 @@ final class ProjectChoice {
         List<Project.Source> ours = one.labSources();
         List<Project.Source> theirs = other.labSources();
         return ours.size() == theirs.size()
-                && IntStream.range(0, ours.size()).allMatch(i -> ours.get(i).path().equals(theirs.get(i).path())
-                        && ours.get(i).content().isPresent()
-                        && ours.get(i).content().equals(theirs.get(i).content()));
+                && IntStream.range(0, ours.size())
+                        .allMatch(i -> ours.get(i).path().equals(theirs.get(i).path())
+                                && ours.get(i).content().isPresent()
+                                && ours.get(i).content().equals(theirs.get(i).content()));
     }
 
     /** Whether no class differs between two projects, so that they can be parts of one. */
     private static boolean agree(Project one, Project other) {
         Map<String, String> texts = new HashMap<>();
-        one.labSources().forEach(source -> source.outline().qualifiedTypes().forEach(type -> texts.put(type, source.text())));
-        return other.labSources().stream().allMatch(source -> source.outline().qualifiedTypes().stream()
-                .filter(texts::containsKey)
-                .map(texts::get)
-                .allMatch(source.text()::equals));
+        one.labSources()
+                .forEach(source -> source.outline().qualifiedTypes().forEach(type -> texts.put(type, source.text())));
+        return other.labSources().stream()
+                .allMatch(source -> source.outline().qualifiedTypes().stream()
+                        .filter(texts::containsKey)
+                        .map(texts::get)
+                        .allMatch(source.text()::equals));
     }
 }

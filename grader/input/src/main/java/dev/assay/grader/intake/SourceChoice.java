@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
  * warning: sources outside the lab's package that the lab does not use, and copies of another source.
  */
 final class SourceChoice {
-    private static final Comparator<Source> BEST_PLACED_FIRST = Comparator.comparing((Source source) -> !("/" + folder(source.path()))
-                    .endsWith("/" + source.outline().packageName().replace('.', '/') + "/"))
+    private static final Comparator<Source> BEST_PLACED_FIRST = Comparator.comparing(
+                    (Source source) -> !("/" + folder(source.path()))
+                            .endsWith("/" + source.outline().packageName().replace('.', '/') + "/"))
             .thenComparingLong(
                     source -> source.path().chars().filter(c -> c == '/').count());
 
@@ -40,7 +41,9 @@ final class SourceChoice {
      * @return at least one source
      * @throws Rejected if a link or an unreadable folder may hide one of the sources
      */
-    static List<Source> of(Project project, String studentPackage, LabClasses lab, IntakeLimits limits, List<Diagnostic> notes) throws Rejected {
+    static List<Source> of(
+            Project project, String studentPackage, LabClasses lab, IntakeLimits limits, List<Diagnostic> notes)
+            throws Rejected {
         List<Source> chosen =
                 project.isOfLab() ? withoutUnused(project, studentPackage, limits, notes) : project.sources();
         Set<String> folders =
@@ -136,14 +139,16 @@ final class SourceChoice {
     /** Of two different files with an equal claim both stay, and the compiler reports them. */
     private static List<Source> withoutCopies(List<Source> sources, LabClasses lab, List<Diagnostic> notes) {
         Map<String, Boolean> isSkeleton = new HashMap<>();
-        Comparator<Source> order = Comparator.comparing((Source source) -> !source.outline().types().contains(source.stem()))
+        Comparator<Source> order = Comparator.comparing(
+                        (Source source) -> !source.outline().types().contains(source.stem()))
                 .thenComparing(source -> Project.isNamedLikeCopy(folder(source.path())))
                 .thenComparing(source -> isSkeleton.computeIfAbsent(source.path(), _ -> lab.isSkeleton(source)))
                 .thenComparing(BEST_PLACED_FIRST);
         Map<String, Source> originals = new HashMap<>();
         for (Source source : sources) {
             if (source.outline().types().contains(source.stem())) {
-                originals.merge(source.outline().packageName() + "." + source.stem(), source, BinaryOperator.minBy(order));
+                originals.merge(
+                        source.outline().packageName() + "." + source.stem(), source, BinaryOperator.minBy(order));
             }
         }
         List<Source> kept = new ArrayList<>();
@@ -155,7 +160,8 @@ final class SourceChoice {
                             .sorted()
                             .map(type -> originals.get(source.outline().packageName() + "." + type))
                             .filter(other -> other != null && !other.equals(source))
-.filter(other -> order.compare(other, source) < 0 || other.text().equals(source.text()))
+                            .filter(other -> order.compare(other, source) < 0
+                                    || other.text().equals(source.text()))
                             .findFirst()
                             .orElse(null);
             if (original == null) {

@@ -16,14 +16,16 @@ import java.util.regex.Pattern;
  * @param publicType the type after which the compiler wants the file to be named; empty if any name will do
  * @param isWhole whether the text consists only of complete declarations, unlike notes that quote code
  */
-public record SourceOutline(String packageName, Set<String> types, int placeholders, Optional<String> publicType, boolean isWhole) {
+public record SourceOutline(
+        String packageName, Set<String> types, int placeholders, Optional<String> publicType, boolean isWhole) {
     /** The outline of a file that was not read. */
     static final SourceOutline UNKNOWN = new SourceOutline("", Set.of(), 0, Optional.empty(), false);
 
     private static final int MAX_TYPES = 20;
     private static final Set<String> TYPE_KEYWORDS = Set.of("class", "interface", "enum", "record");
     private static final Set<String> DECLARATION_STARTS = Set.of(
-            "package import class interface enum record public private static final abstract sealed non strictfp void @ ; ) ,".split(" ", -1));
+            "package import class interface enum record public private static final abstract sealed non strictfp void @ ; ) ,"
+                    .split(" ", -1));
     private static final Pattern STUB =
             Pattern.compile("throw new UnsupportedOperationException\\(\"\\w+\\.\\w+\"\\);");
 
@@ -43,7 +45,8 @@ public record SourceOutline(String packageName, Set<String> types, int placehold
                 .count();
         boolean isCompact = found.hasMain && found.packageName.isEmpty() && !path.isEmpty();
         Optional<String> named = isCompact
-                ? Optional.of(path.replaceFirst("(?s).*[/\\\\]", "").replaceFirst("(?s)\\P{javaJavaIdentifierPart}.*", ""))
+                ? Optional.of(
+                        path.replaceFirst("(?s).*[/\\\\]", "").replaceFirst("(?s)\\P{javaJavaIdentifierPart}.*", ""))
                 : found.publicType;
         Set<String> types = isCompact ? Set.of(named.orElseThrow()) : Set.copyOf(found.types);
         boolean isWhole = !types.isEmpty() && found.depth == 0 && found.isAtStart() && (isCompact || !found.hasProse);

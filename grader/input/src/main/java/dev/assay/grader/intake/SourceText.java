@@ -20,7 +20,8 @@ record SourceText(String text, boolean isGuess) {
     private static final Pattern MULTIBYTE = Pattern.compile("\\P{ASCII}{2}");
 
     static SourceText of(byte[] bytes) {
-        Charset charset = TextFile.Encoding.of(bytes).map(TextFile.Encoding::charset).orElse(StandardCharsets.UTF_8);
+        Charset charset =
+                TextFile.Encoding.of(bytes).map(TextFile.Encoding::charset).orElse(StandardCharsets.UTF_8);
         if (!charset.equals(StandardCharsets.UTF_8)) {
             return normalized(new String(bytes, charset), false);
         }
@@ -53,6 +54,9 @@ record SourceText(String text, boolean isGuess) {
 
     /** The tokens of a source, without comments and spacing. */
     static List<String> code(String source) {
-        return JavaLexer.tokens(source).filter(JavaLexer.Token::isCode).map(JavaLexer.Token::decoded).toList();
+        return JavaLexer.tokens(source)
+                .filter(JavaLexer.Token::isCode)
+                .map(JavaLexer.Token::decoded)
+                .toList();
     }
 }

@@ -29,7 +29,10 @@ record SubmittedFile(FileTree tree, String archive, FileTree.Entry entry) {
     boolean isNamedAfter(String type) {
         String name = LabClasses.simpleName(type).toLowerCase(Locale.ROOT);
         String own = name().toLowerCase(Locale.ROOT);
-        return own.contains(name) && Pattern.compile("(?<!\\p{L})" + Pattern.quote(name) + "(?!\\p{L})").matcher(own).find();
+        return own.contains(name)
+                && Pattern.compile("(?<!\\p{L})" + Pattern.quote(name) + "(?!\\p{L})")
+                        .matcher(own)
+                        .find();
     }
 
     /** Its contents; empty if it is too large or cannot be read. A file that is graded is read again, with the reason. */

@@ -49,7 +49,11 @@ final class TestSources {
                 outline.packageName().isEmpty() ? "" : outline.packageName().replace('.', '/') + "/";
         // Of several copies, the one with the shortest path is taken to be the original.
         loose.merge(
-                folder + (file.isWellNamed() || outline.types().isEmpty() ? file.stem() : outline.publicType().orElse(Collections.min(outline.types()))) + ".java",
+                folder
+                        + (file.isWellNamed() || outline.types().isEmpty()
+                                ? file.stem()
+                                : outline.publicType().orElse(Collections.min(outline.types())))
+                        + ".java",
                 file,
                 BinaryOperator.minBy(Comparator.comparing((Project.Source one) -> !one.isWellNamed())
                         .thenComparingInt(one -> one.path().length())));

@@ -16,7 +16,8 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class UploadList {
     /** Random, so that no submitted file can pass for a list. */
-    private static final String FILE_NAME = "uploads-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
+    private static final String FILE_NAME =
+            "uploads-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
 
     private UploadList() {}
 
@@ -25,9 +26,12 @@ public final class UploadList {
 
     /** Writes a list into an empty folder. Only this process can read it. */
     public static void write(Path folder, List<Part> parts) throws IOException {
-        Files.write(in(folder), parts.stream()
-                .map(part -> URLEncoder.encode(part.name(), StandardCharsets.UTF_8) + " " + part.path().toUri())
-                .toList());
+        Files.write(
+                in(folder),
+                parts.stream()
+                        .map(part -> URLEncoder.encode(part.name(), StandardCharsets.UTF_8) + " "
+                                + part.path().toUri())
+                        .toList());
     }
 
     /** The path of the list in a folder. */
@@ -37,9 +41,12 @@ public final class UploadList {
 
     /** The parts of a list; empty if the file is none. */
     public static List<Part> read(Path file) throws IOException {
-        return !file.endsWith(FILE_NAME) ? List.of() : Files.readAllLines(file).stream()
-                .map(line -> line.split(" ", 2))
-                .map(words -> new Part(URLDecoder.decode(words[0], StandardCharsets.UTF_8), Path.of(URI.create(words[1]))))
-                .toList();
+        return !file.endsWith(FILE_NAME)
+                ? List.of()
+                : Files.readAllLines(file).stream()
+                        .map(line -> line.split(" ", 2))
+                        .map(words -> new Part(
+                                URLDecoder.decode(words[0], StandardCharsets.UTF_8), Path.of(URI.create(words[1]))))
+                        .toList();
     }
 }

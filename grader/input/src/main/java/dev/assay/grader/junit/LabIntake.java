@@ -55,10 +55,15 @@ public final class LabIntake {
         all.removeIf(type -> !tested.isEmpty() && !tested.contains(type) && !skeleton.containsKey(type));
         SortedSet<String> assigned = new TreeSet<>(all);
         if (manifest.has(Capability.CONTRACT) || !guidance.omitted().isEmpty()) {
-            assigned.removeIf(type -> ofSteps.stream().noneMatch(name -> ("." + type).endsWith("." + name)
-                    || (skeleton.containsKey(type) && LabClasses.hasDeclaration(skeleton.get(type).text(), name))));
+            assigned.removeIf(type -> ofSteps.stream()
+                    .noneMatch(name -> ("." + type).endsWith("." + name)
+                            || (skeleton.containsKey(type)
+                                    && LabClasses.hasDeclaration(
+                                            skeleton.get(type).text(), name))));
         }
-        return new Intake().forLab(manifest, tested).expecting(new LabClasses(all, assigned.isEmpty() ? all : assigned, skeleton));
+        return new Intake()
+                .forLab(manifest, tested)
+                .expecting(new LabClasses(all, assigned.isEmpty() ? all : assigned, skeleton));
     }
 
     private static SortedMap<String, SourceFile> skeleton(Lab lab, Installation installation) {
@@ -68,7 +73,8 @@ public final class LabIntake {
                 for (Path file : paths.filter(Files::isRegularFile).toList()) {
                     String path = root.relativize(file).toString().replace('\\', '/');
                     if (path.matches("[\\p{javaJavaIdentifierPart}/]+\\.java")) {
-                        files.put(path.replaceFirst("\\.java$", "").replace('/', '.'),
+                        files.put(
+                                path.replaceFirst("\\.java$", "").replace('/', '.'),
                                 SourceFile.of(path, TextFile.read(file).text().replace("\r\n", "\n")));
                     }
                 }

@@ -212,7 +212,8 @@ class LabSourcesTest {
                 @Note("class C {") class D { char c = '}'; class E {} }
                 record F(int g) {}
                 """;
-        assertEquals(new SourceOutline("raft.log", Set.of("D", "F"), 0, Optional.empty(), true), SourceOutline.of(text));
+        assertEquals(
+                new SourceOutline("raft.log", Set.of("D", "F"), 0, Optional.empty(), true), SourceOutline.of(text));
     }
 
     @Test

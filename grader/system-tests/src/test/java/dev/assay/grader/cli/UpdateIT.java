@@ -39,12 +39,40 @@ class UpdateIT {
     }
 
     @Test
+    void theAssignedFilesSufficeAndAWrongPackageIsRepaired() throws Exception {
+        Path reference = Checkout.root().resolve("solutions/" + LAB + "/reference/src/main/java/keyvalue");
+        String store = Files.readString(reference.resolve("VersionedStore.java"));
+        JUnitProject.write(
+                folder,
+                Map.of(
+                        "course.json",
+                                "{'schema': 'assay/course/v1', 'labs': {'kv': {'lab': '%s', 'steps': ['A'], 'submissions': 'in'}}}"
+                                        .formatted(LAB)
+                                        .replace('\'', '"'),
+                        "in/ada/store.txt", store,
+                        "in/bo/VersionedStore.java", store.replace("package keyvalue", "package example")));
+        assertContains("declares VersionedStore in package example", run(1, "update"));
+        assertContains("store.txt was graded as keyvalue/VersionedStore.java", run(0, "explain ada"));
+        assertContains("ada: 100 of 100", run(0, "explain ada"));
+
+        JUnitProject.write(
+                folder.resolve("repairs/kv/bo"),
+                Map.of("code/src/main/java/VersionedStore.java", store, "repair.json", "{\"deduction\": 5}"));
+        assertContains("bo  0 -> 95", run(0, "update"));
+        assertContains("-package example;", Files.readString(folder.resolve("feedback/kv/students/bo/feedback.txt")));
+        assertContains("bo  95 -> 0", run(0, "undo 1"));
+        run(2, "update --repair kv/nobody");
+    }
+
+    @Test
     void aTerm() throws Exception {
         course("");
         JUnitProject.write(
                 folder,
                 Map.of(
-                        "broken/src/main/java/keyvalue/Solution.java", "package keyvalue; class Solution {\n}\n}",
+                        "broken/src/main/java/keyvalue/Solution.java",
+                                Files.readString(Checkout.root()
+                                        .resolve("skeletons/" + LAB + "/src/main/java/keyvalue/Solution.java")),
                         "roster.csv",
                                 "student,path\nada,%s\nBo Lind,broken\n"
                                         .formatted(Checkout.root().resolve("solutions/" + LAB + "/reference")),

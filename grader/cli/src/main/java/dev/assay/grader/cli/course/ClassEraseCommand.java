@@ -69,8 +69,9 @@ final class ClassEraseCommand extends LabCommand {
             terminal.out()
                     .println(PrintableText.line(person.student().label(), Integer.MAX_VALUE)
                             + " was erased from the grade database");
-            store.say("class lists, downloads, exports, feedback and backups were not changed; remove the student"
-                    + " from those too");
+            store.say(
+                    "class lists, downloads, exports, feedback, repairs and backups were not changed; remove the student"
+                            + " from those too");
         }
         return ExitCode.HOLDS;
     }

@@ -8,6 +8,7 @@ import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.write.feedback.GradedFiles;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.report.WorkflowCommands;
 import java.io.IOException;
@@ -61,7 +62,7 @@ final class ClassExplainCommand extends LabCommand {
                                 row.marks().stream()
                                         .filter(mark ->
                                                 labId.isEmpty() || mark.labId().equals(labId))
-                                        .forEach(mark -> explain(mark, term));
+                                        .forEach(mark -> explain(mark, term, grades));
                             },
                             () -> print(name
                                     + (grades.ledger().isDropped(person.id())
@@ -71,7 +72,7 @@ final class ClassExplainCommand extends LabCommand {
         return ExitCode.HOLDS;
     }
 
-    private void explain(Mark mark, Term term) {
+    private void explain(Mark mark, Term term, Gradebook grades) {
         print("");
         print(mark.labId() + ": "
                 + mark.points()
@@ -80,6 +81,9 @@ final class ClassExplainCommand extends LabCommand {
                         .orElse("no grade")
                 + (term.isWithheld(mark) ? ", withheld" : ""));
         mark.steps().forEach(step -> print("  " + step.describe()));
+        mark.reportedAttempt()
+                .ifPresent(attempt -> GradedFiles.sentences(attempt, grades.store())
+                        .forEach(line -> print("  " + Wording.oneLine(line))));
         if (!mark.remark().isEmpty()) {
             print("  remark for the student: " + mark.remark());
         }

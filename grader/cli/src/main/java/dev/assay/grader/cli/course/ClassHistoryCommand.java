@@ -109,6 +109,13 @@ final class ClassHistoryCommand extends LabCommand {
     static String describe(Decision decision) {
         return switch (decision) {
             case Decision.Withdraw one -> "withdraw " + describe(one.submission());
+            case Decision.Repair one ->
+                "%s an attempt of %s in %s%s"
+                        .formatted(
+                                one.isNone() ? "end the repair of" : "repair",
+                                Identifier.parse(one.account()),
+                                one.labId(),
+                                one.deduction() == 0 ? "" : ", deducting " + StoredScore.points(one.deduction()));
             case Decision.WithdrawRun one -> "withdraw run " + one.run();
             case Decision.Retime one -> "retime %s to %s".formatted(describe(one.submission()), one.time());
             case Decision.Correct one ->

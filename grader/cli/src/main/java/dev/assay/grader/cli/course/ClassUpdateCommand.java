@@ -71,6 +71,14 @@ final class ClassUpdateCommand extends LabCommand {
     private String reason = "";
 
     @Option(
+            names = "--repair",
+            paramLabel = "LAB/STUDENT",
+            description =
+                    "Copy the attempt that counts to repairs/LAB/STUDENT. If you edit the copy, the next update grades it"
+                            + " instead. Work that was not tested gets a copy without this option. Repeat the option for several students.")
+    private List<String> repairs = List.of();
+
+    @Option(
             names = "--start-over",
             description = "Start with a new grade database after the course has lost its own. Corrections and"
                     + " earlier attempts are then missing. This option deletes nothing.")
@@ -108,6 +116,8 @@ final class ClassUpdateCommand extends LabCommand {
         CourseFile course = store.course()
                 .orElseThrow(() ->
                         usage("there is no course.json here; create it with `assay class init`, or pass --course"));
+        List<ClassUpdate.RepairRequest> copies =
+                repairs.stream().map(text -> repairRequest(text, course)).toList();
         Map<String, LabRepositories> repositories = github.select(course, store);
         if (course.labs().values().stream().noneMatch(CourseFile.LabSettings::namesSubmissions)) {
             store.say("no lab in %s names its submissions; add \"submissions\": \"PATH\" to each lab"
@@ -136,7 +146,8 @@ final class ClassUpdateCommand extends LabCommand {
                 isDryRun,
                 threads,
                 accepted,
-                reason);
+                reason,
+                copies);
         ProgressLine line = new ProgressLine(terminal, execution.isVerbose);
         try (Grader grader = graderForClass(program, line::announce)) {
             Optional<String> tooLow = level.shortfall(grader.examiner()::sandboxStatus);
@@ -157,6 +168,18 @@ final class ClassUpdateCommand extends LabCommand {
         } finally {
             line.clear();
         }
+    }
+
+    private ClassUpdate.RepairRequest repairRequest(String text, CourseFile course) {
+        String[] parts = text.split("/", 2);
+        if (isDryRun) {
+            throw usage("--repair cannot be combined with --dry-run");
+        }
+        if (parts.length < 2 || course.lab(parts[0]).isEmpty()) {
+            throw usage("--repair takes LAB/STUDENT, where LAB is one of "
+                    + String.join(", ", course.labs().keySet()));
+        }
+        return new ClassUpdate.RepairRequest(parts[0], parts[1]);
     }
 
     private void print(String text) {

@@ -3,6 +3,7 @@ package dev.assay.grader.course.calculate;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.LateRule;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.StoredScore;
@@ -118,6 +119,7 @@ public final class Calculation {
             explainDeadline();
         }
         chosen.ifPresent(one -> addAttempt(one, all.size()));
+        chosen.ifPresent(this::addRepair);
         tooLate.ifPresent(one -> steps.add(new Step(
                 "too late to count",
                 describe(one.attempt()),
@@ -201,7 +203,7 @@ public final class Calculation {
 
     /** The hundredths of a point that an attempt would add to the final grade. */
     private int worth(Candidate candidate) {
-        return standing.setGrade().isPresent() ? 0 : scaled(candidate);
+        return standing.setGrade().isPresent() ? 0 : afterRepair(candidate);
     }
 
     private int scaled(Candidate candidate) {
@@ -211,7 +213,8 @@ public final class Calculation {
     private BinaryOperator<Candidate> choice() {
         return switch (policy.attempts()) {
             case BEST ->
-                BinaryOperator.maxBy(Comparator.comparingInt(Candidate::points)
+                BinaryOperator.maxBy(Comparator.comparingInt(this::afterRepair)
+                        .thenComparingInt(Candidate::points)
                         .thenComparing(
                                 Comparator.comparingInt(Candidate::daysLate).reversed())
                         .thenComparing(one -> one.attempt().hasPoints()));
@@ -300,6 +303,36 @@ public final class Calculation {
         }
     }
 
+    private void addRepair(Candidate chosen) {
+        chosen.attempt()
+                .repair()
+                .ifPresent(repair -> add(
+                        "repair",
+                        "deducts " + StoredScore.points(repair.deduction()),
+                        afterRepair(chosen),
+                        "",
+                        shortened("Course staff repaired the code%s. %s"
+                                .formatted(
+                                        repair.deduction() == 0
+                                                ? ""
+                                                : ", with a deduction of %s points"
+                                                        .formatted(StoredScore.points(repair.deduction())),
+                                        repair.reason())
+                                .strip())));
+    }
+
+    /** A repair's deduction takes at most the points for the tests. */
+    private int afterRepair(Candidate candidate) {
+        return Math.max(
+                0,
+                scaled(candidate)
+                        - candidate
+                                .attempt()
+                                .repair()
+                                .map(Decision.Repair::deduction)
+                                .orElse(0));
+    }
+
     private void addManualPoints() {
         int credit = exceptions.extraCredit().getOrDefault(labId, 0);
         if (credit != 0) {
@@ -366,6 +399,16 @@ public final class Calculation {
                                                                 ? ", sectionDue"
                                                                 : ", the section's deadline"
                                                         : ", due"))));
+    }
+
+    /** Whether a final grade would be higher if one of its attempts had full points. */
+    static boolean couldRaise(Policy policy, Mark mark, Attempt attempt, int freeDaysLeft) {
+        Standing best = mark.basis().standing().withFullScore(attempt);
+        return new Calculation(policy, "", mark.student(), mark.labId(), best)
+                        .mark(freeDaysLeft)
+                        .points()
+                        .orElse(0)
+                > mark.points().orElse(0);
     }
 
     /** How late work at this time would be for the student of a final grade. */

@@ -60,7 +60,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         }
         List<Attempt> read = ledger.submissions(labId).values().stream()
                 .flatMap(List::stream)
-                .filter(one -> one.stored().wasRead())
+                .filter(one -> one.graded().wasRead())
                 .toList();
         List<String> digests = read.stream()
                 .map(one -> one.grade().key().identity().labDigest())
@@ -166,7 +166,6 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         mark.attempt()
                 .filter(one -> one.score().dependsOnMachine())
                 .ifPresent(one -> add(ProblemType.CPU_TIME, mark, "", Evidence.of(one.digest())));
-        mark.attempt().filter(one -> !one.hasPoints()).ifPresent(_ -> add(ProblemType.UNGRADABLE, mark));
         if (mark.basis().hasTooLateWork()) {
             add(ProblemType.TOO_LATE, mark);
         }

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All open cases of one type in one lab.
@@ -51,6 +52,16 @@ public record Problem(ProblemType type, String labId, List<Case> cases, Set<Stri
     /** The kind and id, the lab, the doubt with its remedy, and the cases. */
     public String describe() {
         return describe(_ -> true);
+    }
+
+    /** The same for a terminal. Untested work takes a line for each student, because each has another reason. */
+    public List<String> lines() {
+        return type != ProblemType.NOT_TESTED
+                ? List.of(describe())
+                : Stream.concat(
+                                Stream.of(describe(_ -> false)),
+                                cases.stream().map(one -> "  " + Wording.oneLine(one.description())))
+                        .toList();
     }
 
     /** The same with only some cases. */

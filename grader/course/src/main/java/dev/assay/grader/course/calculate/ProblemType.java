@@ -29,6 +29,12 @@ public enum ProblemType {
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
             "GitHub did not list all repositories, so pushes may be missing; run `assay class update --github` again"),
+    NOT_TESTED(
+            Kind.INCOMPLETE,
+            Reach.ATTEMPTS,
+            "this work was not tested; fix the student's copy in repairs/ and run `assay class update`, or accept the problem"
+                    + " to release the grades as they are"),
+    UNREAD_REPAIR(Kind.STALE, Reach.LAB_ATTEMPTS, "a repair cannot be read; fix it, and run `assay class update`"),
     UNREAD_PUSHES(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
@@ -353,6 +359,10 @@ public enum ProblemType {
     ASSUMED_TIME_ZONE("Moodle's timestamps are assumed to be in the deadline's time zone; if they are not, set"
             + " timeZone or --time-zone and grade again"),
     NO_DEADLINE("there is a late penalty, but this lab has no deadline"),
+    NOT_WRITTEN("an assigned class was not submitted"),
+    POSSIBLY_UNTESTED(
+            "some of this work was not tested, and its grade is not withheld; to fix it, run `assay class update --repair LAB/STUDENT`"),
+    ATTEMPT_AFTER_REPAIR("submitted again since a repair, which applies only to the earlier attempt"),
     UNGRADABLE("cannot be graded"),
     TOO_LATE("too late to count");
 
@@ -400,6 +410,7 @@ public enum ProblemType {
                     UNREAD_SUBMISSIONS,
                     UNREAD_GROUPS,
                     UNREAD_RUBRIC,
+                    UNREAD_REPAIR,
                     UNDECLARED_RUBRIC,
                     OTHER_SETTINGS -> false;
             case NO_ZERO_YET, SKIPPED_ENTRY -> true;

@@ -40,17 +40,18 @@ public record Standing(
     public record Item(String name, int points, String reason, String source) {}
 
     Standing withOnly(Predicate<Attempt> isKept) {
+        return withAttempts(attempts.stream().filter(isKept).toList());
+    }
+
+    Standing withFullScore(Attempt attempt) {
+        return withAttempts(attempts.stream()
+                .map(one -> one.equals(attempt) ? one.withFullScore() : one)
+                .toList());
+    }
+
+    private Standing withAttempts(List<Attempt> others) {
         return new Standing(
-                deadline,
-                isLocalClock,
-                lab,
-                manualPoints,
-                setGrade,
-                facts,
-                attempts.stream().filter(isKept).toList(),
-                isWaiting,
-                whyNothing,
-                readUntil);
+                deadline, isLocalClock, lab, manualPoints, setGrade, facts, others, isWaiting, whyNothing, readUntil);
     }
 
     Standing withReadUntil(Optional<Instant> time) {

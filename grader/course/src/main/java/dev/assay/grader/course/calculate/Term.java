@@ -35,6 +35,7 @@ public final class Term {
     private final Policy policy;
     private final Sections sections;
     private final List<Problem> problems;
+    private final List<UntestedWork> untested = new ArrayList<>();
     private final Map<String, List<Mark>> byLab = new LinkedHashMap<>();
     private final Map<String, List<Mark>> byStudent = new LinkedHashMap<>();
 
@@ -110,6 +111,8 @@ public final class Term {
                     .toList();
             LabChecks checks = new LabChecks(ledger, policy, lab, found);
             checks.checkGrades(calculated);
+            calculated.forEach(mark -> untested.addAll(UntestedWork.check(
+                    mark, attempt -> Calculation.couldRaise(policy, mark, attempt, freeDaysBefore(mark)), found)));
             marks.forEach(checks::checkMaximum);
             manual.get(lab).check(calculated, settings(lab));
             labs().stream().takeWhile(other -> !other.equals(lab)).forEach(manual.get(lab)::checkReuse);
@@ -167,6 +170,19 @@ public final class Term {
             (candidates.isEmpty() ? List.of(unlisted) : candidates)
                     .forEach(name -> found.add(type, name, "", unlisted, evidence));
         }
+    }
+
+    private int freeDaysBefore(Mark mark) {
+        return policy.freeDaysOf(mark.student().id())
+                - byStudent.get(mark.student().id()).stream()
+                        .takeWhile(other -> !other.labId().equals(mark.labId()))
+                        .mapToInt(Mark::freeDays)
+                        .sum();
+    }
+
+    /** The attempts in a lab that withhold a grade because they were not tested. */
+    public List<UntestedWork> untested(String labId) {
+        return untested.stream().filter(one -> one.mark().labId().equals(labId)).toList();
     }
 
     private Set<String> labsWithPoints() {

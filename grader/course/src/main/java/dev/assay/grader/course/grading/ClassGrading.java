@@ -4,6 +4,7 @@ import dev.assay.grader.Grader;
 import dev.assay.grader.Parallel;
 import dev.assay.grader.UserFacingException;
 import dev.assay.grader.course.ProcessEnd;
+import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -71,8 +73,14 @@ public final class ClassGrading {
      *
      * @param student the account that submitted it
      * @param message why it failed, or else what was left out of it; empty if there is nothing to say
+     * @param receipt present if the upload has just been read
      */
-    public record Result(Student student, Submission submission, Status status, String message) {
+    public record Result(Student student, Submission submission, Status status, String message, Optional<Receipt> receipt) {
+        /** A result without a receipt. */
+        public Result(Student student, Submission submission, Status status, String message) {
+            this(student, submission, status, message, Optional.empty());
+        }
+
         /** A submission that an earlier command has stored. */
         public static Result stored(Submission submission) {
             return new Result(Student.of(submission.account()), submission, Status.RECEIVED, "");

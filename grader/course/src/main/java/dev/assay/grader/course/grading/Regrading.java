@@ -62,16 +62,16 @@ public final class Regrading {
      */
     public List<Change> run(List<Attempt> attempts, int threads, Watcher watcher) {
         List<Attempt> outdated = attempts.stream()
-                .filter(one -> one.stored().wasRead()
+                .filter(one -> one.graded().wasRead()
                         && (!cause(one).isEmpty()
                                 || store.reusableScore(one.grade().key()).isEmpty()))
                 .toList();
         GradingQueue.Kind kind = GradingQueue.Kind.of(assignment.lab().manifest().id(), grading.identity());
         ProgressCount count = new ProgressCount(watcher);
         Parallel.map(outdated, threads, old -> {
-            Result graded = new Result(old.student(), old.stored(), Status.GRADED, "");
+            Result graded = new Result(old.student(), old.graded(), Status.GRADED, "");
             return count.tell(graded.orTrouble(() -> {
-                grading.gradeStored(new GradingQueue.Job(kind, old.digest()));
+                grading.gradeStored(new GradingQueue.Job(kind, old.graded().digest()));
                 return graded;
             }));
         });
@@ -83,9 +83,9 @@ public final class Regrading {
 
     /** From now on the new grade counts; nothing happens if there is none. */
     private Optional<Change> replace(Attempt old) {
-        GradeKey key = new GradeKey(old.digest(), grading.identity());
+        GradeKey key = new GradeKey(old.graded().digest(), grading.identity());
         return store.score(key).map(json -> {
-            store.recount(assignment.name(), old.stored().account(), key, json);
+            store.recount(assignment.name(), old.graded().account(), key, json);
             return new Change(
                     old.student(),
                     old.score(),

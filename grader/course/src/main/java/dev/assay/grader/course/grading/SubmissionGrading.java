@@ -7,6 +7,7 @@ import dev.assay.grader.course.ProcessEnd;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
 import dev.assay.grader.course.model.GradeKey;
+import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Submission;
@@ -61,32 +62,31 @@ final class SubmissionGrading {
                 .collect(Collectors.joining("; "));
     }
 
-    /** Stores a submission's sources. One that cannot be read gets its score at once, because nothing of it is kept. */
+    /** Stores a submission's sources, and the other files that may have some of the work. */
     Result receive(Upload upload) {
         try {
-            SubmittedSources submission = intake.read(upload.path());
-            store.keep(submission);
-            return new Result(upload.student(), upload.stored(submission.digest()), Status.RECEIVED, notes(submission));
-        } catch (Rejected rejected) {
-            DiskFailure.throwIfCauseOf(rejected);
+            Intake.Received received = intake.receive(upload.path());
+            Optional<SubmittedSources> sources = received.sources();
+            sources.ifPresent(store::keep);
+            Submission stored = upload.stored(sources.isPresent() ? sources.get().digest() : scoreUnreadable(upload));
+            String leftOut = store.leftOutFiles().keep(stored.account(), received.report().leftOut());
+            return new Result(upload.student(), stored, Status.RECEIVED, sources.map(SubmissionGrading::notes).orElse(""),
+                    Optional.of(Receipt.of(stored, received.report(), leftOut)));
+        } catch (Rejected gone) {
+            DiskFailure.throwIfCauseOf(gone);
             ProcessEnd.stopIfNear();
-            return rejected.kind() == Rejected.Kind.USAGE
-                    ? Result.unreceived(upload, Status.MISSING, rejected.getMessage())
-                    : receiveUnreadable(upload);
+            return Result.unreceived(upload, Status.MISSING, gone.getMessage());
         }
     }
 
-    private Result receiveUnreadable(Upload upload) {
-        try {
-            Graded.Verdict verdict = verdict(grader.grade(lab, upload.path(), Grader.Watcher.NOBODY));
-            byte[] json = ScoreJson.bytes(verdict.card());
-            GradeKey key = new GradeKey(Submission.UNREAD + Sha256.hex(json), identity);
-            storeVerdict(key, verdict, json);
-            return new Result(upload.student(), upload.stored(key.submission()), Status.RECEIVED, "");
-        } catch (Rejected gone) {
-            DiskFailure.throwIfCauseOf(gone);
-            return Result.unreceived(upload, Status.MISSING, gone.getMessage());
-        }
+    /** An upload without sources gets its score at once. Returns the digest under which that is stored. */
+    private String scoreUnreadable(Upload upload) throws Rejected {
+        ProcessEnd.stopIfNear();
+        Graded.Verdict verdict = verdict(grader.grade(lab, upload.path(), Grader.Watcher.NOBODY));
+        byte[] json = ScoreJson.bytes(verdict.card());
+        GradeKey key = new GradeKey(Submission.UNREAD + Sha256.hex(json), identity);
+        storeVerdict(key, verdict, json);
+        return key.submission();
     }
 
     /** Whether a submission has sources, and no score that could be reused. */

@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param retiming the action that changed its time; empty if none did
  * @param withdrawal the action that withdrew it; empty if it counts
  * @param corrections those that count, the latest last: at most one for each test, and one for the sum
+ * @param receipt empty for a push, and for an upload that was stored without one
+ * @param repair the one in force; {@code grade} is then that of the repaired sources
  */
 public record Attempt(
         Student student,
@@ -23,7 +25,40 @@ public record Attempt(
         Provenance provenance,
         Optional<Entry> retiming,
         Optional<Entry> withdrawal,
-        List<Correction> corrections) {
+        List<Correction> corrections,
+        Optional<Receipt> receipt,
+        Optional<Decision.Repair> repair) {
+    /** The submission whose score counts: its own, or that of its repair. */
+    public Submission graded() {
+        return repair.map(Submission::ofRepair).orElse(stored);
+    }
+
+    /** Identifies what the student uploaded; see {@link Receipt#work}. */
+    public String work() {
+        return Receipt.work(stored, receipt);
+    }
+
+    /** The attempt as it would be if it passed every test. */
+    public Attempt withFullScore() {
+        StoredScore full = new StoredScore(
+                score().labTitle(),
+                true,
+                score().max(),
+                score().max(),
+                List.of(),
+                Optional.empty(),
+                score().isMetered());
+        return new Attempt(
+                student,
+                stored,
+                new StoredGrade(grade.key(), grade.digest(), full, grade.cost(), grade.chains()),
+                provenance,
+                retiming,
+                withdrawal,
+                List.of(),
+                receipt,
+                repair);
+    }
 
     /** The digest of its sources. */
     public String digest() {
@@ -96,7 +131,8 @@ public record Attempt(
         return correctedSum().isPresent() ? Map.of() : parts;
     }
 
-    private Optional<Double> correctedSum() {
+    /** The total that an instructor has set, in hundredths of a point; empty if none has. */
+    public Optional<Double> correctedSum() {
         return corrections.stream()
                 .filter(one -> one.testId().isEmpty())
                 .findFirst()

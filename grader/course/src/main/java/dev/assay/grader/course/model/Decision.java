@@ -59,6 +59,28 @@ public sealed interface Decision {
         }
     }
 
+    /**
+     * Sources that staff have edited are graded in place of an attempt's own.
+     *
+     * @param work see {@link Attempt#work}
+     * @param digest of the edited sources; empty if the attempt's own count again
+     * @param deduction on the assignment's scale, at least 0
+     * @param reason the student reads it; may be empty. It is stored as the reason of its entry
+     * @param doubts what the intake has found in the edited sources
+     */
+    record Repair(
+            String labId, String account, String work, String digest, int deduction, String reason, List<String> doubts)
+            implements Decision {
+        /** The decision that ends a repair. */
+        public static Repair none(String labId, String account, String work) {
+            return new Repair(labId, account, work, "", 0, "", List.of());
+        }
+
+        public boolean isNone() {
+            return digest.isEmpty();
+        }
+    }
+
     /** Nothing that a run has read counts any longer. */
     record WithdrawRun(long run) implements Decision {}
 

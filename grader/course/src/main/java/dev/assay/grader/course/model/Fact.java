@@ -38,6 +38,8 @@ public record Fact(String account, Kind kind, String value) {
         DEADLINE,
         /** The same, if the platform shows it to be the student's own extension. */
         EXTENSION,
+        /** The {@link Receipt} for one of the account's uploads. */
+        RECEIPT,
         /** A {@link PlatformStatus}. */
         STATUS,
         /** "true" if this student's times have no known time zone and are stored as if they were UTC. */

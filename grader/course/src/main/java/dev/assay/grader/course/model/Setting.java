@@ -24,6 +24,9 @@ public record Setting(String labId, String name) {
     /** Set once an update has listed the grades that differ from those of version 0.6.0 because of free late days. */
     public static final String FREE_DAYS_COMPARED = "free days compared";
 
+    /** The classes that students have to write, as {@link #words}. Uploads are read again when they change. */
+    public static final String ASSIGNED_CLASSES = "assigned classes";
+
     /** The evidence of the notes that were open at the last update, separated by spaces. */
     public static final String SHOWN_NOTES = "shown notes";
 

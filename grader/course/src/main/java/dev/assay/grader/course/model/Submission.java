@@ -19,8 +19,21 @@ public record Submission(
 
     private static final int SHOWN_DIGITS = 12;
 
+    /** Stored as the time of a repair's score. No source gives a time before 1970 with milliseconds. */
+    private static final Optional<Instant> REPAIR_TIME = Optional.of(Instant.ofEpochMilli(-2));
+
     /** Identifies a submission in a lab, whichever run has delivered it. */
-    public record Key(String account, String digest, Optional<Instant> submittedAt) {}
+    public record Key(String account, String digest, Optional<Instant> submittedAt) {
+        /** Whether it is that of a {@linkplain #ofRepair repair}. */
+        public boolean isRepair() {
+            return submittedAt.equals(REPAIR_TIME);
+        }
+    }
+
+    /** The repaired sources of an account's attempt. They are scored like a submission, but are no attempt. */
+    public static Submission ofRepair(Decision.Repair repair) {
+        return new Submission(repair.account(), repair.digest(), REPAIR_TIME, "", 0, 0);
+    }
 
     /** What identifies it. */
     public Key key() {

@@ -213,6 +213,11 @@ public final class ClassStore implements AutoCloseable {
         return new Renaming(database);
     }
 
+    /** The uploaded files that were not graded. */
+    public LeftOutFiles leftOutFiles() {
+        return new LeftOutFiles(database);
+    }
+
     /** The traces of failures. */
     public Recordings recordings() {
         return new Recordings(database);

@@ -39,6 +39,14 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
                                         .orElse("") + ":" + one.computed().orElse(NONE)
                                 + one.testMax().map(max -> "/" + max).orElse("") + ":"
                                 + one.testId().orElse(""));
+            case Decision.Repair one ->
+                new DecisionColumns(
+                        "REPAIR",
+                        one.labId(),
+                        one.account(),
+                        one.work(),
+                        NONE,
+                        one.digest() + ":" + one.deduction() + ":" + String.join("\n", one.doubts()));
             case Decision.WithdrawRun one -> plain("WITHDRAW_RUN", "", one.run());
             case Decision.Link one -> plain("MERGE", one.from(), one.to());
             case Decision.Separate one -> plain("SEPARATE", one.one(), one.other());
@@ -58,7 +66,7 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
         };
     }
 
-    Decision decision() {
+    Decision decision(String reason) {
         Decision.SubmissionRef submission =
                 new Decision.SubmissionRef(lab, account, subject, StoreDatabase.time(submittedAt));
         return switch (kind) {
@@ -77,6 +85,17 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
                         given.length > 1
                                 ? Optional.of(new Share(Integer.parseInt(given[1]), Integer.parseInt(given[2])))
                                 : Optional.empty());
+            }
+            case "REPAIR" -> {
+                String[] parts = value.split(":", 3);
+                yield new Decision.Repair(
+                        lab,
+                        account,
+                        subject,
+                        parts[0],
+                        Integer.parseInt(parts[1]),
+                        reason,
+                        parts[2].lines().toList());
             }
             case "WITHDRAW_RUN" -> new Decision.WithdrawRun(Long.parseLong(value));
             case "MERGE" -> new Decision.Link(account, value);

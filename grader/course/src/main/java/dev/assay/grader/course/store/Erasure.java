@@ -2,6 +2,7 @@ package dev.assay.grader.course.store;
 
 import com.google.gson.Gson;
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Revision;
 import dev.assay.grader.course.model.Rubric;
@@ -17,12 +18,20 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Deletes everything that a store has about one person. */
 public final class Erasure {
     private static final List<String> BY_STUDENT = List.of("handin", "latest", "correction");
     private static final List<String> BY_ACCOUNT = List.of(
-            "fact", "delivery", "delivery_place", "github_repository", "github_push", "github_pusher", "github_branch");
+            "fact",
+            "delivery",
+            "delivery_place",
+            "github_repository",
+            "github_push",
+            "github_pusher",
+            "github_branch",
+            "left_out");
     private static final List<String> BY_SUBMISSION = List.of("grade", "failure", "recordings");
 
     private final StoreDatabase database;
@@ -62,6 +71,7 @@ public final class Erasure {
         List<List<Object>> keys = accounts.stream().map(List::<Object>of).toList();
         List<StoreDatabase.Batch> batches = new ArrayList<>(
                 request.handovers().stream().map(Erasure::handOver).toList());
+        request.handovers().forEach(one -> batches.addAll(handOverRepairs(one)));
         batches.add(new StoreDatabase.Batch("delete from student where id = ?", keys));
         BY_STUDENT.forEach(
                 table -> batches.add(new StoreDatabase.Batch("delete from " + table + " where student = ?", keys)));
@@ -82,7 +92,8 @@ public final class Erasure {
         // The number keeps two groups apart that were named after different erased students.
         batches.addAll(withoutMentions(text -> mentions.replaceIn(text, "[student " + number + "]")));
         // The path of a run for one student is often named after that student.
-        batches.add(StoreDatabase.Batch.of("update run set source = '' where id not in (select run from fact)"));
+        batches.add(StoreDatabase.Batch.of(
+                "update run set source = '' where id not in (select run from fact where kind <> 'RECEIPT')"));
         // This also removes sources and grades that no submission refers to any longer, and so may be this student's.
         String unused =
                 " not in (select submission from handin union select submission from delivery) and %s not in (select task_instance from"
@@ -99,6 +110,7 @@ public final class Erasure {
         Predicate<String> isErased = request.isStudent().or(request.accounts()::contains);
         List<StoreDatabase.Batch> batches = new ArrayList<>(List.of(
                 rewrite("fact", "value", "kind in ('GROUP', 'TEAM', 'SKIPPED_ENTRY')", redact),
+                rewrite("fact", "value", "kind = 'RECEIPT'", json -> Receipt.redacted(json, redact)),
                 rewrite("delivery", "origin", "true", redact),
                 rewrite("run", "source", "true", redact),
                 rewrite("action", "reason", "true", redact),
@@ -161,6 +173,17 @@ public final class Erasure {
                 one.submission().account(),
                 one.submission().digest(),
                 StoreDatabase.millis(one.submission().submittedAt()));
+    }
+
+    /** Each teammate gets the receipts. The first gets the repairs, which count for the whole team. */
+    private static List<StoreDatabase.Batch> handOverRepairs(Handover one) {
+        return Stream.of(
+                        "insert into fact select run, ?, kind, value from fact where kind = 'RECEIPT' and account = ?"
+                                + " and run in (select id from run where lab = ?) on conflict do nothing",
+                        "update action set account = ? where kind = 'REPAIR' and account = ? and lab = ?")
+                .map(sql -> StoreDatabase.Batch.of(
+                        sql, one.teammate(), one.submission().account(), one.labId()))
+                .toList();
     }
 
     private StoreDatabase.Batch withoutSimilarity() {

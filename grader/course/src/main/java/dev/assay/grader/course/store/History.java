@@ -42,7 +42,7 @@ public final class History {
                                         row.getString(7),
                                         row.getLong(8),
                                         row.getString(9))
-                                .decision()));
+                                .decision(row.getString(3))));
     }
 
     /** Appends a decision and returns its number. */

@@ -13,6 +13,7 @@ public final class StoreCheck {
             + " `assay class update --start-over`.";
 
     private static final int FIRST_VERSION_WITH_REVISIONS = 5;
+    private static final int FIRST_VERSION_WITH_SNAPSHOT_TABLES = 7;
 
     private StoreCheck() {}
 
@@ -63,7 +64,7 @@ public final class StoreCheck {
             ClassStore store = new ClassStore(database);
             database.query("select digest from submission", row -> row.getString(1))
                     .forEach(store::submission);
-            if (database.version() == StoreDatabase.VERSION) {
+            if (database.version() >= FIRST_VERSION_WITH_SNAPSHOT_TABLES) {
                 database.forEach("select traces from recordings", row -> Zips.unpack(row.getBytes(1)));
                 store.snapshot();
             }

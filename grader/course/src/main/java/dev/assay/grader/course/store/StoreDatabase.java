@@ -38,7 +38,7 @@ import org.sqlite.SQLiteJDBCLoader;
  */
 final class StoreDatabase implements AutoCloseable {
     /** Rises with every change of store.sql: who has an older Assay must not overlook what a newer one has written. */
-    static final int VERSION = 7;
+    static final int VERSION = 8;
     private static final String SQLITE = "jdbc:sqlite:";
     private static final String POSTGRES = "jdbc:postgresql:";
     private static final int PATIENCE_MILLIS = 30_000;
@@ -437,7 +437,7 @@ final class StoreDatabase implements AutoCloseable {
         if (file.isEmpty()) {
             update("vacuum full student, handin, latest, correction, similarity, run, fact, delivery, action,"
                     + " submission, grade, failure, recordings, delivery_place, revision, setting, reported_grade,"
-                    + " github_repository, github_push");
+                    + " github_repository, github_push, left_out");
             return;
         }
         update("vacuum");

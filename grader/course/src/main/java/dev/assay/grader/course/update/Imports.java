@@ -5,6 +5,7 @@ import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
 import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Reading;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Source;
@@ -71,6 +72,20 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
         return received;
     }
 
+    /** What a source says about its accounts, and the receipts for its uploads. */
+    static List<Fact> facts(UploadFinder finder, List<Result> received) {
+        return Stream.concat(
+                        finder.facts().stream(),
+                        received.stream()
+                                .flatMap(one ->
+                                        one
+                                                .receipt()
+                                                .map(receipt -> receipt.fact(
+                                                        one.submission().account()))
+                                                .stream()))
+                .toList();
+    }
+
     /**
      * What a source from the command line has added.
      *
@@ -87,7 +102,7 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
                 .toList();
         RosterChanges changes = add(
                 book,
-                new Reading(Source.of(labId, Source.Role.COMMAND, name, zone), finder.facts(), rows),
+                new Reading(Source.of(labId, Source.Role.COMMAND, name, zone), facts(finder, own), rows),
                 finder.isRoster());
         Set<Submission> known = Set.copyOf(rows);
         return new Added(
@@ -110,7 +125,7 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
                         ledger.submissions(labId).values().stream()
                                 .flatMap(List::stream)
                                 .filter(one -> ledger.isOutdated(labId, one))
-                                .map(one -> Result.stored(one.stored())))
+                                .map(one -> Result.stored(one.graded())))
                 .distinct()
                 .toList();
     }

@@ -71,6 +71,11 @@ public final class LabSubmissions {
      */
     public boolean read(Imports receiver) throws IOException, UnusableDataException {
         Instant now = Instant.now();
+        book.history()
+                .record(
+                        labId,
+                        Setting.ASSIGNED_CLASSES,
+                        String.join(" ", receiver.intake().expected().assigned()));
         if (compare(Optional.of(receiver))
                 && !hasMachineFailed
                 && course.policy().zeroIfMissing().contains(labId)) {
@@ -137,8 +142,9 @@ public final class LabSubmissions {
                                     .map(Source.Digests::worksheet)
                                     .map(old -> old.isEmpty() ? "missing" : old))
                             .orElse(""),
-                    isDeleted ? last.get().options() : options());
-            if (last.equals(Optional.of(now))) {
+                    isDeleted ? last.get().options() : options() + otherInputs(download));
+            if (last.equals(Optional.of(now))
+                    || last.equals(Optional.of(new Source.Digests(now.files(), now.worksheet(), options())))) {
                 return;
             }
             if (isDeleted || sheet.isPresent() != lab.worksheet().isPresent()) {
@@ -178,10 +184,29 @@ public final class LabSubmissions {
                 + (book.history().takesTests(labId) ? " with tests" : "");
     }
 
+    /**
+     * What else a reading depends on. Databases before schema 8 do not record it, and their readings stay valid without
+     * it, so that an upgrade adds no attempt.
+     */
+    private String otherInputs(Path place) throws IOException, UnusableDataException {
+        return " " + ContentDigest.ofOtherFiles(place) + " "
+                + book.history().setting(labId, Setting.ASSIGNED_CLASSES).orElse("");
+    }
+
     private void compareRosters(Optional<Imports> receiver) throws IOException, UnusableDataException {
         StringBuilder uploads = new StringBuilder(rosters.isEmpty() ? "" : options());
         for (Path roster : rosters) {
             uploads.append(ContentDigest.of(roster));
+        }
+        String plain = folder.digest(rosters) + " " + CourseFolder.digest(uploads.toString());
+        if (book.ledger()
+                .revision(labId, Source.Role.ROSTER)
+                .filter(last -> last.digest().equals(plain))
+                .isPresent()) {
+            return;
+        }
+        for (Path roster : rosters) {
+            uploads.append(otherInputs(roster));
         }
         Optional<Revision> revision = folder.changed(
                 labId,
@@ -232,7 +257,7 @@ public final class LabSubmissions {
                             one.submission().origin());
                 } else if (one.status() == Status.RECEIVED && !one.message().isEmpty()) {
                     notes.add(
-                            "left out of the submission (%s)".formatted(one.message()),
+                            "the upload is unusual (%s)".formatted(one.message()),
                             one.student().label());
                 }
             }
@@ -241,7 +266,8 @@ public final class LabSubmissions {
                     ? DeletedUploads.restore(
                             finder.uploads(), all, runs, book.store().readings())
                     : all.stream().map(Result::submission).toList();
-            return new Reading(Source.of(labId, role, folder.name(place), course.zone()), finder.facts(), rows);
+            return new Reading(
+                    Source.of(labId, role, folder.name(place), course.zone()), Imports.facts(finder, all), rows);
         }
     }
 }

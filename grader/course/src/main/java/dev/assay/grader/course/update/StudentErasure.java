@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Works out what belongs to a student, and has the store delete it. */
 record StudentErasure(ClassStore store, Ledger ledger, Person person) {
@@ -63,13 +64,15 @@ record StudentErasure(ClassStore store, Ledger ledger, Person person) {
                         .flatMap(List::stream)
                         .filter(one -> !one.student().id().equals(person.id())
                                 && accounts.contains(one.stored().account()))
-                        .map(one -> new Erasure.Handover(
-                                lab,
-                                one.stored(),
-                                ledger.classList()
-                                        .withId(one.student().id())
-                                        .orElseThrow()
-                                        .key())))
+                        .flatMap(one -> Stream.of(one.stored(), one.graded())
+                                .distinct()
+                                .map(stored -> new Erasure.Handover(
+                                        lab,
+                                        stored,
+                                        ledger.classList()
+                                                .withId(one.student().id())
+                                                .orElseThrow()
+                                                .key()))))
                 .toList();
     }
 }

@@ -1,19 +1,24 @@
 package dev.assay.grader.course.update;
 
 import dev.assay.grader.course.calculate.GradeChanges;
+import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
+import dev.assay.grader.intake.Intake;
 import dev.assay.grader.report.ScoreJson;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The changes that an update prints: its own, and those since the previous update printed its changes. */
 public final class UpdateReport {
@@ -76,6 +81,32 @@ public final class UpdateReport {
                 .forEach(attempt -> calls.add(
                         attempt.student().id(), ScoreJson.read(book.store().scoreJson(attempt.grade()))));
         calls.lines().forEach(line -> print.accept(labId + ": " + line));
+    }
+
+    /** Records a note about the attempts that count and have no receipt, as far as their stored sources show untested work. */
+    public void noteUntested(String labId, Intake intake) {
+        List<String> cases = new ArrayList<>();
+        for (Mark mark : term().marks(labId)) {
+            mark.attempt()
+                    .filter(one -> one.receipt().isEmpty()
+                            && one.repair().isEmpty()
+                            && one.correctedSum().isEmpty())
+                    .filter(one -> !mark.isSet() && one.points() < one.score().max())
+                    .flatMap(one -> one.score().isGraded()
+                            ? book.store()
+                                    .submission(one.digest())
+                                    .map(intake::audit)
+                                    .flatMap(report -> Stream.concat(
+                                                    report.doubts().stream(),
+                                                    report.unwritten().stream().map(type -> type + " is missing"))
+                                            .findFirst())
+                            : one.score().problem().flatMap(text -> text.lines().findFirst()))
+                    .ifPresent(reason -> cases.add(mark.student().label() + " [" + reason + "]"));
+        }
+        String setting = ProblemType.POSSIBLY_UNTESTED.setting();
+        if (!cases.isEmpty() || ledger.setting(labId, setting).isPresent()) {
+            book.history().record(labId, setting, String.join(", ", cases));
+        }
     }
 
     /** Prints the notes that the previous update did not have. */

@@ -24,6 +24,7 @@ import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
 import dev.assay.grader.course.update.UpdateReport;
+import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -66,7 +68,11 @@ public record ClassUpdate(
             boolean isDryRun,
             int threads,
             List<String> accepted,
-            String reason) {}
+            String reason,
+            List<RepairRequest> repairs) {}
+
+    /** Asks for a copy of the attempt that counts for a student, who is named as in other commands. */
+    public record RepairRequest(String labId, String student) {}
 
     /** How an update ended. If several apply, the last one counts. */
     public enum Outcome {
@@ -122,14 +128,27 @@ public record ClassUpdate(
             UpdateReport report = new UpdateReport(grades, program.labFolders().ids());
             folder.recordStatements(() -> {});
             boolean isComplete = true;
+            boolean isValid = true;
+            Map<String, RepairFolder> repairs = new TreeMap<>();
             for (Assignment assignment : request.assignments()) {
                 isComplete &= grade(assignment, folder, grades);
+                String labId = assignment.name();
+                Intake intake = grader.intake(assignment.lab());
+                repairs.put(labId, new RepairFolder(request.course(), labId, grades, intake, say));
+                isValid &= repairs.get(labId).read();
+                isComplete &= grade(
+                        labId,
+                        new ClassGrading(assignment, grader, grades.store()),
+                        grades.ledger().ungraded(labId).stream()
+                                .filter(one -> one.key().isRepair())
+                                .map(Result::stored)
+                                .toList());
                 isComplete &= regrade(assignment, report, grades);
+                report.noteUntested(labId, intake);
             }
             // Last, so that a limit on writing cannot keep a lab from being read.
             isComplete &= post(report, grades);
             Term found = report.term();
-            boolean isValid = true;
             for (String id : request.accepted()) {
                 isValid &= accept(id, found, grades);
             }
@@ -152,6 +171,16 @@ public record ClassUpdate(
                 report.printForbiddenCalls(assignment.name(), note -> print.accept("note: " + note));
             }
             Outcome ofGrades = printProblems(term) ? Outcome.BLOCKED : Outcome.UP_TO_DATE;
+            for (String labId : request.isDryRun() ? Set.<String>of() : repairs.keySet()) {
+                isValid &= repairs.get(labId)
+                        .offer(
+                                term,
+                                request.repairs().stream()
+                                        .filter(one -> one.labId().equals(labId))
+                                        .map(RepairRequest::student)
+                                        .toList(),
+                                print);
+            }
             return !isComplete
                     ? Outcome.INCOMPLETE
                     : isValid && !folder.hasInvalidFile() ? ofGrades : Outcome.INVALID_INPUT;
@@ -215,9 +244,9 @@ public record ClassUpdate(
         String digest = grader.identity(lab).labDigest();
         List<Result> work = grades.ledger().submissions(labId).values().stream()
                 .flatMap(List::stream)
-                .filter(one -> one.stored().wasRead()
+                .filter(one -> one.graded().wasRead()
                         && !one.grade().key().identity().labDigest().equals(digest))
-                .map(one -> Result.stored(one.stored()))
+                .map(one -> Result.stored(one.graded()))
                 .distinct()
                 .toList();
         return grade(labId, new ClassGrading(assignment, grader, grades.store()), work);
@@ -296,7 +325,10 @@ public record ClassUpdate(
     private boolean printProblems(Term term) {
         List<Problem> blocking =
                 term.problems().stream().filter(Problem::isBlocking).toList();
-        blocking.forEach(problem -> print.accept("problem: " + problem.describe()));
+        for (Problem problem : blocking) {
+            print.accept("problem: " + problem.lines().getFirst());
+            problem.lines().stream().skip(1).forEach(print);
+        }
         if (!blocking.isEmpty()) {
             print.accept("%s withheld from exports and feedback. Fix each problem and run `assay class update` again."
                     .formatted(Wording.count(

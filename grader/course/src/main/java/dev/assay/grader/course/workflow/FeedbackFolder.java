@@ -5,6 +5,7 @@ import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.write.feedback.ClassFeedback;
@@ -119,7 +120,11 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
                             mark.lab().title().orElse(mark.labId()),
                             mark.basis().isWithheld() ? mark.reportedAttempt().map(Attempt::digest) : mark.steps(),
                             mark.basis().standing().attempts().stream()
-                                    .map(one -> one.grade().digest() + one.origin())
+                                    .map(one -> one.grade().digest()
+                                            + one.origin()
+                                            + one.receipt()
+                                                    .map(Receipt::toString)
+                                                    .orElse(""))
                                     .toList())
                     .toString()
                     .getBytes(StandardCharsets.UTF_8));

@@ -225,6 +225,13 @@ create table if not exists github_branch (
 -- Version 6 stored neither, so its repositories are read once more.
 update github_repository set read_version = '' where (select max(version) from assay_store) < 7;
 
+-- Version 8: a zip of the uploaded files that were not graded, but may have the student's work.
+create table if not exists left_out (
+    account text not null,
+    digest text not null,
+    files bytea not null,
+    primary key (account, digest));
+
 -- One row for each committed append, so that a retry adds nothing twice.
 create table if not exists append_token (
     token text primary key,

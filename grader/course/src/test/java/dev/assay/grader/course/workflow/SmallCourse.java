@@ -68,7 +68,7 @@ final class SmallCourse {
                     .getName()) {
                 case "identity" -> new GradeInputs("lab", "0.1.0+abc", "25");
                 case "intake" -> new Intake().forLab(MANIFEST);
-case "resources" -> Mockito.mock(GraderResources.class);
+                case "resources" -> Mockito.mock(GraderResources.class);
                 case "grade" -> verdict(call.getArgument(1));
                 default -> Mockito.RETURNS_DEFAULTS.answer(call);
             }));
@@ -133,7 +133,8 @@ case "resources" -> Mockito.mock(GraderResources.class);
                 false,
                 1,
                 List.of(),
-                "");
+                "",
+                List.of());
         return new ClassUpdate(
                         request,
                         new Installation(folder, Optional.empty(), List.of()),

@@ -62,7 +62,7 @@ public final class PrairieLearnCourse {
         bundle.addProgram(
                 SHARED + "grade.sh", PackageTemplate.script(PackageTemplate.text("prairielearn-grade.sh"), gradeOptions));
         for (Lab lab : labs) {
-            program.addWhole(lab);
+            program.addForGrading(installation, lab);
         }
         for (String id : assigned.keySet()) {
             Lab lab = assigned.get(id);

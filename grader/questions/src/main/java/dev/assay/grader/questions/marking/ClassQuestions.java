@@ -63,7 +63,7 @@ public record ClassQuestions(
             Optional<SubmittedSources> submission;
             synchronized (begun) {
                 progress.accept(student, begun.getAndIncrement());
-                submission = mark.reportedAttempt().flatMap(attempt -> store.submission(attempt.digest()));
+                submission = mark.reportedAttempt().flatMap(attempt -> store.submission(attempt.graded().digest()));
             }
             // The id tells students with the same name apart.
             String name = student.name().equals(student.id())

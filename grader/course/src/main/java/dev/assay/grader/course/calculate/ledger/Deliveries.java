@@ -69,6 +69,9 @@ final class Deliveries {
         record Moment(String account, Optional<Instant> time) {}
         Map<Moment, List<Delivery>> scored = new LinkedHashMap<>();
         for (Submission.Key key : lab.grades().keySet()) {
+            if (key.isRepair()) {
+                continue;
+            }
             Delivery one = latest.getOrDefault(
                     key,
                     new Delivery(

@@ -89,7 +89,7 @@ final class Facts {
                     run.labId(),
                     new Fact(date.account(), Fact.Kind.EXTENSION, areExtensions ? date.value() : "")));
             facts.stream()
-                    .filter(fact -> fact.kind() != Fact.Kind.SKIPPED_ENTRY)
+                    .filter(fact -> fact.kind() != Fact.Kind.SKIPPED_ENTRY && fact.kind() != Fact.Kind.RECEIPT)
                     .forEach(fact -> add(run.number(), run.labId(), fact));
             // A file from the command line is never replaced, so its doubts were only reported when it was read.
             facts.stream()

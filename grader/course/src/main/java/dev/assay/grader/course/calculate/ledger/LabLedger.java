@@ -10,6 +10,7 @@ import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.Names;
 import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Push;
+import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.Snapshot;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
@@ -21,12 +22,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The submissions for one lab, assigned to people after runs, groups and the instructor's actions are applied. */
 final class LabLedger {
@@ -44,6 +47,9 @@ final class LabLedger {
     private final Set<Submission.Key> pushed;
     private final Map<Submission.Key, PushHistory.Item> changes = new HashMap<>();
     private final Deliveries deliveries;
+    private final Map<String, List<Receipt>> receipts;
+    private final List<Decision.Repair> repairs;
+    private final Set<Submission> ungradedRepairs = new LinkedHashSet<>();
     private final Map<String, List<Entry>> decisions;
 
     /** @param decisions the decisions about submissions in this lab, by student id */
@@ -54,7 +60,11 @@ final class LabLedger {
             Deliveries deliveries,
             Facts facts,
             ClassList classList,
-            Map<String, List<Entry>> decisions) {
+            Map<String, List<Entry>> decisions,
+            Map<String, List<Receipt>> receipts,
+            List<Decision.Repair> repairs) {
+        this.receipts = receipts;
+        this.repairs = repairs;
         this.lab = lab;
         this.pushHistory = pushHistory;
         pushed = lab.pushes().stream().map(Push::key).collect(Collectors.toSet());
@@ -92,7 +102,8 @@ final class LabLedger {
     }
 
     List<Submission> ungraded() {
-        return deliveries.ungraded().stream().filter(this::isAttempt).toList();
+        return Stream.concat(deliveries.ungraded().stream().filter(this::isAttempt), ungradedRepairs.stream())
+                .toList();
     }
 
     List<PushHistory.Item> pushHistory() {
@@ -188,23 +199,47 @@ final class LabLedger {
             if (row.submittedAt().isEmpty() && timed.contains(row.digest())) {
                 continue; // The same submission, before its time was known.
             }
+            Optional<Receipt> receipt = Receipt.latest(receipts.getOrDefault(row.account(), List.of()), row);
+            Optional<Decision.Repair> repair = gradedRepair(student, Receipt.work(row, receipt));
             distinct.putLast(
                     new Version(row.digest(), row.submittedAt()),
                     new Attempt(
                             student,
                             row,
-                            lab.grades().get(row.key()),
+                            lab.grades()
+                                    .get(repair.map(Submission::ofRepair)
+                                            .orElse(row)
+                                            .key()),
                             deliveries.provenance(one),
                             latest(actions, Decision.Retime.class, row),
                             latest(actions, Decision.Withdraw.class, row),
                             Correction.inForce(corrections(student.id()).stream()
                                     .filter(correction ->
                                             correction.submission().equals(row.digest()))
-                                    .toList())));
+                                    .toList()),
+                            receipt,
+                            repair));
         }
         return distinct.values().stream()
                 .sorted(Comparator.comparing(one -> one.submittedAt().orElse(Instant.MIN)))
                 .toList();
+    }
+
+    /** The repair in force for a student's work. One that has no score yet leaves the student waiting. */
+    private Optional<Decision.Repair> gradedRepair(Student student, String work) {
+        Optional<Decision.Repair> repair = repairs.reversed().stream()
+                .filter(one -> one.work().equals(work)
+                        && recipients(one.account()).stream()
+                                .anyMatch(person -> person.id().equals(student.id())))
+                .findFirst()
+                .filter(one -> !one.isNone());
+        Optional<Submission> ungraded =
+                repair.map(Submission::ofRepair).filter(one -> !lab.grades().containsKey(one.key()));
+        ungraded.ifPresent(one -> {
+            ungradedRepairs.add(one);
+            add(waiting, student.id(), one);
+        });
+        return repair.filter(_ -> ungraded.isEmpty());
     }
 
     /** All corrections of a student's submissions, latest last. */

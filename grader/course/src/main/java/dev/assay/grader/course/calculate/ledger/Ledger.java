@@ -9,6 +9,7 @@ import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Membership;
 import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Push;
+import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.Revision;
 import dev.assay.grader.course.model.Rubric;
 import dev.assay.grader.course.model.Run;
@@ -105,6 +106,13 @@ public final class Ledger {
             course().flatMap(course -> course.lab(labId))
                     .flatMap(CourseFile.LabSettings::github)
                     .ifPresent(github -> staff.addAll(github.staff()));
+            // Those of replaced rosters count too, because a row keeps its code after the upload is deleted.
+            Map<String, List<Receipt>> receipts = runs.stream()
+                    .filter(run -> !withdrawn.contains(run.number()))
+                    .flatMap(run -> snapshot.facts().get(run.number()).stream())
+                    .filter(fact -> fact.kind() == Fact.Kind.RECEIPT)
+                    .collect(
+                            Collectors.groupingBy(Fact::account, Collectors.mapping(Receipt::of, Collectors.toList())));
             return new LabLedger(
                     labId,
                     lab,
@@ -117,7 +125,14 @@ public final class Ledger {
                     new Deliveries(lab, runs, withdrawn, replaced),
                     facts,
                     classList,
-                    decisions(labId));
+                    decisions(labId),
+                    receipts,
+                    entries.stream()
+                            .flatMap(entry -> entry.decision() instanceof Decision.Repair one
+                                            && one.labId().equals(labId)
+                                    ? Stream.of(one)
+                                    : Stream.empty())
+                            .toList());
         });
     }
 
@@ -277,7 +292,7 @@ public final class Ledger {
 
     /** Whether an attempt's score is from before the last change of settings. An upgrade alone is no such change. */
     public boolean isOutdated(String labId, Attempt attempt) {
-        return attempt.stored().wasRead()
+        return attempt.graded().wasRead()
                 && setting(
                                 labId,
                                 Setting.outdated(

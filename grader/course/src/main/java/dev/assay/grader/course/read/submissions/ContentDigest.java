@@ -4,6 +4,8 @@ import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.TableFile;
+import dev.assay.grader.intake.IgnoredNames;
+import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.io.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +31,7 @@ import java.util.zip.ZipFile;
  * on modification times or on where the files are.
  */
 public final class ContentDigest {
-    /** Other files count by name and size, because no grade depends on what is in them. */
+    /** Other files count by name and size in {@link #of(Path)}, whose results are stored. */
     private static final Pattern READ = Pattern.compile("(?i).*\\.(?:java[. ]*|txt|csv|tsv|yml)");
 
     private static final int MAX_DEPTH = 64;
@@ -59,12 +61,54 @@ public final class ContentDigest {
         return HexFormat.of().formatHex(content.digest.digest());
     }
 
+    /**
+     * The digest of the remaining files that the intake may take: small ones of any name, and hidden archives.
+     *
+     * @throws UnusableDataException if it is named like a roster but is none
+     */
+    public static String ofOtherFiles(Path place) throws IOException, UnusableDataException {
+        ContentDigest content = new ContentDigest();
+        for (Path path : DelimitedTable.isNamedLikeOne(place) ? Roster.uploads(place) : List.of(place)) {
+            content.addOthers(path, 0);
+        }
+        return HexFormat.of().formatHex(content.digest.digest());
+    }
+
+    private void addOthers(Path path, int depth) {
+        String name = String.valueOf(path.getFileName());
+        try {
+            BasicFileAttributes file = attributes(path, depth);
+            boolean isOther = name.startsWith(".")
+                    ? name.equals(".java") || (FileNames.isArchive(name) && !name.startsWith("._"))
+                    : file.size() <= IntakeLimits.STANDARD.sourceBytes()
+                            && !READ.matcher(name).matches()
+                            && !FileNames.isArchive(name)
+                            && !name.endsWith(".class");
+            if (file.isRegularFile() && isOther) {
+                addFile(path);
+            } else if (file.isDirectory()
+                    && depth < MAX_DEPTH
+                    && (depth == 0 || !IgnoredNames.isFolder(name))
+                    && !Files.isDirectory(path.resolve("refs"))) {
+                try (Stream<Path> entries = Files.list(path)) {
+                    entries.sorted(Comparator.comparing(Path::toString)).forEach(entry -> addOthers(entry, depth + 1));
+                }
+            }
+        } catch (IOException e) {
+            add(e.getClass().getName()); // Grading reports what is wrong with this one submission.
+        }
+    }
+
+    /** The instructor may link to a student's folder, but links inside a submission are never followed. */
+    private static BasicFileAttributes attributes(Path path, int depth) throws IOException {
+        return depth <= 1
+                ? Files.readAttributes(path, BasicFileAttributes.class)
+                : Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+    }
+
     private void add(Path path, int depth, boolean isGitData) {
         try {
-            // The instructor may link to a student's folder, but links inside a submission are never followed.
-            BasicFileAttributes file = depth <= 1
-                    ? Files.readAttributes(path, BasicFileAttributes.class)
-                    : Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            BasicFileAttributes file = attributes(path, depth);
             String name = String.valueOf(path.getFileName());
             if (file.isDirectory() && depth < MAX_DEPTH) {
                 addFolder(path, depth, isGitData);

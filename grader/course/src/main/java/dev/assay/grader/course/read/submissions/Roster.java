@@ -57,7 +57,8 @@ public final class Roster {
     private static final Pattern GIT_PATH = Pattern.compile("git:(.+?)((?:@[^@]*)?)");
 
     private final Path file;
-    private final SubmissionChoice choice;
+    private final UploadGrouping grouping;
+    private final Set<Path> listed;
     private final Remarks remarks;
     private final Map<String, Student> students = new LinkedHashMap<>();
     private final List<Upload> deliveries = new ArrayList<>();
@@ -74,12 +75,13 @@ public final class Roster {
      * @param choice decides where a path leads to a folder with several files
      * @throws UnusableDataException if it is none, or no row with a submission can be used
      */
-    Roster(Path file, DownloadOptions options, SubmissionChoice choice, ClassArchive archives, Remarks remarks)
+    Roster(Path file, DownloadOptions options, UploadGrouping grouping, ClassArchive archives, Remarks remarks)
             throws IOException, UnusableDataException {
         this.archives = archives;
         this.file = file;
         this.options = options;
-        this.choice = choice;
+        this.grouping = grouping;
+        this.listed = Set.copyOf(uploads(file));
         this.remarks = remarks;
         DelimitedTable table = headed(file);
         doubts = new DoubtfulRows(table, remarks::say);
@@ -297,22 +299,22 @@ public final class Roster {
         }
         List<DownloadFile> loose = looseFiles(resolved);
         if (!loose.isEmpty()) {
-            return choice.of(loose).getLast();
+            return grouping.of(loose).getLast().path();
         }
-        if (FileNames.isSource(UnpackedNames.of(resolved)) && Files.isRegularFile(resolved)) {
-            if (!assembled.containsKey(resolved)) {
-                List<DownloadFile> together = uploadedWith(resolved);
-                assembled.put(resolved, together.isEmpty() ? resolved.toString() : choice.of(together).getLast());
-            }
-            return assembled.get(resolved);
+        if (!assembled.containsKey(resolved)) {
+            List<DownloadFile> together = Files.isRegularFile(resolved) ? uploadedWith(resolved)
+                    : Files.isDirectory(resolved) ? List.of(DownloadFile.of(Student.of(path), resolved)) : List.of();
+            List<String> attempts = together.isEmpty() ? List.of(resolved.toString())
+                    : grouping.of(together).stream().map(UploadGrouping.Group::path).toList();
+            assembled.put(resolved, attempts.contains(resolved.toString()) ? resolved.toString() : attempts.getLast());
         }
-        DownloadFile upload = DownloadFile.of(Student.of(path), resolved);
-        return SubmissionChoice.opened(upload).equals(List.of(upload))
-                ? resolved.toString()
-                : choice.of(List.of(upload)).getLast();
+        return assembled.get(resolved);
     }
 
-    /** A source file that a platform has renamed stands for all files of its attempt. Empty for any other file. */
+    /**
+     * A file that a platform has renamed stands for all files of its attempt. An archive and a file with another row are
+     * different attempts. Empty for any other file.
+     */
     private List<DownloadFile> uploadedWith(Path source) throws IOException, UnusableDataException {
         if (!downloads.containsKey(source.getParent())) {
             DownloadFolder folder = new DownloadFolder(source.getParent(), new Remarks());
@@ -326,7 +328,10 @@ public final class Roster {
         return all.stream().filter(named -> named.path().equals(source))
                 .flatMap(named -> all.stream()
                         .filter(one -> one.student().equals(named.student()) && one.submittedAt().equals(named.submittedAt()))
-                        .filter(one -> one.equals(named) || !FileNames.original(one.name()).equals(FileNames.original(named.name()))))
+                        .filter(one -> one.equals(named) || !listed.contains(one.path())
+                                || (FileNames.isSource(one.name()) && FileNames.isSource(named.name())))
+                        .filter(one -> one.number() <= named.number()
+                                || !FileNames.original(one.name()).equals(FileNames.original(named.name()))))
                 .toList();
     }
 

@@ -18,8 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +50,7 @@ public final class UploadFinder implements AutoCloseable {
     private final Map<String, Student> students = new LinkedHashMap<>();
     private final Remarks remarks = new Remarks();
     private final TemporaryFolder temporary = new TemporaryFolder();
-    private final SubmissionChoice choice = new SubmissionChoice(temporary, remarks);
+    private final UploadGrouping grouping;
     private final ClassArchive archives = new ClassArchive(temporary, remarks);
     private final List<Platform> platforms;
     private final DownloadOptions options;
@@ -63,6 +61,7 @@ public final class UploadFinder implements AutoCloseable {
 
     private UploadFinder(DownloadOptions options) {
         this.options = options;
+        this.grouping = new UploadGrouping(temporary, options.intake());
         this.git = new GitAttempts(options, remarks);
         // Canvas first: its names end with what a student has called the file, and that may look like another's.
         this.platforms = List.of(
@@ -101,7 +100,7 @@ public final class UploadFinder implements AutoCloseable {
                         "%s is a table; with --worksheet, pass Moodle's download of the submissions instead"
                                 .formatted(place));
             }
-            Roster roster = new Roster(place, options, choice, archives, remarks);
+            Roster roster = new Roster(place, options, grouping, archives, remarks);
             isRoster = true;
             rowError = roster.firstError();
             students.putAll(roster.students());
@@ -267,16 +266,14 @@ public final class UploadFinder implements AutoCloseable {
         }
         List<Upload> found = new ArrayList<>();
         for (List<DownloadFile> together : attempts.values()) {
-            for (String path : choice.of(together)) {
-                DownloadFile upload = together.stream()
-                        .filter(one -> Path.of(path).startsWith(one.path()))
-                        .findFirst()
-                        .orElseGet(() -> Collections.max(together, Comparator.comparingLong(DownloadFile::number)));
+            for (UploadGrouping.Group group : grouping.of(together)) {
+                DownloadFile upload =
+                        together.stream().filter(one -> group.main().startsWith(one.path())).findFirst().orElseThrow();
                 found.add(new Upload(
                         upload.student(),
-                        path,
+                        group.path(),
                         upload.submittedAt(),
-                        origin(upload, together),
+                        UnpackedNames.of(upload.path()),
                         upload.number(),
                         0));
             }
@@ -284,15 +281,6 @@ public final class UploadFinder implements AutoCloseable {
         addAll(found, one -> Identifier.parse(one.student().id()).kind() == Identifier.Kind.GITHUB
                 ? git.ofClone(one)
                 : List.of(one));
-    }
-
-    /** Canvas returns feedback under this name, and a text that is named like a PDF cannot be opened. */
-    private static String origin(DownloadFile upload, List<DownloadFile> together) {
-        return UnpackedNames.of(together.stream()
-                .filter(one -> one.number() > 0 && FileNames.isSource(one.name()) && !FileNames.isArchive(upload.name()))
-                .max(Comparator.comparingLong(DownloadFile::number))
-                .orElse(upload)
-                .path());
     }
 
     private void addAll(List<Upload> found, Function<Upload, List<Upload>> attempts) {

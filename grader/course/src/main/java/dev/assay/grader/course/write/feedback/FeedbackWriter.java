@@ -1,7 +1,7 @@
 package dev.assay.grader.course.write.feedback;
 
 import dev.assay.grader.course.calculate.Mark;
-import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
@@ -55,21 +55,30 @@ final class FeedbackWriter {
     }
 
     private Optional<StudentFeedback> write(Mark mark, boolean isPersonal) {
-        return mark.reportedAttempt().map(Attempt::grade).map(filed -> {
+        return mark.reportedAttempt().map(attempt -> {
+            StoredGrade filed = attempt.grade();
             Scorecard told = audience.of(ScoreJson.read(store.scoreJson(filed)), lab);
             SortedMap<String, TraceFile> traces = audience.of(told, store.recordings().of(filed.key()));
             Scorecard card = mark.lab().shown(mark.labId(), lab, withRecordingsOf(told, traces.keySet()));
             List<SourceFile> sources =
                     store.submission(filed.key().submission()).map(SubmittedSources::files).orElse(List.of());
             GradeExplanation explanation = isPersonal ? GradeExplanation.of(mark) : GradeExplanation.NONE;
-            String text = FeedbackText.of(card, explanation.sentences(), explanation.grade(), StudentFeedback.PAGE);
+            List<String> remarks = new ArrayList<>(explanation.sentences());
+            List<String> aboutFiles = GradedFiles.hasRemarks(attempt) ? GradedFiles.sentences(attempt, store) : List.of();
+            remarks.addAll(aboutFiles);
+            attempt.repair().ifPresent(_ -> remarks.add(
+                    "These results are for the repaired code. %s shows what was changed.".formatted(StudentFeedback.TEXT)));
+            String appendix = (aboutFiles.isEmpty() ? "" : "\n" + String.join("\n", aboutFiles) + "\n")
+                    + attempt.repair().map(_ -> "\nThe tests ran after these changes by course staff:\n\n"
+                            + GradedFiles.diff(attempt, store)).orElse("");
+            String text = FeedbackText.of(card, explanation.sentences(), explanation.grade(), StudentFeedback.PAGE) + appendix;
             Bundle files = new Bundle()
                     .add(StudentFeedback.TEXT, text)
-                    .add(StudentFeedback.PAGE, HtmlReport.bytes(card, sources, traces, explanation.sentences(), explanation.grade()));
+                    .add(StudentFeedback.PAGE, HtmlReport.bytes(card, sources, traces, remarks, explanation.grade()));
             card.tests().forEach(test -> test.trace().ifPresent(
                     path -> files.add(path, TraceJson.bytes(traces.get(test.id())))));
             String standalone = FeedbackText.withoutAttachments(card, explanation.sentences(), explanation.grade());
-            return new StudentFeedback(mark.student(), text, standalone, files);
+            return new StudentFeedback(mark.student(), text, standalone + appendix, files);
         });
     }
 

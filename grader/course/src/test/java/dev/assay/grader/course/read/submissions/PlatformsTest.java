@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Upload;
+import dev.assay.grader.intake.UploadList;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -47,9 +47,7 @@ class PlatformsTest {
     }
 
     private static List<String> inside(Upload handin) throws IOException {
-        try (Stream<Path> files = Files.list(Path.of(handin.path()))) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
-        }
+        return UploadList.read(Path.of(handin.path())).stream().map(UploadList.Part::name).sorted().toList();
     }
 
     @Test
@@ -60,7 +58,7 @@ class PlatformsTest {
                 .file("roe_9006_text.html");
         try (UploadFinder finder = read()) {
             assertEquals(List.of("9001", "9003", "9005", "9006"), ClassFiles.students(finder).stream().map(Student::id).toList());
-            assertEquals(List.of("RaftServer.java", "Solution.java"), inside(finder.uploads().getFirst()));
+            assertEquals(List.of("RaftServer.java", "Solution.java", "notes.txt"), inside(finder.uploads().getFirst()));
             assertEquals(List.of("diazcara_9003_554_raft.7z"), found(finder).get("9003"));
             assertEquals(List.of("report.pdf"), inside(finder.uploads().get(2)), "so that it gets a reason");
             assertEquals(List.of("text.html"), inside(finder.uploads().get(3)));
@@ -74,14 +72,9 @@ class PlatformsTest {
                 .bytes("coleben_9002_554_work-log.zip", ClassFiles.zip("log.txt", "Monday"))
                 .project("berganna_9001_1001_raft.zip").project("berganna_9001_999_raft-1.zip");
         try (UploadFinder finder = read()) {
-            assertEquals(
-                    Map.of(
-                            "9002", List.of("coleben_9002_553_raft.zip"),
-                            "9001", List.of("berganna_9001_999_raft-1.zip", "berganna_9001_1001_raft.zip")),
-                    found(finder));
-            assertEquals(
-                    List.of("coleben_9002_554_work-log.zip: skipped, because another file from the same student is the submission"),
-                    finder.remarks());
+            assertEquals(List.of("berganna_9001_999_raft-1.zip", "berganna_9001_1001_raft.zip"), found(finder).get("9001"));
+            assertEquals(List.of("raft.zip", "work-log.zip"), inside(finder.uploads().getLast()));
+            assertEquals("coleben_9002_553_raft.zip", finder.uploads().getLast().origin());
         }
     }
 
@@ -107,18 +100,16 @@ class PlatformsTest {
                 .source("Eve Low_4713_assignsubmission_file_Solution.java")
                 .source("Eve Low_4713_assignsubmission_file_RaftServer.java");
         try (UploadFinder finder = read()) {
-            assertEquals(List.of("project.zip"), found(finder).get("4711"));
+            assertTrue(inside(finder.uploads().getFirst()).containsAll(List.of("project.zip", "report.pdf")));
             assertEquals(1, found(finder).get("4712").size(), "who gets a reason");
             assertEquals(
                     List.of("RaftServer.java", "Solution.java"),
                     inside(finder.uploads().get(1)));
-            assertEquals(
-                    List.of("report.pdf: skipped, because another file from the same student is the submission"),
-                    finder.remarks());
+            assertEquals(List.of(), finder.remarks());
         }
         files.text("roster.csv", "student,path\nann@example.org,Ann Lee_4711_assignsubmission_file\n");
         try (UploadFinder finder = ClassFiles.find(folder.resolve("roster.csv"), Optional.empty())) {
-            assertTrue(finder.uploads().getFirst().path().endsWith("project.zip"), finder.uploads().toString());
+            assertEquals(List.of("project.zip", "report.pdf"), inside(finder.uploads().getFirst()));
         }
     }
 

@@ -1,0 +1,200 @@
+package dev.assay.grader.course.workflow;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.write.feedback.FolderNames;
+import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.intake.Wording;
+import dev.assay.grader.io.Folders;
+import dev.assay.grader.io.Sha256;
+import dev.assay.grader.io.UnpackedNames;
+import dev.assay.grader.lab.TextFile;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A folder with a copy of one attempt, which staff edit to repair it. */
+record RepairCopy(Path folder, Origin origin) {
+    private static final String ORIGIN = ".assay-repair";
+    private static final String SETTINGS = "repair.json";
+    private static final String CODE = "code";
+    private static final String SOURCE_ROOT = "src/main/java/";
+    private static final int MAX_NAME_CHARS = 60;
+    private static final Gson JSON =
+            new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
+    private static final String INSTRUCTIONS = """
+            To repair this attempt:
+            1. Fix the files in code/. Any uploaded files that may have more of the work are in left-out/.
+               To deduct points of the assignment, edit repair.json. The student reads the reason.
+            2. Run `assay class update`.
+            """;
+
+    /**
+     * What a copy was made from.
+     *
+     * @param work see {@link Attempt#work}
+     * @param unrepaired the digest that the code has while it is the student's own; empty if it has none
+     * @param checksum of all other files as they were written
+     */
+    record Origin(String account, String work, String unrepaired, String checksum) {
+        Origin {
+            Stream.of(account, work, unrepaired, checksum).forEach(Objects::requireNonNull);
+        }
+    }
+
+    private record Settings(BigDecimal deduction, String reason) {}
+
+    /** Opens a copy that {@link #write} has made. */
+    static RepairCopy at(Path folder) throws IOException, UnusableDataException {
+        String remedy = "; move the folder away, and get a new copy with `assay class update --repair LAB/STUDENT`";
+        if (Files.notExists(folder.resolve(ORIGIN))) {
+            throw new UnusableDataException("it has no file " + ORIGIN + " to say which attempt it repairs" + remedy);
+        }
+        String json = Files.readString(folder.resolve(ORIGIN));
+        try {
+            return new RepairCopy(folder, Objects.requireNonNull(JSON.fromJson(json, Origin.class)));
+        } catch (RuntimeException damaged) {
+            throw new UnusableDataException(ORIGIN + " is damaged" + remedy);
+        }
+    }
+
+    /** Writes a copy of an attempt, with its repair if it has one. The folder must not exist, and appears whole or not at all. */
+    static RepairCopy write(Path folder, Attempt attempt, List<String> reasons, ClassStore store, Intake intake)
+            throws IOException {
+        Path draft = folder.resolveSibling(".incomplete");
+        Folders.delete(draft);
+        Path code = draft.resolve(CODE);
+        Files.createDirectories(code.resolve(SOURCE_ROOT));
+        for (SourceFile file : store.submission(attempt.graded().digest())
+                .map(SubmittedSources::files)
+                .orElse(List.of())) {
+            Path target = file.path().startsWith(SubmittedSources.TEST_ROOT) ? code : code.resolve(SOURCE_ROOT);
+            for (String name : file.path().split("/", -1)) {
+                target = target.resolve(UnpackedNames.isLegal(name) ? name : new FolderNames().of(name));
+            }
+            Files.createDirectories(target.getParent());
+            Files.writeString(target, file.text());
+        }
+        FolderNames names = new FolderNames();
+        for (Map.Entry<String, byte[]> file : store.leftOutFiles().of(attempt).entrySet()) {
+            String name =
+                    names.of(file.getKey().substring(Math.max(0, file.getKey().length() - MAX_NAME_CHARS)));
+            Files.write(Files.createDirectories(draft.resolve("left-out")).resolve(name), file.getValue());
+        }
+        Settings settings = attempt.repair()
+                .map(repair -> new Settings(BigDecimal.valueOf(repair.deduction(), 2), repair.reason()))
+                .orElse(new Settings(BigDecimal.ZERO, ""));
+        Files.writeString(draft.resolve(SETTINGS), JSON.toJson(settings) + "\n");
+        Files.writeString(
+                draft.resolve("README.txt"),
+                "Uploaded as %s\n%s\n%s"
+                        .formatted(
+                                Wording.oneLine(attempt.source()),
+                                reasons.stream()
+                                        .map(reason -> "- " + reason + "\n")
+                                        .collect(Collectors.joining()),
+                                INSTRUCTIONS));
+        String unrepaired = attempt.repair().isPresent()
+                ? attempt.digest()
+                : receive(intake, code).sources().map(SubmittedSources::digest).orElse("");
+        Origin origin = new Origin(attempt.stored().account(), attempt.work(), unrepaired, checksum(draft));
+        Files.writeString(draft.resolve(ORIGIN), JSON.toJson(origin));
+        return new RepairCopy(Files.move(draft, folder), origin);
+    }
+
+    /** Whether any file has been changed, added or removed. */
+    boolean isEdited() throws IOException {
+        return !checksum(folder).equals(origin.checksum());
+    }
+
+    private static String checksum(Path folder) throws IOException {
+        SortedMap<String, String> digests = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(one -> Files.isRegularFile(one) && !one.endsWith(ORIGIN))
+                    .toList()) {
+                digests.put(
+                        folder.relativize(file).toString().replace('\\', '/'), Sha256.hex(Files.readAllBytes(file)));
+            }
+        }
+        return Sha256.hex(digests.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * The repair that the copy states. Its sources are stored.
+     *
+     * @param maxPoints the assignment's, in hundredths
+     */
+    Decision.Repair read(String labId, int maxPoints, ClassStore store, Intake intake)
+            throws IOException, UnusableDataException {
+        Intake.Received code = receive(intake, folder.resolve(CODE));
+        String digest = code.sources().map(SubmittedSources::digest).orElse("");
+        if (digest.equals(origin.unrepaired())) {
+            return Decision.Repair.none(labId, origin.account(), origin.work());
+        }
+        Settings settings = settings(BigDecimal.valueOf(maxPoints, 2));
+        store.keep(code.sources()
+                .orElseThrow(
+                        () -> new UnusableDataException(code.report().doubts().getFirst())));
+        return new Decision.Repair(
+                labId,
+                origin.account(),
+                origin.work(),
+                digest,
+                settings.deduction().movePointRight(2).intValueExact(),
+                settings.reason(),
+                code.report().doubts());
+    }
+
+    private Settings settings(BigDecimal max) throws IOException, UnusableDataException {
+        if (Files.notExists(folder.resolve(SETTINGS))) {
+            return new Settings(BigDecimal.ZERO, "");
+        }
+        String form =
+                "%s must look like {\"deduction\": 2.5, \"reason\": \"Wrong package.\"}, with a deduction from 0 to %s"
+                        .formatted(SETTINGS, max.stripTrailingZeros().toPlainString());
+        try {
+            JsonObject json =
+                    JSON.fromJson(TextFile.read(folder.resolve(SETTINGS)).text(), JsonObject.class);
+            Settings stated = JSON.fromJson(json, Settings.class);
+            if (stated == null
+                    || stated.deduction() == null
+                    || !Set.of("deduction", "reason").containsAll(json.keySet())
+                    || stated.deduction().signum() < 0
+                    || stated.deduction().compareTo(max) > 0
+                    || stated.deduction().stripTrailingZeros().scale() > 2) {
+                throw new UnusableDataException(form);
+            }
+            return new Settings(
+                    stated.deduction(), Objects.toString(stated.reason(), "").strip());
+        } catch (JsonParseException malformed) {
+            throw new UnusableDataException(form);
+        }
+    }
+
+    private static Intake.Received receive(Intake intake, Path code) throws IOException {
+        try {
+            return intake.receive(code.toAbsolutePath().toString());
+        } catch (Rejected missing) {
+            throw new IOException(missing.getMessage(), missing);
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package dev.assay.grader.course.workflow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.workflow.ClassUpdate.Outcome;
+import dev.assay.grader.io.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Untested work is withheld until staff repair it or accept its grade. */
+@Tag("slow")
+class RepairTest {
+    private static final String BROKEN = CalcCourse.STATS.replace("1;", "1");
+    private static final String COPY = "repairs/kv/ben/code/src/main/java/Stats.java";
+    private static final String SETTINGS = "repairs/kv/ben/repair.json";
+
+    @TempDir
+    private Path folder;
+
+    private CalcCourse course;
+
+    @BeforeEach
+    void submit() throws Exception {
+        course = new CalcCourse(folder);
+        course.submit("in/ada", CalcCourse.STATS);
+        course.submit("in/ben", BROKEN);
+    }
+
+    private void assertUpdate(Outcome outcome, String exported, String... repairs) throws Exception {
+        assertEquals(outcome, course.update(repairs), course.output::toString);
+        assertEquals(exported, course.exported(), course.output::toString);
+    }
+
+    private void repair() throws Exception {
+        assertEquals(Outcome.BLOCKED, course.update());
+        course.write(COPY, CalcCourse.STATS);
+        course.write(SETTINGS, "{\"deduction\": 2.5, \"reason\": \"A missing semicolon.\"}");
+    }
+
+    private void useRoster(String rows) throws IOException {
+        course.configure(
+                "'late': {'percentPerDay': 10, 'mostDays': 7}, 'labs': {'kv': {'due': '2020-10-09 23:59', 'submissions': 'roster.csv'}}");
+        course.write("roster.csv", "student,path,submitted_at\n" + rows);
+    }
+
+    @Test
+    void aRepairKeepsItsTimeFollowsRegradesAndIsExplained() throws Exception {
+        useRoster("ben,in/ben,2020-10-10 10:00");
+        repair();
+        assertUpdate(Outcome.UP_TO_DATE, "87.5");
+        String feedback = Files.readString(folder.resolve("feedback/kv/students/ben/feedback.txt"));
+        for (String part : List.of("-2.5", "A missing semicolon.", "-public class Stats", "+public class Stats")) {
+            assertTrue(feedback.contains(part), feedback);
+        }
+        Folders.delete(folder.resolve("repairs"));
+        course.pointsPerClass = 40;
+        assertUpdate(Outcome.UP_TO_DATE, "69.5", "ben");
+        assertEquals(CalcCourse.STATS, Files.readString(folder.resolve(COPY)));
+        assertUpdate(Outcome.UP_TO_DATE, "69.5");
+    }
+
+    @Test
+    void aRepairEndsWithUndoOrWithTheOriginalCode() throws Exception {
+        repair();
+        assertUpdate(Outcome.UP_TO_DATE, "100 97.5");
+        course.decide(new Decision.Undo(1));
+        assertUpdate(Outcome.BLOCKED, "100 -");
+        course.write(SETTINGS, "{\"deduction\": 0}");
+        assertUpdate(Outcome.UP_TO_DATE, "100 100");
+        course.write(COPY, BROKEN);
+        assertUpdate(Outcome.BLOCKED, "100 -");
+    }
+
+    @Test
+    void aFaultyRepairReleasesNothing() throws Exception {
+        repair();
+        course.write(COPY, CalcCourse.STATS.replace("package calc", "package other"));
+        assertUpdate(Outcome.BLOCKED, "100 -");
+        course.write(SETTINGS, "{\"deducton\": 5}");
+        assertUpdate(Outcome.INVALID_INPUT, "- -");
+    }
+
+    @Test
+    void aNewAttemptIsNoticedAndOverwritesNoEdits() throws Exception {
+        repair();
+        course.update();
+        course.submit("in/ben", BROKEN + "// again");
+        assertUpdate(Outcome.BLOCKED, "100 -");
+        assertTrue(course.output.toString().contains("submitted again since a repair"));
+        assertEquals(CalcCourse.STATS, Files.readString(folder.resolve(COPY)));
+        assertEquals(BROKEN + "// again", Files.readString(folder.resolve(COPY.replace("ben", "ben~2"))));
+    }
+
+    @Test
+    void anUnreadableUploadComesWithItsFileAndItsRepairDoesNotCoverAnother() throws Exception {
+        Folders.delete(folder.resolve("in/ben"));
+        course.write("in/ben.rar", "Rar! one");
+        assertUpdate(Outcome.BLOCKED, "100 -");
+        assertEquals("Rar! one", Files.readString(folder.resolve("repairs/kv/ben/left-out/ben.rar")));
+        course.submit("repairs/kv/ben/code", CalcCourse.STUB);
+        assertUpdate(Outcome.UP_TO_DATE, "100 50");
+        course.write("in/ben.rar", "Rar! two");
+        assertUpdate(Outcome.BLOCKED, "100 -");
+    }
+
+    @Test
+    void oneAcceptanceReleasesEveryGrade() throws Exception {
+        course.submit("in/cy", "");
+        assertUpdate(Outcome.BLOCKED, "100 - -");
+        course.decide(course.term().problems().getFirst().acceptance());
+        assertUpdate(Outcome.UP_TO_DATE, "100 0 50");
+    }
+
+    @Test
+    void aGradeIsWithheldOnlyIfItCouldRise() throws Exception {
+        course.submit("half", CalcCourse.STUB);
+        useRoster("ben,half,2020-10-09 10:00\nben,in/ben,2020-10-13 10:00");
+        assertUpdate(Outcome.BLOCKED, "-");
+        useRoster("ben,half,2020-10-09 10:00\nben,in/ben,2020-10-14 10:00");
+        assertUpdate(Outcome.UP_TO_DATE, "50");
+        useRoster("ben,half,2020-10-09 10:00\nben,in/ben,2020-10-08 10:00");
+        assertUpdate(Outcome.UP_TO_DATE, "50");
+    }
+
+    @Test
+    void ordinaryUnfinishedWorkIsNoProblem() throws Exception {
+        course.submit("in/ben", CalcCourse.STATS.replace("1", "2"));
+        course.write("in/ben/starter/Stats.java", CalcCourse.STUB);
+        course.write("in/ben/Stats.class", "\0");
+        course.write("in/ben/notes.md", "I tried this:\n" + CalcCourse.STATS);
+        course.write("in/cy/Calc.java", CalcCourse.CALC);
+        course.write("in/cy/Util.java", CalcCourse.UTIL);
+        course.write("in/cy/report.pdf", "%PDF");
+        assertUpdate(Outcome.UP_TO_DATE, "100 50 50");
+        assertTrue(course.output.toString().contains("an assigned class was not submitted: cy [calc.Stats]"));
+    }
+
+    @Test
+    void anEditOfAMisnamedFileIsNoticed() throws Exception {
+        Files.delete(folder.resolve("in/ben/Stats.java"));
+        course.write("in/ben/Stats", CalcCourse.STUB);
+        assertUpdate(Outcome.UP_TO_DATE, "100 50");
+        course.write("in/ben/Stats", CalcCourse.STATS);
+        assertUpdate(Outcome.UP_TO_DATE, "100 100");
+    }
+
+    @Test
+    void anAttemptWithoutAReceiptGetsANote() throws Exception {
+        course.submit("in/ben", "package calc;");
+        course.update();
+        try (Gradebook book = course.open();
+                Connection connection = book.store().source().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("delete from fact where kind = 'RECEIPT'");
+            statement.execute("delete from setting where name like '%checksum%'");
+        }
+        assertUpdate(Outcome.UP_TO_DATE, "100 50");
+        assertTrue(course.output.toString().contains("ben [calc.Stats may be in Stats.java"), course.output::toString);
+    }
+
+    @Test
+    void aTeammateKeepsTheRepairOfAnErasedStudent() throws Exception {
+        course.configure("'labs': {'kv': {'submissions': 'in', 'groups': 'groups.csv'}}");
+        course.write("groups.csv", "student,group\nben,red\ncy,red\n");
+        repair();
+        assertUpdate(Outcome.UP_TO_DATE, "100 97.5 97.5");
+        try (Gradebook book = course.open()) {
+            book.erase(book.ledger().classList().withId("ben").orElseThrow(), "On request.");
+        }
+        assertEquals("100 97.5", course.exported());
+    }
+}
