@@ -321,21 +321,31 @@ record ProblemScenarios(FakeCourse course) {
                 };
             case NOT_TESTED -> () -> receipt(List.of("Calc.rar was left out"), List.of());
             case NOT_WRITTEN -> () -> receipt(List.of(), List.of("kv.Lock"));
-            case UNREAD_REPAIR, POSSIBLY_UNTESTED ->
+            case UNREAD_REPAIR ->
+                () -> {
+                    update();
+                    course.store.history().record("kv", Setting.UNREAD_REPAIRS, "bo\tedited");
+                };
+            case POSSIBLY_UNTESTED ->
                 () -> {
                     update();
                     course.store.history().record("kv", type.setting(), "bo");
                 };
-            case ATTEMPT_AFTER_REPAIR ->
+            case ATTEMPT_AFTER_REPAIR, REPAIR_READ_AGAIN ->
                 () -> {
-                    roster("ada,partial,2020-10-08 12:00\n" + ON_TIME);
+                    roster("ada,partial,%s\n"
+                                    .formatted(
+                                            type == ProblemType.REPAIR_READ_AGAIN
+                                                    ? "2020-10-09 22:00"
+                                                    : "2020-10-08 12:00")
+                            + ON_TIME);
                     List<Attempt> attempts = course.book.ledger().counted("kv", "ada");
                     course.decide(new Decision.Repair(
                             "kv",
                             "ada",
                             attempts.getFirst().work(),
                             attempts.getLast().digest(),
-                            0,
+                            1,
                             "",
                             List.of()));
                     course.update();
@@ -598,7 +608,14 @@ record ProblemScenarios(FakeCourse course) {
         Fact fact = new Receipt(course.latest("bo").digest(), "", doubts, unwritten, List.of(), "").fact("bo");
         Imports.add(
                 course.book,
-                new Reading(Source.of("kv", Source.Role.COMMAND, "more", course.zone), List.of(fact), List.of()),
+                new Reading(
+                        Source.of("kv", Source.Role.COMMAND, "more", course.zone),
+                        List.of(fact),
+                        List.of(course.book
+                                .ledger()
+                                .counted("kv", "bo")
+                                .getLast()
+                                .stored())),
                 false);
     }
 

@@ -1,5 +1,6 @@
 package dev.assay.grader.intake;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 /** What an archive lists. The same names, limits and traps count for archives of all kinds. */
 final class ArchiveListing {
     private final UnpackBudget budget;
+    private final List<String> sourcesInBuildFolders = new ArrayList<>();
     private final Map<String, FileTree.Entry> entries = new LinkedHashMap<>();
     private final Set<String> skipped = new LinkedHashSet<>();
 
@@ -38,6 +40,9 @@ final class ArchiveListing {
         Optional<String> skippedFolder = SubmissionPaths.skippedFolderOf(path);
         if (skippedFolder.isPresent()) {
             skipped.add(skippedFolder.get());
+            if (SubmissionPaths.isSource(path) && SubmissionPaths.isBuildFolder(skippedFolder.get())) {
+                sourcesInBuildFolders.add(path);
+            }
             return Optional.empty();
         }
         if (path.isEmpty() || path.endsWith("/")) {
@@ -59,6 +64,10 @@ final class ArchiveListing {
             start += 2;
         }
         return path.substring(start);
+    }
+
+    List<String> sourcesInBuildFolders() {
+        return sourcesInBuildFolders;
     }
 
     /** Files and skipped folders. */

@@ -60,6 +60,11 @@ interface FileTree extends AutoCloseable {
         return copy(entry, maxBytes, out) ? Optional.of(out.toByteArray()) : Optional.empty();
     }
 
+    /** The paths of Java sources in the build folders that {@link #entries} has skipped, as far as they are cheap to find. */
+    default List<String> sourcesInBuildFolders() {
+        return List.of();
+    }
+
     /** The first bytes of a file; none if they cannot be read without the rest, or not at all. */
     default byte[] head(Entry entry) {
         return new byte[0];

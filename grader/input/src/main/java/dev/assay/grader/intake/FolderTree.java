@@ -4,6 +4,7 @@ import dev.assay.grader.io.UnpackedNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
@@ -21,6 +22,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Files on the disk, and the contents of folders, as one folder. */
 final class FolderTree implements FileTree {
@@ -31,6 +34,7 @@ final class FolderTree implements FileTree {
     private final IntakeLimits limits;
     private final UnpackBudget budget;
     private final Map<Entry, Path> files = new HashMap<>();
+    private final Map<String, Path> buildFolders = new TreeMap<>();
 
     FolderTree(List<UploadList.Part> parts, IntakeLimits limits, UnpackBudget budget) {
         this.parts = parts;
@@ -76,6 +80,9 @@ final class FolderTree implements FileTree {
                     } else if (is.isDirectory()) {
                         if (SubmissionPaths.skipsFolder(path) || folder.depth() >= limits.searchDepth()) {
                             entries.add(new Entry(path + "/", Kind.SKIPPED));
+                            if (SubmissionPaths.isBuildFolder(path)) {
+                                buildFolders.put(path, child);
+                            }
                         } else {
                             toVisit.add(new Folder(child, path, folder.depth() + 1));
                         }
@@ -119,6 +126,21 @@ final class FolderTree implements FileTree {
         String plain = UnpackedNames.trimmed(UnpackedNames.of(file));
         boolean isSource = SubmissionPaths.isSource(plain) && UnpackedNames.isLegal(plain);
         return isSource && !Files.exists(file.resolveSibling(plain)) ? plain : UnpackedNames.of(file);
+    }
+
+    @Override
+    public List<String> sourcesInBuildFolders() {
+        List<String> found = new ArrayList<>();
+        buildFolders.forEach((path, folder) -> {
+            try (Stream<Path> inside = Files.walk(folder, limits.depth())) {
+                inside.limit(limits.entries() / buildFolders.size())
+                        .map(file -> path + "/" + folder.relativize(file).toString().replace('\\', '/'))
+                        .filter(SubmissionPaths::isSource).sorted().forEach(found::add);
+            } catch (IOException | UncheckedIOException e) {
+                DiskFailure.throwIfCauseOf(e); // Otherwise a build is changing the folder, or another user owns it.
+            }
+        });
+        return found;
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Compares the graded sources with everything else that was submitted. It does not depend on how they were chosen. */
 final class IntakeAudit {
     private static final int MAX_ITEMS = 10;
-    private static final double MIN_SHARED_WORDS = 0.8;
+    private static final double MIN_SHARED_WORDS = 0.7;
 
     private static final int MAX_DOUBT_CHARS = 600;
 
@@ -80,6 +80,7 @@ final class IntakeAudit {
         List<String> notes = new ArrayList<>();
         warnings.forEach(one -> notes.add((one.file() + " " + one.message()).strip()));
         List<String> rest = others.stream()
+                .filter(source -> !source.file().isByproduct())
                 .filter(source -> warnings.stream()
                         .noneMatch(one ->
                                 List.of(source.path(), source.file().shown()).contains(one.file())))
@@ -100,6 +101,7 @@ final class IntakeAudit {
                         || SubmissionPaths.isSource(copy.path())
                         || copy.file().isNamedAfter(type))
                 .map(byType::get)
+                .filter(graded -> !copy.file().isByproduct() || lab.isSkeleton(graded))
                 .filter(graded -> !copy.hasCode(graded.text()) && !lab.isSkeleton(copy))
                 .findFirst()
                 .ifPresent(graded -> doubt(
@@ -136,7 +138,10 @@ final class IntakeAudit {
     }
 
     /** Whether a file may be another version of a graded class, and not another lab's class of the same name. */
-    private static boolean isOtherVersion(Source source, Source graded, String type) {
+    private boolean isOtherVersion(Source source, Source graded, String type) {
+        if (source.file().isByproduct()) {
+            return false;
+        }
         if (!source.outline().isWhole()) {
             return source.file().isNamedAfter(type)
                     && !source.hasCode(graded.text())
@@ -144,7 +149,7 @@ final class IntakeAudit {
                             || LabClasses.hasDeclaration(source.text(), graded.stem()));
         }
         if (!source.outline().types().contains(graded.stem())) {
-            return false;
+            return lab.assigned().contains(type) && mayHold(source, type) && resembles(source, graded);
         }
         String packageName = source.outline().packageName();
         if (packageName.isEmpty()
@@ -154,15 +159,19 @@ final class IntakeAudit {
                                 + source.file().name())) {
             return true;
         }
-        // In the folder of its own package, it has to be in the same project and have most of the graded class's words.
+        // In the folder of its own package, it may well be another class.
+        return source.isOfLab() && resembles(source, graded);
+    }
+
+    private static boolean resembles(Source source, Source graded) {
         Set<String> words = JavaLexer.words(source.text()).collect(Collectors.toSet());
-        return source.isOfLab()
-                && JavaLexer.words(graded.text())
-                                .distinct()
-                                .mapToInt(word -> words.contains(word) ? 1 : 0)
-                                .average()
-                                .orElse(0)
-                        >= MIN_SHARED_WORDS;
+        return JavaLexer.words(graded.text())
+                        .filter(word -> !word.equals(graded.stem()))
+                        .distinct()
+                        .mapToInt(word -> words.contains(word) ? 1 : 0)
+                        .average()
+                        .orElse(0)
+                >= MIN_SHARED_WORDS;
     }
 
     private boolean mayHold(Source source, String type) {

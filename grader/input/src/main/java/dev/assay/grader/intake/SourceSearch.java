@@ -187,7 +187,9 @@ final class SourceSearch implements AutoCloseable {
             }
             FileReading.Content content = reading.of(file);
             Project.Source source = source(file, root, content);
-            seen.put(file, source);
+            if (content == FileReading.Opaque.DOCUMENTATION) { continue; }
+seen.put(file, source);
+if (file.isByproduct()) { continue; }
             if (content == FileReading.Opaque.ARCHIVE) {
                 packed.add(file);
             } else if (content == FileReading.Opaque.UNREAD && !SubmissionPaths.isSource(path)) {
@@ -199,7 +201,11 @@ final class SourceSearch implements AutoCloseable {
                 }
             }
         }
-        List<Project> projects = new ArrayList<>();
+        for (String path : tree.sourcesInBuildFolders()) {
+SubmittedFile file = new SubmittedFile(tree, archive, new FileTree.Entry(path, FileTree.Kind.SKIPPED));
+if (lab.all().stream().anyMatch(file::isNamedAfter)) { seen.put(file, source(file, "", FileReading.Opaque.UNREAD)); }
+}
+List<Project> projects = new ArrayList<>();
         byRoot.forEach((root, sources) -> projects.add(new Project(tree, archive, depth, root, sorted(sources), entries)));
         boolean hasLab = projects.stream().anyMatch(Project::isOfLab);
         hasSources |= !projects.isEmpty() || !found.isEmpty();
@@ -229,12 +235,9 @@ final class SourceSearch implements AutoCloseable {
     private boolean mayBeWork(SubmittedFile file, boolean isTest, boolean isAuxiliary) {
         String name = file.name();
         boolean isSource = SubmissionPaths.isSource(name);
-        if (IgnoredNames.isFile(name)) {
-            return name.equals(".java") || (Archives.isNamedLikeOne(name) && !name.startsWith("._") && !isTest)
-                    || (isSource && name.startsWith("#"));
-        }
         boolean isNamedAfterClass = lab.all().stream().anyMatch(file::isNamedAfter);
-        if (isTest) {
+if (file.isByproduct()) { return isNamedAfterClass && !name.startsWith("._") && !name.endsWith(".swp"); }
+if (isTest) {
             return isSource && (takesTests || isNamedAfterClass);
         }
         return isNamedAfterClass || Archives.isNamedLikeOne(name) || name.toLowerCase(Locale.ROOT).contains(".java")
@@ -325,7 +328,7 @@ final class SourceSearch implements AutoCloseable {
                 seen.remove(file);
             } else {
                 // An office document counts as one file, and not as its parts.
-                seen.values().removeIf(part -> part.file().archive().equals(file.place() + "/") && !part.outline().isWhole());
+                seen.values().removeIf(part -> part.file().archive().equals(file.place() + "/") && !part.outline().isWhole() && lab.all().stream().map(LabClasses::simpleName).noneMatch(type -> LabClasses.hasDeclaration(part.text(), type)));
             }
             return projects;
         } catch (Rejected rejected) {
@@ -361,7 +364,9 @@ final class SourceSearch implements AutoCloseable {
                         .formatted(source.file().shown());
             }
         }
-        String project = "submit the project folder, which contains src/main/java";
+        for (SubmittedFile file : seen.keySet()) { if (file.isByproduct()) {
+return nothing + "%s is ignored as an editor's or a build's file; move or rename it".formatted(file.shown()); } }
+String project = "submit the project folder, which contains src/main/java";
         return hasClassFiles
                 ? nothing + "class files cannot be graded: " + project
                 : nothing + project;

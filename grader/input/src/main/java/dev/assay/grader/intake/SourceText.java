@@ -8,7 +8,6 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * The text of a submitted file, with LF line ends and without a byte order mark.
@@ -17,7 +16,6 @@ import java.util.regex.Pattern;
  */
 record SourceText(String text, boolean isGuess) {
     private static final Charset WINDOWS = Charset.forName("windows-1252");
-    private static final Pattern MULTIBYTE = Pattern.compile("\\P{ASCII}{2}");
 
     static SourceText of(byte[] bytes) {
         Charset charset =
@@ -47,9 +45,9 @@ record SourceText(String text, boolean isGuess) {
         return !text.startsWith("%PDF") && text.chars().noneMatch(c -> c < '\t');
     }
 
-    /** Whether another code page, such as GBK or Cyrillic, is likely and would give another program. */
+    /** Whether another code page would give another program. */
     boolean mayBeGarbled() {
-        return isGuess && code(text).stream().anyMatch(MULTIBYTE.asPredicate());
+        return isGuess && code(text).stream().anyMatch(token -> token.chars().anyMatch(c -> c > 0x7F));
     }
 
     /** The tokens of a source, without comments and spacing. */

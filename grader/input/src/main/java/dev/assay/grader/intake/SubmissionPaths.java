@@ -47,6 +47,11 @@ final class SubmissionPaths {
         return IgnoredNames.isFile(path.substring(path.lastIndexOf('/') + 1)) || skipsFolder(path);
     }
 
+    /** Whether a skipped folder, with or without a slash at its end, is skipped as the output of a build. */
+    static boolean isBuildFolder(String path) {
+        return SKIPPED_IN_A_PROJECT.contains(path.replaceFirst("/$", "").replaceFirst("(?s).*/", ""));
+    }
+
     /** Whether a file is a Java source by its name. */
     static boolean isSource(String path) {
         return path.endsWith(SOURCE);

@@ -25,6 +25,14 @@ record SubmittedFile(FileTree tree, String archive, FileTree.Entry entry) {
         return entry.path().substring(entry.path().lastIndexOf('/') + 1);
     }
 
+    /** Whether an editor or a build has probably made it. It is never graded, and matters only if a class has no other work. */
+    boolean isByproduct() {
+        boolean isUpload = name().equals(".java")
+                || (Archives.isNamedLikeOne(name()) && !name().startsWith("._"))
+                || (SubmissionPaths.isSource(name()) && name().startsWith("#"));
+        return entry.kind() == FileTree.Kind.SKIPPED || (IgnoredNames.isFile(name()) && !isUpload);
+    }
+
     /** Whether its name has a class's name as a word, in any case. */
     boolean isNamedAfter(String type) {
         String name = LabClasses.simpleName(type).toLowerCase(Locale.ROOT);
@@ -38,7 +46,7 @@ record SubmittedFile(FileTree tree, String archive, FileTree.Entry entry) {
     /** Its contents; empty if it is too large or cannot be read. A file that is graded is read again, with the reason. */
     Optional<byte[]> peek(int maxBytes) {
         try {
-            return tree.read(entry, maxBytes);
+            return entry.kind() == FileTree.Kind.FILE ? tree.read(entry, maxBytes) : Optional.empty();
         } catch (IOException | Rejected e) {
             DiskFailure.throwIfCauseOf(e);
             return Optional.empty();

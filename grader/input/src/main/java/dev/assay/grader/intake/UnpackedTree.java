@@ -105,6 +105,11 @@ final class UnpackedTree implements FileTree {
     }
 
     @Override
+    public List<String> sourcesInBuildFolders() {
+        return listing.sourcesInBuildFolders();
+    }
+
+    @Override
     public boolean copy(Entry entry, long maxBytes, OutputStream out) throws IOException {
         Range range = ranges.get(entry.path());
         if (range == null || range.length() > maxBytes) {

@@ -58,6 +58,7 @@ final class ZipTree implements FileTree {
     private final SeekableByteChannel zip;
     private final UnpackBudget budget;
     private final Map<String, Header> headers = new HashMap<>();
+    private ArchiveListing listing;
 
     /** @param zip is closed with this tree */
     ZipTree(SeekableByteChannel zip, UnpackBudget budget) {
@@ -75,7 +76,7 @@ final class ZipTree implements FileTree {
     }
 
     private List<Entry> list(Directory directory) throws IOException, Rejected {
-        ArchiveListing listing = new ArchiveListing(budget);
+        listing = new ArchiveListing(budget);
         InputStream in = new BufferedInputStream(new ChannelRange(zip, directory.offset(), Long.MAX_VALUE));
         for (long i = 0; i < directory.count(); i++) {
             ByteBuffer fixed = next(in, HEADER_BYTES);
@@ -141,6 +142,11 @@ final class ZipTree implements FileTree {
             }
         }
         throw damaged("the directory at its end is missing");
+    }
+
+    @Override
+    public List<String> sourcesInBuildFolders() {
+        return listing.sourcesInBuildFolders();
     }
 
     @Override

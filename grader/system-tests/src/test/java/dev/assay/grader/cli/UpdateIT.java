@@ -60,6 +60,8 @@ class UpdateIT {
                 Map.of("code/src/main/java/VersionedStore.java", store, "repair.json", "{\"deduction\": 5}"));
         assertContains("bo  0 -> 95", run(0, "update"));
         assertContains("-package example;", Files.readString(folder.resolve("feedback/kv/students/bo/feedback.txt")));
+        Files.writeString(folder.resolve("repairs/kv/bo/repair.json"), "{\"deduction\": 6}");
+        assertContains("no update has applied its latest edit", run(1, "export"));
         assertContains("bo  95 -> 0", run(0, "undo 1"));
         run(2, "update --repair kv/nobody");
     }

@@ -18,6 +18,7 @@ import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.people.Person;
 import dev.assay.grader.io.Shell;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -99,6 +100,16 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                     all.size() + " submissions",
                     Released.SUBMISSIONS.of(all.size()));
         }
+        ledger.setting(labId, Setting.UNREAD_REPAIRS).stream()
+                .flatMap(String::lines)
+                .map(line -> line.split("\t", 2))
+                .forEach(parts -> problems.add(
+                        ProblemType.UNREAD_REPAIR,
+                        labId,
+                        (parts[0].isEmpty() ? ledger.people() : ledger.recipients(labId, parts[0]))
+                                .stream().map(Person::id).toList(),
+                        parts[parts.length - 1],
+                        Evidence.of(List.of(parts))));
         boolean hasRoster = runs.stream().anyMatch(run -> run.is(Source.Role.ROSTER));
         PushChecks pushes = new PushChecks(ledger, policy, labId, problems);
         GoalChecks goals = new GoalChecks(ledger, policy, labId, problems);

@@ -34,7 +34,15 @@ public enum ProblemType {
             Reach.ATTEMPTS,
             "this work was not tested; fix the student's copy in repairs/ and run `assay class update`, or accept the problem"
                     + " to release the grades as they are"),
-    UNREAD_REPAIR(Kind.STALE, Reach.LAB_ATTEMPTS, "a repair cannot be read; fix it, and run `assay class update`"),
+    UNREAD_REPAIR(
+            Kind.STALE,
+            Reach.ATTEMPTS,
+            "a repair has not been read; run `assay class update`, after fixing any error in it"),
+    REPAIR_READ_AGAIN(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "a repaired upload from before the upgrade may have been read again, and now counts without its repair; use"
+                    + " `assay class withdraw` on the new attempt, or accept the problem"),
     UNREAD_PUSHES(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,

@@ -33,7 +33,9 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons) {
             boolean isChecked =
                     (attempt.receipt().isPresent() || attempt.repair().isPresent())
                             && (i == counted || i == all.size() - 1 || !LabChecks.isCommit(attempt));
-            List<String> reasons = isChecked && attempt.correctedSum().isEmpty() ? reasons(attempt, all) : List.of();
+            List<String> reasons = isChecked && attempt.correctedSum().isEmpty()
+                    ? reasons(attempt, i == counted ? all : List.of())
+                    : List.of();
             Evidence evidence = Evidence.of(attempt.work(), attempt.repair().map(Decision.Repair::digest));
             if (!reasons.isEmpty() && couldRaise.test(attempt)) {
                 problems.add(
@@ -52,8 +54,14 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons) {
         }
         if (all.stream().anyMatch(one -> one.repair().isPresent())
                 && all.getLast().repair().isEmpty()) {
+            // Without a receipt, nothing shows whether an upload has changed or is only read more completely now.
+            boolean mayBeSame = counted == all.size() - 1
+                    && all.stream()
+                            .anyMatch(one -> one.repair().isPresent()
+                                    && one.receipt().isEmpty()
+                                    && one.storedAt().equals(all.getLast().storedAt()));
             problems.add(
-                    ProblemType.ATTEMPT_AFTER_REPAIR,
+                    mayBeSame ? ProblemType.REPAIR_READ_AGAIN : ProblemType.ATTEMPT_AFTER_REPAIR,
                     mark.labId(),
                     mark.student(),
                     counted == all.size() - 1 ? "the new attempt counts" : "the new attempt does not count",
@@ -71,14 +79,7 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons) {
                 .map(Decision.Repair::doubts)
                 .orElseGet(() -> attempt.receipt().orElseThrow().doubts()));
         if (attempt.repair().isEmpty()
-                && all.stream()
-                        .anyMatch(other -> cameTogether(attempt, other)
-                                && all.indexOf(other) < all.indexOf(attempt)
-                                && (other.points() > attempt.points()
-                                        || !other.hasPoints()
-                                        || other.receipt()
-                                                .filter(one -> !one.doubts().isEmpty())
-                                                .isPresent()))) {
+                && all.stream().anyMatch(other -> cameTogether(attempt, other) && mayHaveMore(other, attempt))) {
             reasons.add("a different version was uploaded together with it, and does not count");
         }
         return reasons.stream()
@@ -87,8 +88,20 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons) {
                 .toList();
     }
 
+    private static boolean mayHaveMore(Attempt other, Attempt counted) {
+        return other.points() > counted.points()
+                || !other.hasPoints()
+                || other.receipt().filter(one -> !one.doubts().isEmpty()).isPresent()
+                || other.score().tests().stream()
+                        .anyMatch(test -> counted.score()
+                                .test(test.id())
+                                .filter(own -> own.score() < test.score())
+                                .isPresent());
+    }
+
     private static boolean cameTogether(Attempt one, Attempt other) {
-        return one.provenance().run().equals(other.provenance().run())
+        return !one.equals(other)
+                && one.provenance().run().equals(other.provenance().run())
                 && one.stored().account().equals(other.stored().account())
                 && one.storedAt().equals(other.storedAt())
                 && one.stored().line() == other.stored().line()

@@ -27,6 +27,9 @@ public record Setting(String labId, String name) {
     /** The classes that students have to write, as {@link #words}. Uploads are read again when they change. */
     public static final String ASSIGNED_CLASSES = "assigned classes";
 
+    /** A line for each repair that has not been read: its account, which is empty if unknown, a tab, and the reason. */
+    public static final String UNREAD_REPAIRS = "problem with repairs";
+
     /** The evidence of the notes that were open at the last update, separated by spaces. */
     public static final String SHOWN_NOTES = "shown notes";
 

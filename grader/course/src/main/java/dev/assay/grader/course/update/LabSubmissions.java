@@ -19,6 +19,7 @@ import dev.assay.grader.course.read.submissions.UploadFinder;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.TableFile;
 import dev.assay.grader.course.write.SkippedStudents;
+import dev.assay.grader.intake.Intake;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +86,8 @@ public final class LabSubmissions {
     }
 
     /** Records a problem if {@link #read} has work to do. */
-    void check() {
+    void check() throws IOException {
+        new RepairFolder(course, labId, book, new Intake(), say).check();
         compare(Optional.empty());
     }
 

@@ -23,6 +23,7 @@ import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
+import dev.assay.grader.course.update.RepairFolder;
 import dev.assay.grader.course.update.UpdateReport;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Wording;

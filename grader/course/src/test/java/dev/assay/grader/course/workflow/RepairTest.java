@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Untested work is withheld until staff repair it or accept its grade. */
 @Tag("slow")
@@ -88,7 +90,7 @@ class RepairTest {
         course.write(COPY, CalcCourse.STATS.replace("package calc", "package other"));
         assertUpdate(Outcome.BLOCKED, "100 -");
         course.write(SETTINGS, "{\"deducton\": 5}");
-        assertUpdate(Outcome.INVALID_INPUT, "- -");
+        assertUpdate(Outcome.INVALID_INPUT, "100 -");
     }
 
     @Test
@@ -111,6 +113,22 @@ class RepairTest {
         course.submit("repairs/kv/ben/code", CalcCourse.STUB);
         assertUpdate(Outcome.UP_TO_DATE, "100 50");
         course.write("in/ben.rar", "Rar! two");
+        assertUpdate(Outcome.BLOCKED, "100 -");
+        course.decide(course.term().problems().getFirst().acceptance());
+        assertUpdate(Outcome.UP_TO_DATE, "100 50");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Stats.java~", "#Stats.java#", "out/Stats.java", "part2.html", "Stats2.java"})
+    void workBesideAnUntouchedSkeletonIsNoticed(String name) throws Exception {
+        course.submit("in/ben", CalcCourse.STUB);
+        course.write(
+                "in/ben/" + name,
+                switch (name) {
+                    case "part2.html" -> "<pre>" + CalcCourse.STATS.replace("class", "<b>class</b>");
+                    case "Stats2.java" -> CalcCourse.STATS.replace("Stats", "Stats2");
+                    default -> CalcCourse.STATS;
+                });
         assertUpdate(Outcome.BLOCKED, "100 -");
     }
 

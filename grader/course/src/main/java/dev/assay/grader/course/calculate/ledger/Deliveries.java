@@ -98,7 +98,7 @@ final class Deliveries {
         return counts(delivery.run()) && !delivery.isReplaced(withdrawn);
     }
 
-    private boolean isCurrent(Delivery latest) {
+    boolean isCurrent(Delivery latest) {
         return counts(latest) && !reassigned.contains(latest.submission().key());
     }
 

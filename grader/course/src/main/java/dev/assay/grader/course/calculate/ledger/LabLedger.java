@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,7 +48,7 @@ final class LabLedger {
     private final Set<Submission.Key> pushed;
     private final Map<Submission.Key, PushHistory.Item> changes = new HashMap<>();
     private final Deliveries deliveries;
-    private final Map<String, List<Receipt>> receipts;
+    private final Receipts receipts;
     private final List<Decision.Repair> repairs;
     private final Set<Submission> ungradedRepairs = new LinkedHashSet<>();
     private final Map<String, List<Entry>> decisions;
@@ -61,7 +62,7 @@ final class LabLedger {
             Facts facts,
             ClassList classList,
             Map<String, List<Entry>> decisions,
-            Map<String, List<Receipt>> receipts,
+            Receipts receipts,
             List<Decision.Repair> repairs) {
         this.receipts = receipts;
         this.repairs = repairs;
@@ -87,7 +88,7 @@ final class LabLedger {
         lab.repositories().forEach(repository -> recipients(repository.account()));
         ungraded().forEach(row -> recipients(row.account()).forEach(person -> add(waiting, person.id(), row)));
         Map<String, List<Delivery>> owned = new HashMap<>();
-        for (Delivery stored : deliveries.graded()) {
+        for (Delivery stored : withRepaired(deliveries.graded())) {
             recipients(stored.submission().account()).stream()
                     .filter(person -> !isDraft(stored.submission(), person))
                     .filter(person -> isAttempt(stored.submission()) || isKeptByInstructor(stored.submission(), person))
@@ -199,15 +200,18 @@ final class LabLedger {
             if (row.submittedAt().isEmpty() && timed.contains(row.digest())) {
                 continue; // The same submission, before its time was known.
             }
-            Optional<Receipt> receipt = Receipt.latest(receipts.getOrDefault(row.account(), List.of()), row);
-            Optional<Decision.Repair> repair = gradedRepair(student, Receipt.work(row, receipt));
+            Optional<Receipt> receipt = receipts.of(one);
+            Optional<Decision.Repair> repair = repair(student, Receipt.work(row, receipt));
+            Optional<Decision.Repair> scored =
+                    repair.filter(some -> !ungradedRepairs.contains(Submission.ofRepair(some)));
             distinct.putLast(
-                    new Version(row.digest(), row.submittedAt()),
+                    new Version(
+                            repair.isPresent() ? "repaired " + repair.get().work() : row.digest(), row.submittedAt()),
                     new Attempt(
                             student,
                             row,
                             lab.grades()
-                                    .get(repair.map(Submission::ofRepair)
+                                    .get(scored.map(Submission::ofRepair)
                                             .orElse(row)
                                             .key()),
                             deliveries.provenance(one),
@@ -218,15 +222,33 @@ final class LabLedger {
                                             correction.submission().equals(row.digest()))
                                     .toList()),
                             receipt,
-                            repair));
+                            scored));
         }
         return distinct.values().stream()
                 .sorted(Comparator.comparing(one -> one.submittedAt().orElse(Instant.MIN)))
                 .toList();
     }
 
+    /** An upload replaces an earlier one with the same sources, or without any. A repaired one must stay. */
+    private List<Delivery> withRepaired(List<Delivery> current) {
+        List<Delivery> all = new ArrayList<>(current);
+        for (Decision.Repair repair : repairs) {
+            Predicate<Delivery> isRepaired = one -> one.submission().account().equals(repair.account())
+                    && receipts.work(one).equals(repair.work());
+            if (all.stream().noneMatch(isRepaired)) {
+                lab.deliveries().reversed().stream()
+                        .filter(isRepaired)
+                        .filter(deliveries::isCurrent)
+                        .filter(one -> lab.grades().containsKey(one.submission().key()))
+                        .findFirst()
+                        .ifPresent(all::add);
+            }
+        }
+        return all;
+    }
+
     /** The repair in force for a student's work. One that has no score yet leaves the student waiting. */
-    private Optional<Decision.Repair> gradedRepair(Student student, String work) {
+    private Optional<Decision.Repair> repair(Student student, String work) {
         Optional<Decision.Repair> repair = repairs.reversed().stream()
                 .filter(one -> one.work().equals(work)
                         && recipients(one.account()).stream()
@@ -239,7 +261,7 @@ final class LabLedger {
             ungradedRepairs.add(one);
             add(waiting, student.id(), one);
         });
-        return repair.filter(_ -> ungraded.isEmpty());
+        return repair;
     }
 
     /** All corrections of a student's submissions, latest last. */

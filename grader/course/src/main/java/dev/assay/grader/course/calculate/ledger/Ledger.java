@@ -9,7 +9,6 @@ import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Membership;
 import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Push;
-import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.Revision;
 import dev.assay.grader.course.model.Rubric;
 import dev.assay.grader.course.model.Run;
@@ -106,13 +105,6 @@ public final class Ledger {
             course().flatMap(course -> course.lab(labId))
                     .flatMap(CourseFile.LabSettings::github)
                     .ifPresent(github -> staff.addAll(github.staff()));
-            // Those of replaced rosters count too, because a row keeps its code after the upload is deleted.
-            Map<String, List<Receipt>> receipts = runs.stream()
-                    .filter(run -> !withdrawn.contains(run.number()))
-                    .flatMap(run -> snapshot.facts().get(run.number()).stream())
-                    .filter(fact -> fact.kind() == Fact.Kind.RECEIPT)
-                    .collect(
-                            Collectors.groupingBy(Fact::account, Collectors.mapping(Receipt::of, Collectors.toList())));
             return new LabLedger(
                     labId,
                     lab,
@@ -126,7 +118,11 @@ public final class Ledger {
                     facts,
                     classList,
                     decisions(labId),
-                    receipts,
+                    new Receipts(
+                            runs.stream()
+                                    .filter(run -> !withdrawn.contains(run.number()))
+                                    .toList(),
+                            snapshot.facts()),
                     entries.stream()
                             .flatMap(entry -> entry.decision() instanceof Decision.Repair one
                                             && one.labId().equals(labId)

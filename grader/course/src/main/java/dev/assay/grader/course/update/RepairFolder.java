@@ -1,18 +1,18 @@
-package dev.assay.grader.course.workflow;
+package dev.assay.grader.course.update;
 
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Mark;
-import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
-import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.write.feedback.FolderNames;
 import dev.assay.grader.intake.IgnoredNames;
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.io.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +30,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The folder {@code repairs/LAB}: records the edits of its copies as repairs, and adds copies for staff to edit. */
-final class RepairFolder {
+public final class RepairFolder {
+    /** The setting with the checksums of the copies that the last update has read. */
+    private static final String READ_COPIES = "read repair copies";
+
     private final CourseFile course;
     private final String labId;
     private final Gradebook book;
@@ -38,7 +41,8 @@ final class RepairFolder {
     private final Consumer<String> say;
     private final List<RepairCopy> copies = new ArrayList<>();
 
-    RepairFolder(CourseFile course, String labId, Gradebook book, Intake intake, Consumer<String> say) {
+    /** {@code say} receives what has become of each edited copy. */
+    public RepairFolder(CourseFile course, String labId, Gradebook book, Intake intake, Consumer<String> say) {
         this.course = course;
         this.labId = labId;
         this.book = book;
@@ -47,13 +51,17 @@ final class RepairFolder {
     }
 
     /** Records each repair that is new or has changed, and returns whether every copy could be read. */
-    boolean read() throws IOException {
+    public boolean read() throws IOException {
         Ledger ledger = book.ledger();
         List<Entry> history = book.history().entries();
         List<String> errors = new ArrayList<>();
+        Set<String> checksums = new TreeSet<>();
         for (Path folder : folders(ledger)) {
+            String account = "";
             try {
                 RepairCopy copy = RepairCopy.at(folder);
+                account = copy.origin().account();
+                String checksum = copy.checksum();
                 for (RepairCopy other : copies) {
                     if (other.origin().work().equals(copy.origin().work())
                             && other.origin().account().equals(copy.origin().account())) {
@@ -69,15 +77,41 @@ final class RepairFolder {
                 } else if (copy.isEdited()) {
                     say.accept(name(folder) + " has no effect, because its attempt was replaced, withdrawn or erased");
                 }
+                checksums.add(checksum);
             } catch (UnusableDataException | IOException unusable) {
-                errors.add(name(folder) + ": " + unusable.getMessage());
+                errors.add(error(account, folder, unusable.getMessage()));
             }
         }
-        String setting = ProblemType.UNREAD_REPAIR.setting();
-        if (!errors.isEmpty() || ledger.setting(labId, setting).isPresent()) {
-            book.history().record(labId, setting, String.join("; ", errors));
-        }
+        store(Setting.UNREAD_REPAIRS, String.join("\n", errors));
+        store(READ_COPIES, String.join(" ", checksums));
         return errors.isEmpty();
+    }
+
+    /** Records a problem for each copy that has been edited since {@link #read} last succeeded with it. */
+    void check() throws IOException {
+        List<String> read = Setting.words(book.history().setting(labId, READ_COPIES));
+        List<String> errors = new ArrayList<>();
+        for (Path folder : folders(book.ledger())) {
+            try {
+                RepairCopy copy = RepairCopy.at(folder);
+                if (copy.isEdited() && !read.contains(copy.checksum())) {
+                    errors.add(error(copy.origin().account(), folder, "no update has applied its latest edit"));
+                }
+            } catch (UnusableDataException | IOException unusable) {
+                errors.add(error("", folder, unusable.getMessage()));
+            }
+        }
+        store(Setting.UNREAD_REPAIRS, String.join("\n", errors));
+    }
+
+    private String error(String account, Path folder, String message) {
+        return account + "\t" + Wording.oneLine(name(folder) + ": " + message);
+    }
+
+    private void store(String setting, String value) {
+        if (!book.history().setting(labId, setting).orElse("").equals(value)) {
+            book.history().record(labId, setting, value);
+        }
     }
 
     /** The history includes undone repairs, so that a copy does not bring one back until it is edited again. */
@@ -103,7 +137,11 @@ final class RepairFolder {
                             number));
         } else if (now.isNone() && copy.isEdited()) {
             say.accept(name(copy.folder())
-                    + " has no effect, and neither has its deduction, until the sources in code/ change");
+                    + " has no effect, and neither has its deduction, because its graded sources are unchanged;"
+                    + " edit or replace those in code/src/main/java");
+        } else if (!now.isNone()
+                && Entry.inForce(history).stream().map(Entry::decision).noneMatch(last::equals)) {
+            say.accept(name(copy.folder()) + " was undone, and has no effect until you edit it again");
         }
     }
 
@@ -112,7 +150,7 @@ final class RepairFolder {
      *
      * @return whether each of these students has an attempt
      */
-    boolean offer(Term term, List<String> students, Consumer<String> print) throws IOException {
+    public boolean offer(Term term, List<String> students, Consumer<String> print) throws IOException {
         Map<Attempt, List<String>> wanted = new LinkedHashMap<>();
         term.untested(labId).forEach(one -> wanted.put(one.attempt(), one.reasons()));
         boolean areKnown = true;
@@ -133,8 +171,10 @@ final class RepairFolder {
         }
         Set<String> names = write(wanted);
         if (!names.isEmpty()) {
-            print.accept(
-                    "To repair an attempt, edit its copy and run `assay class update`: " + String.join(", ", names));
+            print.accept("To repair an attempt, edit its copy and run `assay class update`: "
+                    + (names.size() == 1 || !students.isEmpty()
+                            ? String.join(", ", names)
+                            : "repairs/" + labId + " has " + names.size()));
         }
         return areKnown;
     }

@@ -1,4 +1,4 @@
-package dev.assay.grader.course.workflow;
+package dev.assay.grader.course.update;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
@@ -43,7 +43,7 @@ record RepairCopy(Path folder, Origin origin) {
             new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
     private static final String INSTRUCTIONS = """
             To repair this attempt:
-            1. Fix the files in code/. Any uploaded files that may have more of the work are in left-out/.
+            1. Fix the files in code/. Take missing ones from left-out/, if it exists, or from the upload.
                To deduct points of the assignment, edit repair.json. The student reads the reason.
             2. Run `assay class update`.
             """;
@@ -123,7 +123,11 @@ record RepairCopy(Path folder, Origin origin) {
 
     /** Whether any file has been changed, added or removed. */
     boolean isEdited() throws IOException {
-        return !checksum(folder).equals(origin.checksum());
+        return !checksum().equals(origin.checksum());
+    }
+
+    String checksum() throws IOException {
+        return checksum(folder);
     }
 
     private static String checksum(Path folder) throws IOException {
