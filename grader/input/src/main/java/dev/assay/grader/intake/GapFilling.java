@@ -65,9 +65,21 @@ final class GapFilling {
             String name = LabClasses.simpleName(type);
             if (words.contains(name)
                     && taken.values().stream().noneMatch(one -> LabClasses.hasDeclaration(one.text(), name))) {
-                fill(type, offer -> isVisible(offer.outline().packageName(), user));
+                fill(
+                        type,
+                        offer -> offer.isOfLab()
+                                && isVisible(offer.outline().packageName(), user)
+                                && !isBeside(offer, user));
             }
         }
+    }
+
+    /** A well-named source that is outside the project around it may be part of a library, which the lab supplies. */
+    private boolean isBeside(Source offer, Source user) {
+        return offer.isWellNamed()
+                && offer.file().archive().equals(user.file().archive())
+                && !user.path().equals(user.entry().path())
+                && chosen.contains(user);
     }
 
     private static boolean isVisible(String packageName, Source user) {

@@ -151,16 +151,7 @@ final class IntakeAudit {
         if (!source.outline().types().contains(graded.stem())) {
             return lab.assigned().contains(type) && mayHold(source, type) && resembles(source, graded);
         }
-        String packageName = source.outline().packageName();
-        if (packageName.isEmpty()
-                || !source.file()
-                        .place()
-                        .contains(packageName.replace('.', '/') + "/"
-                                + source.file().name())) {
-            return true;
-        }
-        // In the folder of its own package, it may well be another class.
-        return source.isOfLab() && resembles(source, graded);
+        return !source.isInItsPackageFolder() || (source.isOfLab() && resembles(source, graded));
     }
 
     private static boolean resembles(Source source, Source graded) {

@@ -52,6 +52,11 @@ record Project(
                     && outline.publicType().stream().allMatch(SubmissionPaths.canonical(stem())::equals);
         }
 
+        boolean isInItsPackageFolder() {
+            return !outline.packageName().isEmpty()
+                    && ("/" + file.place()).endsWith("/" + outline.packageName().replace('.', '/') + "/" + file.name());
+        }
+
         /** Whether it equals another source, apart from comments and spacing. */
         boolean hasCode(String other) {
             return content.isPresent()

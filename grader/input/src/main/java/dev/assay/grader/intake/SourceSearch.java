@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -182,13 +184,15 @@ final class SourceSearch implements AutoCloseable {
             String root = root(file.entry());
             boolean isTest = root.isEmpty() && ("/" + path).contains("/" + TEST_ROOT);
             hasClassFiles |= path.endsWith(".class");
-            if (!mayBeWork(file, isTest, root.isEmpty() && projectFolders.stream().anyMatch(path::startsWith))) {
+            boolean isAuxiliary = root.isEmpty() && projectFolders.stream().anyMatch(path::startsWith);
+if (!mayBeWork(file, isTest, isAuxiliary)) {
                 continue;
             }
             FileReading.Content content = reading.of(file);
             Project.Source source = source(file, root, content);
-            if (content == FileReading.Opaque.DOCUMENTATION) { continue; }
-seen.put(file, source);
+            if (content == FileReading.Opaque.MARKUP) { continue; }
+// A student's project has the sources of the contract and the testbed, each in the folder of its package.
+if (!isAuxiliary || source.isOfLab() || !source.isInItsPackageFolder()) { seen.put(file, source); }
 if (file.isByproduct()) { continue; }
             if (content == FileReading.Opaque.ARCHIVE) {
                 packed.add(file);
@@ -217,9 +221,11 @@ List<Project> projects = new ArrayList<>();
             Need need = hasLab ? Need.OPTIONAL : Need.REQUIRED;
             if (!isFinished && !isLibrary && Archives.isNamedLikeOne(file.name())) {
                 projects.addAll(inArchive(file, depth + 1, need));
-            } else if (!isLibrary || file.name().equals(file.entry().path())) {
-                spareArchives.add(() -> inArchive(file, depth + 1, need));
-            }
+            } else if (!isLibrary) {
+spareArchives.add(() -> inArchive(file, depth + 1, need));
+} else if (file.name().equals(file.entry().path())) {
+spareArchives.add(() -> inLibrary(file, depth + 1));
+}
         }
         if (projects.isEmpty() && found.isEmpty()) {
             SourceChoice.refuseHidden(entries);
@@ -300,7 +306,16 @@ if (isTest) {
 
     // ----------------------------------------------------------------------------------------------------- archives
 
-    /** Why a file is opened as an archive. */
+    /** A jar beside the sources matters only if it has a class of the lab. Libraries often include their own sources. */
+private List<Project> inLibrary(SubmittedFile jar, int depth) throws IOException, Rejected {
+inArchive(jar, depth, Need.OPTIONAL);
+Predicate<Project.Source> isForeign = source -> source.file().archive().startsWith(jar.place() + "/") && Collections.disjoint(lab.all(), source.outline().qualifiedTypes());
+seen.values().removeIf(isForeign);
+candidates.removeIf(isForeign);
+return List.of();
+}
+
+/** Why a file is opened as an archive. */
     private enum Need {
         /** The lab's sources are not beside it. */
         REQUIRED,

@@ -162,6 +162,21 @@ class LabSourcesTest {
     }
 
     @Test
+    void the_sources_of_the_contract_and_of_libraries_fill_no_gap() throws Exception {
+        write(ROOT + "raft/Node.java", "package raft; import kit.Entry; class Node { Entry entry; Log log; }");
+        write("contract/kit/Entry.java", "package kit; public class Entry {}");
+        Files.write(
+                work.resolve("course.jar"),
+                ArchiveBuilder.Kind.ZIP
+                        .builder()
+                        .with("raft/Log.java", "package raft; class Log {}")
+                        .bytes());
+        Intake.Received received = new Intake().forPackage("raft").receive(work.toString());
+        assertEquals(1, received.sources().orElseThrow().files().size());
+        assertEquals(List.of(), received.report().notes());
+    }
+
+    @Test
     void a_fragment_does_not_replace_an_unfinished_project() throws Exception {
         write(ROOT + "raft/Node.java", SKELETON);
         write("scratch/" + ROOT + "raft/Idea.java", "package raft; class Idea {}");

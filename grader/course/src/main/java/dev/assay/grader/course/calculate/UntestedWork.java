@@ -80,7 +80,9 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons) {
                 .orElseGet(() -> attempt.receipt().orElseThrow().doubts()));
         if (attempt.repair().isEmpty()
                 && all.stream().anyMatch(other -> cameTogether(attempt, other) && mayHaveMore(other, attempt))) {
-            reasons.add("a different version was uploaded together with it, and does not count");
+            reasons.add(
+                    "of several archives that were uploaded together only one counts, and another may have more of the work; see "
+                            + attempt.source());
         }
         return reasons.stream()
                 .map(reason -> (attempt.repair().isPresent() ? "after the repair, " : "")

@@ -51,7 +51,7 @@ public final class RepairFolder {
     }
 
     /** Records each repair that is new or has changed, and returns whether every copy could be read. */
-    public boolean read() throws IOException {
+    public boolean read(boolean isDryRun) throws IOException {
         Ledger ledger = book.ledger();
         List<Entry> history = book.history().entries();
         List<String> errors = new ArrayList<>();
@@ -73,7 +73,7 @@ public final class RepairFolder {
                 if (ledger.submissions(labId).values().stream()
                         .flatMap(List::stream)
                         .anyMatch(attempt -> isOf(copy, attempt, ledger))) {
-                    record(copy, history);
+                    record(copy, history, isDryRun);
                 } else if (copy.isEdited()) {
                     say.accept(name(folder) + " has no effect, because its attempt was replaced, withdrawn or erased");
                 }
@@ -115,7 +115,8 @@ public final class RepairFolder {
     }
 
     /** The history includes undone repairs, so that a copy does not bring one back until it is edited again. */
-    private void record(RepairCopy copy, List<Entry> history) throws IOException, UnusableDataException {
+    private void record(RepairCopy copy, List<Entry> history, boolean isDryRun)
+            throws IOException, UnusableDataException {
         Decision.Repair now = copy.read(labId, course.labs().get(labId).maxPoints(), book.store(), intake);
         Decision.Repair last = Decision.Repair.none(labId, now.account(), now.work());
         for (Entry entry : history) {
@@ -130,11 +131,11 @@ public final class RepairFolder {
                 || now.deduction() != last.deduction()
                 || !now.reason().equals(last.reason())) {
             long number = book.history().add(now, now.reason());
-            say.accept("%s: %s (`assay class undo %d` reverts this)"
+            say.accept("%s: %s%s"
                     .formatted(
                             name(copy.folder()),
                             now.isNone() ? "the code is the student's own again" : "the repaired code counts",
-                            number));
+                            isDryRun ? "" : " (`assay class undo %d` reverts this)".formatted(number)));
         } else if (now.isNone() && copy.isEdited()) {
             say.accept(name(copy.folder())
                     + " has no effect, and neither has its deduction, because its graded sources are unchanged;"

@@ -136,7 +136,7 @@ public record ClassUpdate(
                 String labId = assignment.name();
                 Intake intake = grader.intake(assignment.lab());
                 repairs.put(labId, new RepairFolder(request.course(), labId, grades, intake, say));
-                isValid &= repairs.get(labId).read();
+                isValid &= repairs.get(labId).read(request.isDryRun());
                 isComplete &= grade(
                         labId,
                         new ClassGrading(assignment, grader, grades.store()),

@@ -8,11 +8,13 @@ import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.workflow.ClassUpdate.Outcome;
 import dev.assay.grader.io.Folders;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -133,6 +135,20 @@ class RepairTest {
     }
 
     @Test
+    void aRosterDropsNoArchiveSilently() throws Exception {
+        course.write(
+                "two/a.zip",
+                UploadAccidentsTest.zip(Map.of("Stats.java", CalcCourse.STATS.getBytes(StandardCharsets.UTF_8))));
+        course.write(
+                "two/b.zip",
+                UploadAccidentsTest.zip(
+                        Map.of("Stats.java", CalcCourse.STATS.replace("1", "2").getBytes(StandardCharsets.UTF_8))));
+        useRoster("ben,two,2020-10-09 10:00");
+        assertUpdate(Outcome.BLOCKED, "-");
+        assertTrue(course.output.toString().contains("a.zip/Stats.java was left out"), course.output::toString);
+    }
+
+    @Test
     void oneAcceptanceReleasesEveryGrade() throws Exception {
         course.submit("in/cy", "");
         assertUpdate(Outcome.BLOCKED, "100 - -");
@@ -156,6 +172,7 @@ class RepairTest {
         course.submit("in/ben", CalcCourse.STATS.replace("1", "2"));
         course.write("in/ben/starter/Stats.java", CalcCourse.STUB);
         course.write("in/ben/Stats.class", "\0");
+        course.write("in/cy/Stats.iml", "<module/>");
         course.write("in/ben/notes.md", "I tried this:\n" + CalcCourse.STATS);
         course.write("in/cy/Calc.java", CalcCourse.CALC);
         course.write("in/cy/Util.java", CalcCourse.UTIL);

@@ -32,7 +32,7 @@ final class FileNames {
     static boolean isIgnored(Path entry) {
         String name = UnpackedNames.of(entry);
         // Google Forms puts the student's own file name first, as in "#1 - Anna Berg.zip".
-        boolean isUpload = name.startsWith("#") && isArchive(entry);
+        boolean isUpload = (name.startsWith("#") && isArchive(entry)) || name.endsWith(".java~");
         return Files.isDirectory(entry) ? IgnoredNames.isFolder(name) : IgnoredNames.isFile(name) && !isUpload;
     }
 

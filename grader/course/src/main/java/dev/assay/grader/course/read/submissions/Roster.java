@@ -299,14 +299,12 @@ public final class Roster {
         }
         List<DownloadFile> loose = looseFiles(resolved);
         if (!loose.isEmpty()) {
-            return grouping.of(loose).getLast().path();
+            return grouping.ofRow(loose, resolved);
         }
         if (!assembled.containsKey(resolved)) {
             List<DownloadFile> together = Files.isRegularFile(resolved) ? uploadedWith(resolved)
                     : Files.isDirectory(resolved) ? List.of(DownloadFile.of(Student.of(path), resolved)) : List.of();
-            List<String> attempts = together.isEmpty() ? List.of(resolved.toString())
-                    : grouping.of(together).stream().map(UploadGrouping.Group::path).toList();
-            assembled.put(resolved, attempts.contains(resolved.toString()) ? resolved.toString() : attempts.getLast());
+            assembled.put(resolved, together.isEmpty() ? resolved.toString() : grouping.ofRow(together, resolved));
         }
         return assembled.get(resolved);
     }

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -55,6 +56,30 @@ record UploadGrouping(TemporaryFolder folder, Intake intake) {
         }
         groups.add(new Group(path(files), (projects.isEmpty() ? source(files) : projects.getLast()).path()));
         return groups;
+    }
+
+    /**
+     * The one attempt that a roster's row stands for: the version that it names, or else the latest. The intake then sees the
+     * earlier ones as copies.
+     */
+    String ofRow(List<DownloadFile> together, Path named) throws IOException {
+        List<Group> groups = of(together);
+        if (groups.size() == 1) {
+            return groups.getFirst().path();
+        }
+        if (groups.stream().map(Group::main).anyMatch(named::equals)) {
+            return named.toString();
+        }
+        Path meant = groups.getLast().main();
+        return path(groups.stream()
+                .map(Group::main)
+                .map(version -> new DownloadFile(
+                        together.getFirst().student(),
+                        version,
+                        version.equals(meant) ? "upload.zip" : "copy of " + UnpackedNames.of(version),
+                        Optional.empty(),
+                        0))
+                .toList());
     }
 
     /** The latest file with code. Canvas returns feedback under its name, and a text that is named like a PDF cannot be opened. */
