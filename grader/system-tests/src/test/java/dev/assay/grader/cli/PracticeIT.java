@@ -190,6 +190,8 @@ class PracticeIT {
                 .writeFolder(folder.resolve("bob"));
 
         assertNoNotice(new Program(ada).run("check", "../bob"));
+        Files.move(folder.resolve("bob"), ada.resolve("bob"));
+        assertNoNotice(new Program(ada).run("check", "bob"));
     }
 
     private static void assertNotice(Program.Result result) {

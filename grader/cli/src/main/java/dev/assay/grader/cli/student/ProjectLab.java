@@ -70,15 +70,15 @@ final class ProjectLab {
     private static Optional<Path> labs(Installation program, String path) throws IOException {
         Optional<Path> project = StudentProject.around(path);
         Optional<Path> current = StudentProject.around(".");
-        if (project.isEmpty() && current.isPresent() && isInside(path, current.get())) {
+        if (project.isEmpty() && current.isPresent() && isSame(path, current.get())) {
             project = current;
         }
         return project.map(folder -> folder.resolve(Edition.HOME).resolve("labs"))
                 .filter(labs -> program.root().isPresent() && !labs.equals(program.labs()));
     }
 
-    /** Whether a folder, an archive or the DIR of {@code git:DIR@REF} is in the project. */
-    private static boolean isInside(String path, Path project) throws IOException {
+    /** Whether the path is the project or a revision of it. Any other folder or archive in it may be another student's. */
+    private static boolean isSame(String path, Path project) throws IOException {
         File place = new File(path);
         if (path.startsWith(GIT)) {
             // Both DIR and REF may contain an @.
@@ -89,6 +89,6 @@ final class ProjectLab {
                 }
             }
         }
-        return place.exists() && place.toPath().toRealPath().startsWith(project.toRealPath());
+        return place.exists() && place.toPath().toRealPath().equals(project.toRealPath());
     }
 }
