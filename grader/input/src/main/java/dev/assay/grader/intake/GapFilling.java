@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
  * declares, is taken from any other file that declares it. Only the file's path changes, never its text.
  */
 final class GapFilling {
-    private final SortedMap<String, Source> taken = new TreeMap<>();
+    private final Map<String, Source> taken = new TreeMap<>();
     private final Set<String> declared = new HashSet<>();
-    private final SortedMap<String, List<Source>> offers = new TreeMap<>();
+    private final Map<String, List<Source>> offers = new TreeMap<>();
     private final Deque<Source> unread = new ArrayDeque<>();
     private final List<Source> chosen;
     private final LabClasses lab;

@@ -6,9 +6,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -21,7 +20,8 @@ import java.util.stream.Collectors;
  * @param assigned those that students have to write or change
  * @param skeleton the starter code by class; empty if the lab was installed without it
  */
-public record LabClasses(SortedSet<String> all, SortedSet<String> assigned, SortedMap<String, SourceFile> skeleton) {
+public record LabClasses(
+        NavigableSet<String> all, NavigableSet<String> assigned, NavigableMap<String, SourceFile> skeleton) {
     static final LabClasses UNKNOWN = new LabClasses(new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
 
     static String simpleName(String type) {
@@ -51,7 +51,7 @@ public record LabClasses(SortedSet<String> all, SortedSet<String> assigned, Sort
      * @param used the classes that the tests need
      */
     public List<SourceFile> lackedBy(List<SourceFile> files, Collection<String> used) {
-        SortedMap<String, SourceFile> absent = new TreeMap<>(skeleton);
+        NavigableMap<String, SourceFile> absent = new TreeMap<>(skeleton);
         boolean isOfLab = false;
         for (SourceFile file : files) {
             List<String> types = SourceOutline.of(file.path(), file.text()).qualifiedTypes();

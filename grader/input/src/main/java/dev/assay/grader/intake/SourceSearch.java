@@ -66,8 +66,14 @@ final class SourceSearch implements AutoCloseable {
      * @param takesTests whether the student's tests are part of the submission
      * @param tested the classes that belong to the program even if their source has tests
      */
-    SourceSearch(IntakeLimits limits, UnpackBudget budget, String studentPackage, Set<String> classes, boolean takesTests,
-            Set<String> tested, LabClasses lab) {
+    SourceSearch(
+            IntakeLimits limits,
+            UnpackBudget budget,
+            String studentPackage,
+            Set<String> classes,
+            boolean takesTests,
+            Set<String> tested,
+            LabClasses lab) {
         this.lab = lab;
         this.reading = new FileReading(limits);
         this.tested = tested;
@@ -89,8 +95,11 @@ final class SourceSearch implements AutoCloseable {
      * @param notes what was found and not taken, though somebody may have meant it
      */
     record Found(
-            String root, List<Project.Source> sources, SortedMap<String, Project.Source> tests,
-            List<String> ignored, List<Diagnostic> notes) {}
+            String root,
+            List<Project.Source> sources,
+            SortedMap<String, Project.Source> tests,
+            List<String> ignored,
+            List<Diagnostic> notes) {}
 
     /**
      * Searches.
@@ -110,23 +119,15 @@ final class SourceSearch implements AutoCloseable {
             projects.addAll(hasProject ? List.of() : spare);
         }
         List<Diagnostic> notes = new ArrayList<>();
-        Optional<Project> project =
-                projects.isEmpty() ? Optional.empty() : Optional.of(ProjectChoice.of(projects, studentPackage, lab, notes));
+        Optional<Project> project = projects.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ProjectChoice.of(projects, studentPackage, lab, notes));
         List<Project.Source> chosen =
                 project.isEmpty() ? List.of() : SourceChoice.of(project.get(), studentPackage, lab, limits, notes);
         List<Project.Source> sources = new GapFilling(chosen, lab, notes).from(candidates, limits);
         hasLabSources |= sources.size() > chosen.size();
         String root = project.map(Project::root).orElse("");
-        SortedMap<String, Project.Source> own = new TreeMap<>();
-        project.ifPresent(one -> own.putAll(tests.get(one.tree()).of(root)));
-        // Tests may have been uploaded apart from the program.
-        tests.forEach((other, found) -> {
-            boolean isPart = sources.stream().anyMatch(source -> source.file().tree() == other)
-                    || (other == tree && projects.stream().noneMatch(one -> one.tree() == other));
-            if (project.filter(one -> one.tree() == other).isEmpty() && (own.isEmpty() || isPart)) {
-                found.of("").forEach(own::putIfAbsent);
-            }
-        });
+        SortedMap<String, Project.Source> own = tests(tree, projects, project, sources);
         if (sources.isEmpty() && own.isEmpty()) {
             Rejected.ifAny(unreadable);
             throw Rejected.ungradable(noSources());
@@ -140,6 +141,21 @@ final class SourceSearch implements AutoCloseable {
                 .map(FileTree.Entry::path)
                 .toList();
         return new Found(root, sources, own, ignored, notes.subList(0, Math.min(notes.size(), MAX_NOTES)));
+    }
+
+    private SortedMap<String, Project.Source> tests(
+            FileTree tree, List<Project> projects, Optional<Project> project, List<Project.Source> sources) {
+        SortedMap<String, Project.Source> own = new TreeMap<>();
+        project.ifPresent(one -> own.putAll(tests.get(one.tree()).of(one.root())));
+        // Tests may have been uploaded apart from the program.
+        tests.forEach((other, found) -> {
+            boolean isPart = sources.stream().anyMatch(source -> source.file().tree() == other)
+                    || (other == tree && projects.stream().noneMatch(one -> one.tree() == other));
+            if (project.filter(one -> one.tree() == other).isEmpty() && (own.isEmpty() || isPart)) {
+                found.of("").forEach(own::putIfAbsent);
+            }
+        });
+        return own;
     }
 
     /** Every file that the search has examined, except for archives with sources. */
@@ -168,15 +184,21 @@ final class SourceSearch implements AutoCloseable {
         List<String> ofPacks = packFolders(entries);
         TestSources found = tests.computeIfAbsent(tree, _ -> new TestSources());
         List<SubmittedFile> files = entries.stream()
-                .filter(entry -> entry.kind() == FileTree.Kind.FILE && ofPacks.stream().noneMatch(entry.path()::startsWith))
+                .filter(entry ->
+                        entry.kind() == FileTree.Kind.FILE && ofPacks.stream().noneMatch(entry.path()::startsWith))
                 // Only so many files are read, so those that are most likely the lab's come first.
                 .sorted(Comparator.comparing((FileTree.Entry file) -> !SubmissionPaths.isSource(file.path()))
                         .thenComparing(file -> !("/" + file.path()).contains("/" + packageFolder))
                         .thenComparing(file -> root(file).isEmpty()))
                 .map(entry -> new SubmittedFile(tree, archive, entry))
                 .toList();
-        List<String> projectFolders = files.stream().map(file -> root(file.entry())).filter(root -> !root.isEmpty())
-                .map(root -> root.substring(0, root.length() - SOURCE_ROOT.length())).distinct().limit(MAX_PACKS).toList();
+        List<String> projectFolders = files.stream()
+                .map(file -> root(file.entry()))
+                .filter(root -> !root.isEmpty())
+                .map(root -> root.substring(0, root.length() - SOURCE_ROOT.length()))
+                .distinct()
+                .limit(MAX_PACKS)
+                .toList();
         Map<String, List<Project.Source>> byRoot = new TreeMap<>();
         List<SubmittedFile> packed = new ArrayList<>();
         for (SubmittedFile file : files) {
@@ -185,15 +207,21 @@ final class SourceSearch implements AutoCloseable {
             boolean isTest = root.isEmpty() && ("/" + path).contains("/" + TEST_ROOT);
             hasClassFiles |= path.endsWith(".class");
             boolean isAuxiliary = root.isEmpty() && projectFolders.stream().anyMatch(path::startsWith);
-if (!mayBeWork(file, isTest, isAuxiliary)) {
+            if (!mayBeWork(file, isTest, isAuxiliary)) {
                 continue;
             }
             FileReading.Content content = reading.of(file);
             Project.Source source = source(file, root, content);
-            if (content == FileReading.Opaque.MARKUP) { continue; }
-// A student's project has the sources of the contract and the testbed, each in the folder of its package.
-if (!isAuxiliary || source.isOfLab() || !source.isInItsPackageFolder()) { seen.put(file, source); }
-if (file.isByproduct()) { continue; }
+            if (content == FileReading.Opaque.MARKUP) {
+                continue;
+            }
+            // A student's project has the sources of the contract and the testbed, each in the folder of its package.
+            if (!isAuxiliary || source.isOfLab() || !source.isInItsPackageFolder()) {
+                seen.put(file, source);
+            }
+            if (file.isByproduct()) {
+                continue;
+            }
             if (content == FileReading.Opaque.ARCHIVE) {
                 packed.add(file);
             } else if (content == FileReading.Opaque.UNREAD && !SubmissionPaths.isSource(path)) {
@@ -205,12 +233,10 @@ if (file.isByproduct()) { continue; }
                 }
             }
         }
-        for (String path : tree.sourcesInBuildFolders()) {
-SubmittedFile file = new SubmittedFile(tree, archive, new FileTree.Entry(path, FileTree.Kind.SKIPPED));
-if (lab.all().stream().anyMatch(file::isNamedAfter)) { seen.put(file, source(file, "", FileReading.Opaque.UNREAD)); }
-}
-List<Project> projects = new ArrayList<>();
-        byRoot.forEach((root, sources) -> projects.add(new Project(tree, archive, depth, root, sorted(sources), entries)));
+        noteBuildFolders(tree, archive);
+        List<Project> projects = new ArrayList<>();
+        byRoot.forEach(
+                (root, sources) -> projects.add(new Project(tree, archive, depth, root, sorted(sources), entries)));
         boolean hasLab = projects.stream().anyMatch(Project::isOfLab);
         hasSources |= !projects.isEmpty() || !found.isEmpty();
         hasLabSources |= hasLab || (projects.isEmpty() && !found.isEmpty());
@@ -222,10 +248,10 @@ List<Project> projects = new ArrayList<>();
             if (!isFinished && !isLibrary && Archives.isNamedLikeOne(file.name())) {
                 projects.addAll(inArchive(file, depth + 1, need));
             } else if (!isLibrary) {
-spareArchives.add(() -> inArchive(file, depth + 1, need));
-} else if (file.name().equals(file.entry().path())) {
-spareArchives.add(() -> inLibrary(file, depth + 1));
-}
+                spareArchives.add(() -> inArchive(file, depth + 1, need));
+            } else if (file.name().equals(file.entry().path())) {
+                spareArchives.add(() -> inLibrary(file, depth + 1));
+            }
         }
         if (projects.isEmpty() && found.isEmpty()) {
             SourceChoice.refuseHidden(entries);
@@ -242,11 +268,15 @@ spareArchives.add(() -> inLibrary(file, depth + 1));
         String name = file.name();
         boolean isSource = SubmissionPaths.isSource(name);
         boolean isNamedAfterClass = lab.all().stream().anyMatch(file::isNamedAfter);
-if (file.isByproduct()) { return isNamedAfterClass && !name.startsWith("._") && !name.endsWith(".swp"); }
-if (isTest) {
+        if (file.isByproduct()) {
+            return isNamedAfterClass && !name.startsWith("._") && !name.endsWith(".swp");
+        }
+        if (isTest) {
             return isSource && (takesTests || isNamedAfterClass);
         }
-        return isNamedAfterClass || Archives.isNamedLikeOne(name) || name.toLowerCase(Locale.ROOT).contains(".java")
+        return isNamedAfterClass
+                || Archives.isNamedLikeOne(name)
+                || name.toLowerCase(Locale.ROOT).contains(".java")
                 || !(isAuxiliary || name.endsWith(".class"));
     }
 
@@ -274,6 +304,15 @@ if (isTest) {
     private static String root(FileTree.Entry file) {
         int at = ("/" + file.path()).indexOf("/" + SOURCE_ROOT);
         return at < 0 ? "" : file.path().substring(0, at + SOURCE_ROOT.length());
+    }
+
+    private void noteBuildFolders(FileTree tree, String archive) {
+        for (String path : tree.sourcesInBuildFolders()) {
+            SubmittedFile file = new SubmittedFile(tree, archive, new FileTree.Entry(path, FileTree.Kind.SKIPPED));
+            if (lab.all().stream().anyMatch(file::isNamedAfter)) {
+                seen.put(file, source(file, "", FileReading.Opaque.UNREAD));
+            }
+        }
     }
 
     private Project.Source source(SubmittedFile file, String root, FileReading.Content content) {
@@ -307,15 +346,16 @@ if (isTest) {
     // ----------------------------------------------------------------------------------------------------- archives
 
     /** A jar beside the sources matters only if it has a class of the lab. Libraries often include their own sources. */
-private List<Project> inLibrary(SubmittedFile jar, int depth) throws IOException, Rejected {
-inArchive(jar, depth, Need.OPTIONAL);
-Predicate<Project.Source> isForeign = source -> source.file().archive().startsWith(jar.place() + "/") && Collections.disjoint(lab.all(), source.outline().qualifiedTypes());
-seen.values().removeIf(isForeign);
-candidates.removeIf(isForeign);
-return List.of();
-}
+    private List<Project> inLibrary(SubmittedFile jar, int depth) throws IOException, Rejected {
+        inArchive(jar, depth, Need.OPTIONAL);
+        Predicate<Project.Source> isForeign = source -> source.file().archive().startsWith(jar.place() + "/")
+                && Collections.disjoint(lab.all(), source.outline().qualifiedTypes());
+        seen.values().removeIf(isForeign);
+        candidates.removeIf(isForeign);
+        return List.of();
+    }
 
-/** Why a file is opened as an archive. */
+    /** Why a file is opened as an archive. */
     private enum Need {
         /** The lab's sources are not beside it. */
         REQUIRED,
@@ -332,8 +372,8 @@ return List.of();
                         "the submission has too many nested archives; submit the project folder itself");
             }
             boolean isCapped = need == Need.OPTIONAL && !(file.tree() instanceof FolderTree);
-            Optional<SeekableByteChannel> channel =
-                    file.tree().open(file.entry(), isCapped ? MAX_OPTIONAL_ARCHIVE_BYTES : limits.archiveBytes(), budget);
+            Optional<SeekableByteChannel> channel = file.tree()
+                    .open(file.entry(), isCapped ? MAX_OPTIONAL_ARCHIVE_BYTES : limits.archiveBytes(), budget);
             if (channel.isEmpty() && isCapped) {
                 return List.of();
             }
@@ -343,7 +383,12 @@ return List.of();
                 seen.remove(file);
             } else {
                 // An office document counts as one file, and not as its parts.
-                seen.values().removeIf(part -> part.file().archive().equals(file.place() + "/") && !part.outline().isWhole() && lab.all().stream().map(LabClasses::simpleName).noneMatch(type -> LabClasses.hasDeclaration(part.text(), type)));
+                seen.values()
+                        .removeIf(part -> part.file().archive().equals(file.place() + "/")
+                                && !part.outline().isWhole()
+                                && lab.all().stream()
+                                        .map(LabClasses::simpleName)
+                                        .noneMatch(type -> LabClasses.hasDeclaration(part.text(), type)));
             }
             return projects;
         } catch (Rejected rejected) {
@@ -375,15 +420,18 @@ return List.of();
         String nothing = "the submission contains no Java source files; ";
         for (Project.Source source : candidates) {
             if (source.outline().isWhole()) {
-                return nothing + "%s has Java code, but no class of this lab; check its package line and its file name"
-                        .formatted(source.file().shown());
+                return nothing
+                        + "%s has Java code, but no class of this lab; check its package line and its file name"
+                                .formatted(source.file().shown());
             }
         }
-        for (SubmittedFile file : seen.keySet()) { if (file.isByproduct()) {
-return nothing + "%s is ignored as an editor's or a build's file; move or rename it".formatted(file.shown()); } }
-String project = "submit the project folder, which contains src/main/java";
-        return hasClassFiles
-                ? nothing + "class files cannot be graded: " + project
-                : nothing + project;
+        for (SubmittedFile file : seen.keySet()) {
+            if (file.isByproduct()) {
+                return nothing
+                        + "%s is ignored as an editor's or a build's file; move or rename it".formatted(file.shown());
+            }
+        }
+        String project = "submit the project folder, which contains src/main/java";
+        return hasClassFiles ? nothing + "class files cannot be graded: " + project : nothing + project;
     }
 }

@@ -17,9 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -36,13 +35,13 @@ public final class LabIntake {
      */
     public static Intake of(Lab lab, Installation installation) {
         LabManifest manifest = lab.manifest();
-        SortedMap<String, SourceFile> skeleton = skeleton(lab, installation);
+        NavigableMap<String, SourceFile> skeleton = skeleton(lab, installation);
         Guidance guidance = manifest.guidance();
         Set<String> ofSteps = guidance.methodsOfFirstSteps(guidance.steps().size()).stream()
                 .map(method -> method.replaceFirst("\\..*", ""))
                 .collect(Collectors.toSet());
         Set<String> tested = new HashSet<>();
-        SortedSet<String> all = new TreeSet<>();
+        NavigableSet<String> all = new TreeSet<>();
         if (manifest.has(Capability.CONTRACT)) {
             all.addAll(skeleton.keySet());
             all.add(manifest.entry());
@@ -53,7 +52,7 @@ public final class LabIntake {
         }
         // A class that neither the tests nor the skeleton have is a private helper of the reference solution.
         all.removeIf(type -> !tested.isEmpty() && !tested.contains(type) && !skeleton.containsKey(type));
-        SortedSet<String> assigned = new TreeSet<>(all);
+        NavigableSet<String> assigned = new TreeSet<>(all);
         if (manifest.has(Capability.CONTRACT) || !guidance.omitted().isEmpty()) {
             assigned.removeIf(type -> ofSteps.stream()
                     .noneMatch(name -> ("." + type).endsWith("." + name)
@@ -66,8 +65,8 @@ public final class LabIntake {
                 .expecting(new LabClasses(all, assigned.isEmpty() ? all : assigned, skeleton));
     }
 
-    private static SortedMap<String, SourceFile> skeleton(Lab lab, Installation installation) {
-        SortedMap<String, SourceFile> files = new TreeMap<>();
+    private static NavigableMap<String, SourceFile> skeleton(Lab lab, Installation installation) {
+        NavigableMap<String, SourceFile> files = new TreeMap<>();
         installation.skeleton(lab).ifPresent(root -> {
             try (Stream<Path> paths = Files.walk(root)) {
                 for (Path file : paths.filter(Files::isRegularFile).toList()) {

@@ -5,7 +5,6 @@ import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.io.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** The uploaded files that were not graded, but may have a student's work. Staff get them with a copy to repair. */
@@ -17,7 +16,7 @@ public final class LeftOutFiles {
     }
 
     /** Stores files by name, and returns a digest of their contents; empty if there are none. */
-    public String keep(String account, SortedMap<String, byte[]> files) {
+    public String keep(String account, Map<String, byte[]> files) {
         if (files.isEmpty()) {
             return "";
         }
