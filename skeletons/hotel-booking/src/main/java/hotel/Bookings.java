@@ -46,7 +46,7 @@ final class Bookings implements BookingService {
         if (!isValid(request)) {
             return new HoldReply.Rejected(HoldReply.Code.INVALID);
         }
-        // TODO In transactions.run, read the nights and then any reservation with this id. If there is one,
+        // TODO In transactions.run, read the nights and any reservation with this id (in which order?). If it exists,
         // reply from it, or with ID_REUSED if its request differs. Otherwise check that every night is on sale
         // and has room, reserve the rooms, and insert the reservation and a Due row for its expiry.
         throw new UnsupportedOperationException("Bookings.hold");

@@ -53,7 +53,8 @@ final class PaymentSaga {
     void drive(String id) {
         // TODO Step 5: authorize the card, confirm the reservation, and capture the money. Record each
         // response in a transaction, but only if the payment is still at the step that you read. Step 6: make
-        // every call safe to repeat. Step 7: void or refund the payment.
+        // every call safe to repeat. Step 7: void or refund the payment. A late cancellation leaves the payment's
+        // step unchanged, so check the reservation's status too before you change it or release its rooms.
         throw new UnsupportedOperationException("PaymentSaga.drive");
     }
 }

@@ -56,7 +56,7 @@ final class Bookings implements BookingService {
             return new HoldReply.Rejected(HoldReply.Code.INVALID);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO In transactions.run, read the nights and then any reservation with this id. If there is one,
+        // STUB: // TODO In transactions.run, read the nights and any reservation with this id (in which order?). If it exists,
         // STUB: // reply from it, or with ID_REUSED if its request differs. Otherwise check that every night is on sale
         // STUB: // and has room, reserve the rooms, and insert the reservation and a Due row for its expiry.
         // STUB: throw new UnsupportedOperationException("Bookings.hold");

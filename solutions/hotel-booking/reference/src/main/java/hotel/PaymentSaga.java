@@ -89,7 +89,8 @@ final class PaymentSaga {
         // BEGIN SOLUTION
         // STUB: // TODO Step 5: authorize the card, confirm the reservation, and capture the money. Record each
         // STUB: // response in a transaction, but only if the payment is still at the step that you read. Step 6: make
-        // STUB: // every call safe to repeat. Step 7: void or refund the payment.
+        // STUB: // every call safe to repeat. Step 7: void or refund the payment. A late cancellation leaves the payment's
+        // STUB: // step unchanged, so check the reservation's status too before you change it or release its rooms.
         // STUB: throw new UnsupportedOperationException("PaymentSaga.drive");
         try {
             Payment payment = Payment.of(ports.store(), id);

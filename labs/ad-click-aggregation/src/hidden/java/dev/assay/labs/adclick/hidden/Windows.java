@@ -87,11 +87,13 @@ final class Windows {
             ClickAggregator aggregator = solution.aggregator(SMALL, 0);
             for (int i = 0; i < log.size(); i++) {
                 aggregator = solution.restored(SMALL, 0, PlainData.copy(aggregator.snapshot()));
-                Compared.effect(
-                        "record " + i + " with a restart before each",
+                List<LogEntry<LogEvent>> soFar = log.subList(0, i + 1);
+                Compared.effectAfterRestart(
+                        "record " + i,
                         aggregator.accept(log.get(i)),
                         oracle.verdict(i),
-                        oracle.results(i));
+                        oracle.results(i),
+                        () -> Compared.lastEffect(solution.aggregator(SMALL, 0), soFar));
             }
         }
     }

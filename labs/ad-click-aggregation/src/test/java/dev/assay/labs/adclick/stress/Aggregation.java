@@ -12,6 +12,7 @@ import dev.assay.labs.adclick.AdConfig;
 import dev.assay.labs.adclick.Click;
 import dev.assay.labs.adclick.ClickAggregator;
 import dev.assay.labs.adclick.Correction;
+import dev.assay.labs.adclick.Effect;
 import dev.assay.labs.adclick.Filter;
 import dev.assay.labs.adclick.Heartbeat;
 import dev.assay.labs.adclick.LogEvent;
@@ -74,6 +75,8 @@ final class Aggregation {
             Oracle oracle = new Oracle(config, log);
             String settings = " with " + config;
             boolean restarts = random.chance(500);
+            // Shrinking leaves out the snapshots if the failure does not need them. The draws stay the same.
+            boolean takesSnapshots = !schedule.isRevised("optional snapshots") || schedule.includes("snapshots");
             ClickAggregator aggregator = solution.aggregator(config, partition);
             Require.matches(
                     "watermark",
@@ -82,15 +85,17 @@ final class Aggregation {
                     Long.MIN_VALUE,
                     aggregator.watermarkMs());
             for (int i = 0; i < log.size(); i++) {
-                String where = log.get(i) + settings;
-                if (restarts && random.chance(150)) {
+                boolean hasWatermark = i > 0 && oracle.watermark(i - 1) != Long.MIN_VALUE;
+                String where =
+                        log.get(i) + (hasWatermark ? " at the watermark " + oracle.watermark(i - 1) : "") + settings;
+                if (restarts && random.chance(150) && takesSnapshots) {
                     Record snapshot = aggregator.snapshot();
                     // Neither the old aggregator nor a restored one may change the snapshot.
                     aggregator.accept(log.get(i));
                     solution.restored(config, partition, snapshot).accept(log.get(i));
                     Situation.DUPLICATE_AFTER_RESTORE.reachedIf(oracle.verdict(i) == Verdict.DUPLICATE);
                     aggregator = solution.restored(config, partition, PlainData.copy(snapshot));
-                    where += " (right after a restart from a snapshot)";
+                    where += " right after a restart from a snapshot";
                 }
                 if (i > 0 && oracle.verdict(i - 1) != Verdict.REJECTED && random.chance(200)) {
                     requireRecordsChecked(aggregator, log.get(i - 1));
@@ -105,7 +110,7 @@ final class Aggregation {
                         aggregator.watermarkMs());
                 Situation.COUNTED_AGAIN.reachedIf(oracle.verdict(i) == Verdict.COUNTED
                         && !counted.add(((Click) log.get(i).value()).impressionId()));
-                if (i % 50 == 0) {
+                if (takesSnapshots && i % 50 == 0) {
                     long size = StateSize.of(aggregator.snapshot());
                     long bound = oracle.stateBound(i);
                     Require.that(
@@ -284,16 +289,24 @@ final class Aggregation {
             List<LogEntry<LogEvent>> log = largeLog(random, true);
             Oracle oracle = new Oracle(PATIENT, log);
             int restartAt = 11_200 + random.nextInt(200);
-            ClickAggregator aggregator = solution.aggregator(PATIENT, 0);
+            ClickAggregator original = solution.aggregator(PATIENT, 0);
+            ClickAggregator aggregator = original;
             for (int i = 0; i < log.size(); i++) {
                 if (i == restartAt) {
                     aggregator = solution.restored(PATIENT, 0, aggregator.snapshot());
                 }
-                Compared.effect(
-                        "record " + i + (i < restartAt ? "" : " (after a restart from a snapshot)"),
-                        aggregator.accept(log.get(i)),
-                        oracle.verdict(i),
-                        oracle.results(i));
+                Effect effect = aggregator.accept(log.get(i));
+                if (i < restartAt) {
+                    Compared.effect("record " + i, effect, oracle.verdict(i), oracle.results(i));
+                } else {
+                    List<LogEntry<LogEvent>> sinceRestart = log.subList(restartAt, i + 1);
+                    Compared.effectAfterRestart(
+                            "record " + i,
+                            effect,
+                            oracle.verdict(i),
+                            oracle.results(i),
+                            () -> Compared.lastEffect(original, sinceRestart));
+                }
                 Situation.DISTANT_DUPLICATE.reachedIf(oracle.verdict(i) == Verdict.DUPLICATE);
             }
         });

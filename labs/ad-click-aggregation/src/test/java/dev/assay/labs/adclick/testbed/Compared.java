@@ -1,6 +1,9 @@
 package dev.assay.labs.adclick.testbed;
 
+import dev.assay.kit.port.LogEntry;
+import dev.assay.labs.adclick.ClickAggregator;
 import dev.assay.labs.adclick.Effect;
+import dev.assay.labs.adclick.LogEvent;
 import dev.assay.labs.adclick.Progress;
 import dev.assay.labs.adclick.Result;
 import dev.assay.labs.adclick.Row;
@@ -12,6 +15,7 @@ import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** What a solution tells beside what is right, in sentences. */
 public final class Compared {
@@ -45,6 +49,40 @@ public final class Compared {
                         "The results of " + where + " must end with the Progress, but a row follows it.");
             }
         }
+    }
+
+    /**
+     * Like {@link #effect}, for a restored aggregator. A failure names the restart only if that changed the effect.
+     *
+     * @param withoutRestart the record's effect without the restart; called only after a failure
+     */
+    public static void effectAfterRestart(
+            String where, Effect actual, Verdict verdict, List<Result> expected, Supplier<Effect> withoutRestart) {
+        try {
+            effect(where, actual, verdict, expected);
+        } catch (Violation wrong) {
+            throw wrong.saying(wrong.sentence() + restartNote(actual, withoutRestart));
+        }
+    }
+
+    private static String restartNote(Effect actual, Supplier<Effect> withoutRestart) {
+        Effect other;
+        try {
+            other = withoutRestart.get();
+        } catch (RuntimeException thrown) {
+            return " This followed a restart from a snapshot. Without it, accept() threw "
+                    + thrown.getClass().getSimpleName() + ".";
+        }
+        boolean isSame = actual == null || other == null
+                ? actual == null && other == null
+                : actual.verdict() == other.verdict() && difference("", actual.results(), other.results()) == null;
+        return isSame ? "" : " This followed a restart from a snapshot, without which accept() returns something else.";
+    }
+
+    /** Passes the records to an aggregator, and returns the effect of the last one. */
+    public static Effect lastEffect(ClickAggregator aggregator, List<LogEntry<LogEvent>> records) {
+        records.subList(0, records.size() - 1).forEach(aggregator::accept);
+        return aggregator.accept(records.getLast());
     }
 
     /**

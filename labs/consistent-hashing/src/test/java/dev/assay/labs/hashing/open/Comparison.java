@@ -49,14 +49,10 @@ final class Comparison {
     }
 
     static void boundedLoads(HashingSolution solution) {
-        Supplier<Growing> algorithm = () -> {
+        measure("bounded, V = 1", () -> {
             BoundedLoad loads = solution.boundedLoad(new CircleRing(HASHER, 1), 25);
             return inPlace(loads::addNode, loads::assign);
-        };
-        // A node that joins gets no existing keys, so the loads need a run that starts with all five nodes.
-        LOAD.measure("bounded, V = 1", points -> addLoads(points, owners(algorithm.get(), NODES)));
-        MOVED.measure(
-                "bounded, V = 1", points -> points.add(Join.of(algorithm.get()).movedPercent()));
+        });
     }
 
     static void jump(HashingSolution solution) {

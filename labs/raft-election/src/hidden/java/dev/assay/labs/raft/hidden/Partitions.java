@@ -100,9 +100,9 @@ final class Partitions {
             int[] victims = {leader, others[chosen[0]], others[chosen[1]]};
             cluster.world().crash(victims[1]);
             cluster.world().crash(victims[2]);
-            cluster.requireCalm(leader, 3_000, "with three of five servers", cluster.allBut(victims[1], victims[2]));
+            cluster.requireCalm(leader, 3_000, "of the three remaining servers", cluster.allBut(victims[1], victims[2]));
             cluster.boot();
-            cluster.requireCalm(leader, 1_000, "when two followers booted again", cluster.everybody());
+            cluster.requireCalm(leader, 1_000, "of a cluster with two restarted followers", cluster.everybody());
             for (int victim : victims) {
                 cluster.world().crash(victim);
             }

@@ -228,7 +228,7 @@ public final class RaftCluster {
     /**
      * Requires that nothing changes for so long in a group: the same leader, the same term.
      *
-     * @param where a string constant that completes "S0 led term 3 ..."
+     * @param where a string constant that completes "the leader ...", such as "of a healthy cluster"
      * @param group servers that run and reach each other, the leader among them
      */
     public void requireCalm(int leader, long millis, String where, int... group) {

@@ -149,7 +149,7 @@ public final class SharedRules {
                 verdict.degraded() == hadNoAnswer,
                 hadNoAnswer
                         ? "The store did not answer, so check() must return a degraded verdict, but degraded was false."
-                        : "The store answered, but check() returned a degraded verdict.");
+                        : "check() returned a degraded verdict, although this request had no call to the store that timed out.");
         if (hadNoAnswer) {
             Require.matches(
                     "degraded",
