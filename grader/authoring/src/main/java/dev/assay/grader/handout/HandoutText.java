@@ -163,7 +163,7 @@ final class HandoutText {
         return end;
     }
 
-    /** Replaces the list below the comment, which ends at the next empty line. */
+    /** Replaces the list below the comment, which ends at the next empty line. Keeps the author's goal. */
     private int stepList(int at, Matcher comment) throws IOException, MalformedHandout {
         String stepId = comment.group(1);
         List<String> types = List.of(comment.group(2).split(" "));
@@ -178,9 +178,13 @@ final class HandoutText {
         try {
             stepLists = stepLists == null ? new StepLists(checkout, assayCheckout, labId) : stepLists;
             List<String> list = stepLists.of(stepId, types, hours);
-            if (hours.isPresent() || !lines.subList(at, end).equals(stepLists.inEarlierFormat(stepId, types))) {
-                compare(at, lines.subList(at, end), list);
+            int start = at < end && lines.get(at).startsWith(StepLists.GOAL) ? at + 1 : at;
+            List<String> present = lines.subList(start, end);
+            if (!present.equals(stepLists.withTestIds(stepId, types, hours))
+                    && (hours.isPresent() || !present.equals(stepLists.inEarlierFormat(stepId, types)))) {
+                compare(start, present, list);
             }
+            made.addAll(lines.subList(at, start));
             made.addAll(list);
         } catch (StepLists.Invalid invalid) {
             throw malformed(at, invalid.getMessage());

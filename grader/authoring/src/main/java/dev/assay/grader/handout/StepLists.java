@@ -29,6 +29,9 @@ public final class StepLists {
     /** The comment before a block or a section that is published only with all these steps. */
     public static final Pattern WITH_STEPS = Pattern.compile("<!-- with steps: ([\\w.-]+(?: [\\w.-]+)*) -->");
 
+    /** The start of a list's optional first line, which the author writes. */
+    static final String GOAL = "- **Goal:** ";
+
     private final LabManifest lab;
     private final List<SourceMethod> methods;
     private final StepTypes stepTypes;
@@ -57,7 +60,7 @@ public final class StepLists {
 
     /** The caption of a step's list in a published handout. */
     public static String title(String stepId) {
-        return "Files, Javadoc and tests of step " + stepId;
+        return "Step %s at a glance".formatted(stepId);
     }
 
     List<String> stepIds() {
@@ -66,6 +69,17 @@ public final class StepLists {
 
     /** @param types simple names of the types whose Javadoc specifies the step */
     List<String> of(String stepId, List<String> types, Optional<Hours> hours) throws Invalid {
+        return list(stepId, types, hours, _ -> "");
+    }
+
+    /** The list as releases 0.5.0 and 0.6.0 wrote it. A pack that still has it is not out of date. */
+    List<String> withTestIds(String stepId, List<String> types, Optional<Hours> hours) throws Invalid {
+        return list(stepId, types, hours, ids -> ids.isEmpty() ? "" : " (%s)".formatted(String.join(", ", ids)));
+    }
+
+    private List<String> list(
+            String stepId, List<String> types, Optional<Hours> hours, Function<List<String>, String> tests)
+            throws Invalid {
         Step step = step(stepId);
         List<String> lines = new ArrayList<>();
         Map<String, List<String>> folders = new LinkedHashMap<>();
@@ -84,7 +98,7 @@ public final class StepLists {
             lines.add("- **Related types:** " + String.join(", ", related));
         }
         hours.ifPresent(time -> lines.add("- **Estimated time:** " + time.words()));
-        lines.addAll(pointsAndTests(lab, step));
+        lines.addAll(pointsAndTests(lab, step, tests));
         return lines;
     }
 
@@ -127,7 +141,7 @@ public final class StepLists {
 
     /** The lines at the end of a step's list, which overrides can change. */
     public static List<String> pointsAndTests(LabManifest lab, Step step) {
-        return pointsAndTests(lab, step, ids -> ids.isEmpty() ? "" : " (%s)".formatted(String.join(", ", ids)));
+        return pointsAndTests(lab, step, _ -> "");
     }
 
     private static List<String> pointsAndTests(LabManifest lab, Step step, Function<List<String>, String> tests) {

@@ -9,6 +9,7 @@ import dev.assay.grader.lab.Step;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,20 @@ class StepListsTest {
                 page(text.toString().replace("--part A`\n  - P1: ", "--part A`\n  - P0: "))
                         .differences()
                         .size());
+    }
+
+    @Test
+    void aListKeepsItsGoalAndMayStillHaveTestIds() throws Exception {
+        StepLists lists = new StepLists(ROOT, ROOT, LAB);
+        StringBuilder text = new StringBuilder();
+        for (String id : STEPS) {
+            text.append("<!-- step: %s, Time -->\n- **Goal:** Store.\n%s\n\n"
+                    .formatted(id, String.join("\n", lists.withTestIds(id, List.of("Time"), Optional.empty()))));
+        }
+        HandoutText page = page(text.toString());
+        assertEquals(List.of(), page.differences());
+        assertTrue(text.toString().contains("--part A` (P1"));
+        assertEquals(text.toString().replaceAll("` \\(.*\\)", "`"), page.text());
     }
 
     @Test

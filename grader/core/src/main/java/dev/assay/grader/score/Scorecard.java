@@ -5,6 +5,7 @@ import dev.assay.exam.protocol.TestOutput;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Overrides;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -101,6 +102,21 @@ public record Scorecard(
         return new Scorecard(
                 new LabName(lab.id(), title, lab.version(), lab.digest(), lab.overrides(), lab.runtime()), grader, submission,
                 status, Points.scaled(score, points), points, newParts, newTests, diagnostics, refusals, unwritten, steps, missedLines);
+    }
+
+    /**
+     * The scorecard of a selection of tests, in which each step knows how many of its tests were left out.
+     *
+     * @param whole lists the tests that the command runs without a selection
+     */
+    public Scorecard asSelectionOf(LabManifest whole) {
+        List<LabManifest.Test> leftOut = whole.entries().stream()
+                .filter(entry -> tests.stream().noneMatch(test -> test.id().equals(entry.id())))
+                .toList();
+        List<StepProgress> counted = steps.stream()
+                .map(step -> step.withUnselected(leftOut.stream().filter(whole.guidance().step(step.id()).orElseThrow()::has).count()))
+                .toList();
+        return new Scorecard(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, unwritten, counted, missedLines);
     }
 
     private static int rescaled(int score, int max, int newMax) {
@@ -213,10 +229,11 @@ public record Scorecard(
      *
      * @param step the id of the violated rule's step, if that comes before the test's
      * @param stress the id of the stress test in whose workload a graded test has failed
+     * @param suggestsStress whether it is a hidden failure that the lab's stress tests may find too
      */
-    public record Cause(Optional<String> step, Optional<String> stress) {
+    public record Cause(Optional<String> step, Optional<String> stress, boolean suggestsStress) {
         /** Nothing is known. */
-        public static final Cause UNKNOWN = new Cause(Optional.empty(), Optional.empty());
+        public static final Cause UNKNOWN = new Cause(Optional.empty(), Optional.empty(), false);
     }
 
     /** What was reached in a part. */

@@ -8,7 +8,6 @@ import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.LabManifest;
-import dev.assay.grader.lab.Step;
 import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
@@ -213,10 +212,7 @@ public final class Scorer {
                 order.stubOf(outcome).map(UnwrittenCode::method),
                 outcome.observations().measurement(),
                 hasPassed && isHidden(test) ? TestOutput.NONE : outcome.observations().output(),
-                new Scorecard.Cause(
-                        order.earlierStep(outcome).map(Step::id),
-                        present(outcome.observations().origin().workload())
-                                .filter(id -> lab.guidance().stress().stream().anyMatch(stress -> stress.id().equals(id)))));
+                order.cause(outcome));
     }
 
     /** The most specific advice: the violation's own, then the test's if it is for the broken rule, then the rule's. */

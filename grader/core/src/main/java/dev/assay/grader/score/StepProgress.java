@@ -10,6 +10,7 @@ import java.util.Locale;
  * @param tests ids of the step's tests in this scorecard, at least one
  * @param unwritten the step's own methods that still have the skeleton's stub, in the order of work
  * @param awaitsGrading whether the step consists of answers that only hidden tests check, and those have not run
+ * @param unselected how many of the step's tests the command's options left out; the state does not cover them
  */
 public record StepProgress(
         String id,
@@ -17,17 +18,22 @@ public record StepProgress(
         State state,
         List<String> tests,
         List<Scorecard.UnwrittenMethod> unwritten,
-        boolean awaitsGrading) {
+        boolean awaitsGrading,
+        long unselected) {
 
     /** A step of a grade. */
     public StepProgress(
             String id, String title, State state, List<String> tests, List<Scorecard.UnwrittenMethod> unwritten) {
-        this(id, title, state, tests, unwritten, false);
+        this(id, title, state, tests, unwritten, false, 0);
     }
     /** Copies the lists. */
     public StepProgress {
         tests = List.copyOf(tests);
         unwritten = List.copyOf(unwritten);
+    }
+
+    StepProgress withUnselected(long count) {
+        return new StepProgress(id, title, state, tests, unwritten, awaitsGrading, count);
     }
 
     /** The states of a step. The first step that has not passed is the student's next step. */

@@ -41,11 +41,42 @@ public final class WorkOrder {
         return earlierStep(outcome).map(guidance.steps()::indexOf).orElseGet(() -> stepIndex(outcome.testId()));
     }
 
+    /** Where to look for the cause of a failure. */
+    Scorecard.Cause cause(Outcome outcome) {
+        return new Scorecard.Cause(
+                earlierStep(outcome).filter(step -> pointsTo(outcome, step)).map(Step::id),
+                workload(outcome),
+                hasFailed(outcome) && mayFailUnderStress(test(outcome)));
+    }
+
+    /** That a step awards the points for a failure is no evidence that the bug is in its code. */
+    private boolean pointsTo(Outcome outcome, Step step) {
+        return stepOfWrongWrite(outcome).isPresent()
+                || step.id().equals(outcome.observations().origin().part())
+                || guidance.canViolate(step, outcome.rule());
+    }
+
+    private Optional<String> workload(Outcome outcome) {
+        return guidance.stress().stream()
+                .map(LabManifest.Test::id)
+                .filter(outcome.observations().origin().workload()::equals)
+                .findFirst();
+    }
+
+    /** Stress tests check neither the answers of closed parts, nor design rules, nor the student's tests. */
+    private boolean mayFailUnderStress(LabManifest.Test test) {
+        return test.isHidden()
+                && !guidance.closed().contains(test.part())
+                && lab.goal(test.id()).isEmpty()
+                && lab.design().stream().noneMatch(rule -> rule.test().equals(Optional.of(test.id())))
+                && !lab.withStressTests().tests().isEmpty();
+    }
+
     /**
      * The step of the violated rule, if it comes before the test's. Stress tests and hidden tests check the rules of several
      * steps, whereas a public test is an example of its own step.
      */
-    Optional<Step> earlierStep(Outcome outcome) {
+    private Optional<Step> earlierStep(Outcome outcome) {
         if (!isBug(outcome) || !(isStress(test(outcome)) || test(outcome).isHidden())) {
             return Optional.empty();
         }
@@ -146,7 +177,8 @@ public final class WorkOrder {
                                 .toList(),
                         !step.parts().isEmpty()
                                 && guidance.closed().containsAll(step.parts())
-                                && tests.stream().noneMatch(test -> step.parts().contains(test.part()))));
+                                && tests.stream().noneMatch(test -> step.parts().contains(test.part())),
+                        0));
             }
             isEarlierUnfinished |= open.stream().anyMatch(test -> !test.isHidden());
         }
@@ -163,7 +195,7 @@ public final class WorkOrder {
     /**
      * The failure to fix first. A failure that the student can run comes before a hidden one, and an earlier step before
      * a later one. Within a step, failures that involve no stub come first, ordered by how close their rule is to the
-     * cause.
+     * cause, and then by whether a stress test can reproduce them.
      */
     Optional<String> firstFailure(ExaminationResult.Outcomes outcomes, List<StepProgress> steps) {
         Set<String> waiting = steps.stream()
@@ -189,7 +221,8 @@ public final class WorkOrder {
                 .min(order.thenComparing(this::isStressWithoutTrace)
                         .thenComparingInt(
                                 outcome -> stubOf(outcome).isPresent() ? 0 : guidance.distance(outcome.rule()))
-                        .thenComparingInt(this::stressTraceLength))
+                        .thenComparingInt(this::stressTraceLength)
+                        .thenComparing(outcome -> workload(outcome).isEmpty()))
                 .map(Outcome::testId);
     }
 

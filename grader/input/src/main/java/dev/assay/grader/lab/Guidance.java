@@ -121,10 +121,15 @@ public record Guidance(
     /** The last step, up to the given one, that a rule names; the given one if there is none. */
     public Step stepOfRule(String rule, Step latest) {
         return steps.subList(0, steps.indexOf(latest) + 1).reversed().stream()
-                .filter(step -> rules.stream()
-                        .anyMatch(one -> one.id().equals(rule) && one.steps().contains(step.id())))
+                .filter(step -> canViolate(step, rule))
                 .findFirst()
                 .orElse(latest);
+    }
+
+    /** Whether the lab says that a step's code can violate a rule. */
+    public boolean canViolate(Step step, String rule) {
+        return rules.stream()
+                .anyMatch(one -> one.id().equals(rule) && one.steps().contains(step.id()));
     }
 
     /** The hint for a broken rule, if the lab has one. */

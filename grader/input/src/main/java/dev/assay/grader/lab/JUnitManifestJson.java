@@ -277,6 +277,7 @@ final class JUnitManifestJson {
         addUnlessEmpty(json, "methods", step.methods());
         addUnlessEmpty(json, "tests", step.tests());
         addUnlessEmpty(json, "parts", step.parts());
+        ManifestWriter.addTasks(json, step);
         return json;
     }
 

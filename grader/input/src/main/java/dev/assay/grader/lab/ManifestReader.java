@@ -110,7 +110,7 @@ final class ManifestReader {
     }
 
     static Step step(JsonValue step) {
-        step.only("id", "title", "methods", "tests", "stress", "parts", "needs");
+        step.only("id", "title", "methods", "tests", "stress", "parts", "needs", "tasks");
         return new Step(
                 step.get("id").string(),
                 step.get("title").string(),
@@ -118,7 +118,13 @@ final class ManifestReader {
                 step.get("tests").list(JsonValue::string),
                 optionalList(step.get("stress"), JsonValue::string),
                 optionalList(step.get("parts"), JsonValue::string),
-                step.get("needs").ifPresent().map(ids -> ids.list(JsonValue::string)));
+                step.get("needs").ifPresent().map(ids -> ids.list(JsonValue::string)),
+                optionalList(step.get("tasks"), ManifestReader::task));
+    }
+
+    private static Step.Task task(JsonValue task) {
+        task.only("title", "tests");
+        return new Step.Task(task.get("title").string(), task.get("tests").list(JsonValue::string));
     }
 
     private static LabManifest.Part part(JsonValue part) {

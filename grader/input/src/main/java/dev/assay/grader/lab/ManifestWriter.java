@@ -8,6 +8,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes a manifest as people would: a part on a line, a test on several, so that a generated lab.json reads well and
@@ -94,7 +95,22 @@ final class ManifestWriter {
         json.add("tests", array(step.tests()));
         json.add("stress", array(step.stress()));
         json.add("parts", array(step.parts()));
+        addTasks(json, step);
         return fieldPerLine(json);
+    }
+
+    /** A step without tasks has no such field, because the text is part of the lab's digest. */
+    static void addTasks(JsonObject json, Step step) {
+        JsonArray tasks = new JsonArray();
+        for (Step.Task task : step.tasks()) {
+            JsonObject entry = new JsonObject();
+            entry.addProperty("title", task.title());
+            entry.add("tests", array(task.tests()));
+            tasks.add(entry);
+        }
+        if (!tasks.isEmpty()) {
+            json.add("tasks", tasks);
+        }
     }
 
     private static String test(LabManifest.Test test) {
@@ -122,14 +138,20 @@ final class ManifestWriter {
     }
 
     private static String fieldPerLine(JsonObject json) {
-        return json.asMap().entrySet().stream()
-                .map(field -> "%s: %s".formatted(PRETTY.toJson(field.getKey()), oneLine(field.getValue())))
-                .collect(Collectors.joining(",\n      ", "{\n      ", "\n    }"));
+        return fields(json).collect(Collectors.joining(",\n      ", "{\n      ", "\n    }"));
     }
 
-    private static String oneLine(JsonElement value) {
-        return value instanceof JsonArray texts
-                ? texts.asList().stream().map(PRETTY::toJson).collect(Collectors.joining(", ", "[", "]"))
-                : PRETTY.toJson(value);
+    private static Stream<String> fields(JsonObject json) {
+        return json.asMap().entrySet().stream().map(field -> "%s: %s".formatted(PRETTY.toJson(field.getKey()), compact(field.getValue())));
+    }
+
+    private static String compact(JsonElement value) {
+        return switch (value) {
+            case JsonObject object -> fields(object).collect(Collectors.joining(", ", "{ ", " }"));
+            case JsonArray objects when !objects.isEmpty() && objects.get(0).isJsonObject() ->
+                objects.asList().stream().map(ManifestWriter::compact).collect(Collectors.joining(",\n        ", "[\n        ", "\n      ]"));
+            case JsonArray texts -> texts.asList().stream().map(PRETTY::toJson).collect(Collectors.joining(", ", "[", "]"));
+            default -> PRETTY.toJson(value);
+        };
     }
 }

@@ -3,6 +3,7 @@ package dev.assay.grader.lab;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * One step of a lab. The list of steps in lab.json defines the order in which students work.
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param stress ids of the stress tests that pass once the step is finished
  * @param parts ids of the parts whose points are earned once the step is finished
  * @param needs ids of the earlier steps that this step builds on; absent if it declares none, and so needs them all
+ * @param tasks the pieces of a long step, in the order of work; may be empty
  */
 public record Step(
         String id,
@@ -22,7 +24,8 @@ public record Step(
         List<String> tests,
         List<String> stress,
         List<String> parts,
-        Optional<List<String>> needs) {
+        Optional<List<String>> needs,
+        List<Task> tasks) {
     /** Copies the lists. */
     public Step {
         methods = List.copyOf(methods);
@@ -30,6 +33,52 @@ public record Step(
         stress = List.copyOf(stress);
         parts = List.copyOf(parts);
         needs = needs.map(List::copyOf);
+        tasks = List.copyOf(tasks);
+    }
+
+    /** A step without tasks. */
+    public Step(
+            String id,
+            String title,
+            List<String> methods,
+            List<String> tests,
+            List<String> stress,
+            List<String> parts,
+            Optional<List<String>> needs) {
+        this(id, title, methods, tests, stress, parts, needs, List.of());
+    }
+
+    /** A piece of a step, with the ids of the public tests that pass once it is finished. */
+    public record Task(String title, List<String> tests) {
+        /** Copies the list. */
+        public Task {
+            tests = List.copyOf(tests);
+        }
+    }
+
+    /** The ids of the tasks, such as {@code A.1} and {@code A.2}. */
+    public List<String> taskIds() {
+        return IntStream.rangeClosed(1, tasks.size())
+                .mapToObj(number -> id + "." + number)
+                .toList();
+    }
+
+    /** Whether a test of this step must pass once one of its tasks is finished. The last task finishes the step. */
+    public boolean isDueAfter(String taskId, LabManifest.Test test) {
+        int done = taskIds().indexOf(taskId) + 1;
+        return done == tasks.size()
+                ? has(test)
+                : tasks.stream().limit(done).anyMatch(task -> task.tests().contains(test.id()));
+    }
+
+    /** This step with other public tests and parts. A task that loses all its tests keeps its number. */
+    public Step with(List<String> testIds, List<String> partIds) {
+        List<Task> kept = tasks.stream()
+                .map(task -> new Task(
+                        task.title(),
+                        task.tests().stream().filter(testIds::contains).toList()))
+                .toList();
+        return new Step(id, title, methods, testIds, stress, partIds, needs, kept);
     }
 
     /** Whether this step directly needs an earlier one. Steps that share a method always do. */
@@ -44,22 +93,14 @@ public record Step(
     }
 
     Step withoutTests(Collection<String> ids) {
-        return new Step(
-                id,
-                title,
-                methods,
-                tests.stream().filter(test -> !ids.contains(test)).toList(),
-                stress,
-                parts,
-                needs);
+        return with(tests.stream().filter(test -> !ids.contains(test)).toList(), parts);
     }
 
     Step withPartsOf(Collection<String> ids) {
-        List<String> kept = parts.stream().filter(ids::contains).toList();
-        return new Step(id, title, methods, tests, stress, kept, needs);
+        return with(tests, parts.stream().filter(ids::contains).toList());
     }
 
     Step withoutStressTests() {
-        return new Step(id, title, methods, tests, List.of(), parts, needs);
+        return new Step(id, title, methods, tests, List.of(), parts, needs, tasks);
     }
 }

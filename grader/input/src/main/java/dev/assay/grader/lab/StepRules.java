@@ -65,6 +65,7 @@ final class StepRules {
                     .filter(method -> !METHOD.matcher(method).matches())
                     .forEach(method ->
                             report(step, "lists the method \"%s\"; write it as Class.method".formatted(method)));
+            checkTasks(step);
         }
         List<String> publicTests = lab.tests().stream()
                 .filter(test -> test.visibility() == LabManifest.Visibility.PUBLIC)
@@ -81,6 +82,23 @@ final class StepRules {
         // An instructor's overrides can leave a listed part without points.
         eachInOneStep("part", parts, gradedParts, Step::parts);
         lab.tests().forEach(this::checkNotAfterItsPart);
+    }
+
+    private void checkTasks(Step step) {
+        Set<String> unclaimed = new HashSet<>(step.tests());
+        for (Step.Task task : step.tasks()) {
+            if (task.title().isBlank()) {
+                report(step, "has a task without a title; give it one");
+            }
+            for (String id : task.tests()) {
+                if (!unclaimed.remove(id)) {
+                    report(
+                            step,
+                            "lists \"%s\" in the task \"%s\"; list only the step's public tests, each in one task"
+                                    .formatted(id, task.title()));
+                }
+            }
+        }
     }
 
     /** A public test can belong to a graded part, whose points cannot be earned before the test passes. */

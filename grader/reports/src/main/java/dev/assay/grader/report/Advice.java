@@ -2,10 +2,12 @@ package dev.assay.grader.report;
 
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import dev.assay.grader.score.StepProgress;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,16 +58,17 @@ public final class Advice {
             return NotStarted.of(card).map(NotStarted::advice);
         }
         if (card.tests().size() == 1) {
-            return start(card).filter(TestScore::isHidden).map(test -> forHidden(test));
+            return start(card).filter(TestScore::isHidden).map(test -> forHidden(card, test));
         }
-        return start(card).map(test -> where(card, test) + (test.isHidden() ? " " + forHidden(test) : ""));
+        return start(card).map(test -> where(card, test) + (test.isHidden() ? " " + forHidden(card, test) : ""));
     }
 
     /** The summary of a run in which this many tests have passed and none has failed. */
     public static String allPassed(Scorecard card, int count) {
         boolean hasOwn = card.tests().stream().anyMatch(test -> test.id().startsWith(ExaminationOrder.OWN_PREFIX));
         String kind = card.tests().stream().anyMatch(TestScore::isHidden) ? "" : hasOwn ? "public and own " : "public ";
-        return "All %d %stests passed.".formatted(count, kind);
+        boolean isSelection = card.steps().stream().anyMatch(step -> step.unselected() > 0);
+        return "All %d %stests passed.".formatted(count, isSelection ? "selected " : kind);
     }
 
     /** The next step's failure, or else the method that its tests need. */
@@ -79,7 +82,7 @@ public final class Advice {
                     id(test),
                     stepToFix(card, test),
                     test.stub().map(stub -> " It runs %s, which still has a TODO.".formatted(Sentences.line(stub.name()))).orElse(""),
-                    test.isHidden() ? " " + forHidden(test) : ""));
+                    test.isHidden() ? " " + forHidden(card, test) : ""));
         }
         return NotStarted.of(card).map(work -> "%s It is needed for %s.%s".formatted(
                 work.advice(),
@@ -92,8 +95,13 @@ public final class Advice {
                 .filter(step -> test.cause().step().equals(Optional.of(step.id())))
                 .findFirst()
                 .map(step -> ", which points to " + Sentences.name(step))
-                .or(() -> card.stepOf(test).map(step -> ", in " + Sentences.name(step)))
+                .or(() -> card.stepOf(test).filter(_ -> isExample(card, test)).map(step -> ", in " + Sentences.name(step)))
                 .orElse("");
+    }
+
+    /** Public tests are examples of one step. The other tests also run the code of all earlier steps. */
+    private static boolean isExample(Scorecard card, TestScore test) {
+        return !test.isHidden() && !StressSummary.isStress(test) && (test.max() == 0 || card.lab().has(Capability.PUBLIC_POINTS));
     }
 
     /** The failure to fix first; never a test that stopped at a stub. Scorecards of earlier versions mark none. */
@@ -102,18 +110,32 @@ public final class Advice {
     }
 
     /** How to find the cause of a failure that a student cannot run. */
-    static String forHidden(TestScore test) {
+    static String forHidden(Scorecard card, TestScore test) {
         if (test.isGoal()) {
             return ("`./assay check` does not run %s, because it needs the course's solutions. Compare your tests with the"
                             + " handout: they must accept all that it allows, and check all that it requires.")
                     .formatted(id(test));
         }
-        String stress = test.cause().stress()
-                .map(id -> " run `./assay stress --test %s` if your project has it, or".formatted(Sentences.line(id)))
-                .orElse("");
-        return ("%s is a hidden test, so `./assay check` does not run it. To reproduce the failure,%s write a test for this"
-                        + " situation (docs/how-to/writing-tests.md).")
-                .formatted(id(test), stress);
+        String opening = stressAdvice(card, test)
+                .map(advice -> advice + " If that finds nothing, or your project has no stress tests,")
+                .orElse("To reproduce the failure,");
+        return "%s is a hidden test, so `./assay check` does not run it. %s write a test for this situation (docs/how-to/writing-tests.md)."
+                .formatted(id(test), opening);
+    }
+
+    /** Prefers a stress test whose workload has already failed: in this test, for the same rule, or in any other test. */
+    private static Optional<String> stressAdvice(Scorecard card, TestScore start) {
+        List<TestScore> failures = Failures.of(card).stream()
+                .sorted(Comparator.comparing((TestScore test) -> !test.equals(start)).thenComparing(test -> !test.rule().equals(start.rule())))
+                .toList();
+        return failures.stream()
+                .flatMap(test -> test.cause().stress().stream().map(stress ->
+                        "To reproduce the failure of %s, run `./assay stress --test %s`.".formatted(id(test), Sentences.line(stress))))
+                .findFirst()
+                .or(() -> failures.stream()
+                        .filter(test -> test.cause().suggestsStress())
+                        .findFirst()
+                        .map(test -> "To search for the failure of %s, run `./assay stress`.".formatted(id(test))));
     }
 
     private static String where(Scorecard card, TestScore start) {

@@ -133,7 +133,7 @@ public final class FeedbackText {
             indented("./assay check");
             open.get().trace().ifPresent(trace -> steps(CHECKED + trace));
         } else {
-            paragraph(Advice.forHidden(first));
+            paragraph(Advice.forHidden(card, first));
             failed.stream().flatMap(test -> test.trace().stream()).findFirst().ifPresent(trace -> {
                 paragraph("A trace of a hidden failure is included with this feedback. Copy it to the same path in"
                         + " your project folder, then print its steps with:");

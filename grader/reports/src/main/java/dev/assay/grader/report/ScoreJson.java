@@ -122,6 +122,9 @@ public final class ScoreJson {
                 .put("stopped", counts.isStopped())));
         test.cause().step().ifPresent(id -> json.put("ruleStep", id));
         test.cause().stress().ifPresent(id -> json.put("stressTest", id));
+        if (test.cause().suggestsStress()) {
+            json.put("suggestsStress", true);
+        }
         return test.startHere() ? json.put("startHere", true) : json;
     }
 

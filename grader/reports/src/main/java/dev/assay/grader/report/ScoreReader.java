@@ -100,7 +100,9 @@ final class ScoreReader {
                 test.get("stub").ifPresent().map(ScoreReader::method),
                 test.get("measurement").ifPresent().map(ScoreReader::measurement),
                 TestOutput.NONE,
-                new Scorecard.Cause(maybe(test, "ruleStep"), maybe(test, "stressTest")));
+                new Scorecard.Cause(
+                        maybe(test, "ruleStep"), maybe(test, "stressTest"),
+                        test.get("suggestsStress").ifPresent().map(JsonValue::bool).orElse(false)));
     }
 
     private static Measurement measurement(JsonValue json) {

@@ -15,6 +15,10 @@ public final class StepText {
         List<TestScore> tests = card.tests().stream()
                 .filter(test -> step.tests().contains(test.id()))
                 .toList();
+        if (step.unselected() > 0
+                && (step.state() == StepProgress.State.PASSED || step.state() == StepProgress.State.STARTED)) {
+            return "%s, %d not run".formatted(passed(tests), step.unselected());
+        }
         return switch (step.state()) {
             case PASSED ->
                 StressSummary.isStress(tests.getFirst())
@@ -25,6 +29,13 @@ public final class StepText {
             case WAITING ->
                 tests.stream().allMatch(test -> test.status() == TestStatus.PASSED) ? "stopped early" : "later";
         };
+    }
+
+    /** Whether a step gets a tick. A failed stress test clears no step, because it ran the earlier steps' code too. */
+    public static boolean isTicked(Scorecard card, StepProgress step) {
+        return step.state() == StepProgress.State.PASSED
+                && step.unselected() == 0
+                && Failures.of(card).stream().noneMatch(StressSummary::isStress);
     }
 
     /** A sentence for each step whose result is {@code answered}. */

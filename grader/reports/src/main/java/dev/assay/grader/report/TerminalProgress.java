@@ -93,7 +93,7 @@ final class TerminalProgress {
     private Row row(StepProgress step) {
         boolean isNext = card.nextStep().equals(Optional.of(step));
         boolean isPlain = page.style().isPlain();
-        boolean hasPassed = step.state() == State.PASSED;
+        boolean hasPassed = StepText.isTicked(card, step);
         return new Row(
                 hasPassed ? (isPlain ? "+" : "✓") : isNext ? (isPlain ? ">" : "→") : " ",
                 safe(step.id()),

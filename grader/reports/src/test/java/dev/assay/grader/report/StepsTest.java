@@ -22,6 +22,7 @@ import dev.assay.grader.score.StepProgress.State;
 import dev.assay.grader.score.UnwrittenCode;
 import dev.assay.grader.stub.Stub;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -231,7 +232,7 @@ class StepsTest {
                         .filter(line -> line.contains("The owner is wrong."))
                         .count(),
                 text);
-        assertTrue(text.contains("same failure as A1") && text.contains("Start with A1, in step A"), text);
+        assertTrue(text.contains("same failure as A1") && text.contains("Start with A1. A1 is"), text);
         assertEquals(card, ScoreJson.read(ScoreJson.bytes(card)));
     }
 
@@ -445,7 +446,8 @@ class StepsTest {
                         .toList());
 
         Scorecard byPart = card(lab, List.of(), passed("X1"), passed("X2"), failedIn("X3", "size", "", "A"));
-        assertEquals(Optional.of("Start with X3, which points to step 2 (Title)."), Advice.of(byPart));
+        assertEquals(Optional.of("Start with X3."), Advice.of(byPart));
+        assertFalse(StepText.isTicked(byPart, byPart.steps().getFirst()));
         assertEquals("no test failed", StepText.result(byPart, byPart.steps().getFirst()));
         assertEquals("1 of 3 stress tests failed, and 2 were stopped early.", Sentences.passed(byRule));
         assertEquals("1 of 3 stress tests failed, and 1 was stopped early.", Sentences.passed(byPart));
@@ -457,6 +459,45 @@ class StepsTest {
         Outcome failure = failedIn("X3", "owner", "", "", "Ring.m1", "Ring.m2");
         Scorecard card = card(lab, List.of(), passed("X1"), passed("X2"), failure);
         assertEquals(Optional.of("Start with X3, which points to step 2 (Title)."), Advice.of(card));
+    }
+
+    private static String adviceAfter(LabManifest lab, Outcome first, Outcome second) {
+        Scorecard card = card(lab, List.of(), passed("P1"), passed("P2"), passed("P3"), passed("P4"), first, second);
+        return Advice.of(Audience.STUDENT.of(ScoreJson.read(ScoreJson.bytes(card)), lab))
+                .orElseThrow();
+    }
+
+    @Test
+    void aHiddenFailureLeadsToStressOnlyIfTheLabHasStressTests() {
+        String advice = adviceAfter(withStress(), failed("A1", "size"), passed("A2"));
+        assertTrue(advice.startsWith("Start with A1. ") && advice.contains("run `./assay stress`."), advice);
+        assertFalse(adviceAfter(LAB, failed("A1", "size"), passed("A2")).contains("stress"));
+    }
+
+    @Test
+    void aFailureThatAStressTestReproducesIsPreferred() {
+        Outcome reproducible = failedIn("A2", "size", "X2", "");
+        assertTrue(adviceAfter(withStress(), failed("A1", "size"), reproducible).startsWith("Start with A2. "));
+        String advice = adviceAfter(withStress(), failed("A1", "owner"), reproducible);
+        assertTrue(
+                advice.startsWith("Start with A1") && advice.contains("of A2, run `./assay stress --test X2`"), advice);
+    }
+
+    @Test
+    void tasksListOnlyTheirStepsTestsAndLoseThoseThatAreTurnedOff() {
+        List<Step> steps = new ArrayList<>(LAB.guidance().steps());
+        Step first = steps.getFirst();
+        List<Step.Task> tasks = List.of(new Step.Task("One", List.of("P2")), new Step.Task("Two", List.of("P2", "P4")));
+        steps.set(
+                0,
+                new Step("A", "Add", first.methods(), first.tests(), List.of(), first.parts(), first.needs(), tasks));
+        LabManifest lab = LAB.withRulesAndSteps(List.of(), steps);
+        assertEquals(2, lab.problems("lab.json").size());
+        LabManifest reduced = new Overrides(lab, new TreeMap<>(), new TreeSet<>(List.of("P2", "P4"))).manifest();
+        assertEquals(List.of(), reduced.problems("lab.json"));
+        assertEquals(
+                List.of("A.1", "A.2"), reduced.guidance().steps().getFirst().taskIds());
+        assertFalse(LAB.json().contains("tasks"));
     }
 
     @Test

@@ -64,6 +64,7 @@ class HandoutContentTest {
                 List.of("## What you build\n", "/system.svg)", "## What you will learn\n", "## Before you start\n")) {
             assertTrue(opening.contains(part), lab + " lacks this before its first step: " + part);
         }
+        assertTrue(opening.contains("--watch"), lab + " must mention --watch before its first step");
         String section =
                 opening.substring(opening.indexOf("## Before you start")).split("\n## ", 2)[0];
         Hours hours =
@@ -80,6 +81,7 @@ class HandoutContentTest {
         while (step.find()) {
             String task = step.group(2);
             assertTrue(task.startsWith("<!-- step: " + step.group(1)), "start with the list: " + step.group());
+            assertTrue(task.contains("-->\n- **Goal:** "), "start the list with a goal: " + step.group());
             if (task.lines().findFirst().orElseThrow().matches(".* (Store|Tx)\\b.*")) {
                 assertTrue(task.contains("/Statements.java"), "also name the supertype Statements: " + task);
             }

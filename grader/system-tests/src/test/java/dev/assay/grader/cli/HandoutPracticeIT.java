@@ -45,7 +45,7 @@ class HandoutPracticeIT {
     private static final Examiner EXAMINER =
             Examiner.on(PROGRAM, PreparedCache.existing(), _ -> {}).keepingChildren();
     private static final Pattern TASK = Pattern.compile(
-            "(?m)^\\d\\. .* to ([\\d.]+) hours?\\)(?s:.*?)- Methods: `(.*)`\n +- Check: `./assay check --test (.*)`");
+            "(?m)^\\d\\. \\*\\*(.*?)\\*\\* .* to ([\\d.]+) hours?\\)(?s:.*?)- Methods: `(.*)`\n +- Check: `./assay check --part (.*)`");
     private static final Pattern EXAMPLE_TEST = Pattern.compile("(?:schedules = (\\d+))?\\)\\s+void (\\w+)");
 
     private record Task(double maxHours, List<String> methods, List<String> tests) {}
@@ -82,7 +82,7 @@ class HandoutPracticeIT {
     private static void checkTasks(LabRuns runs, StepSolutions solutions, int stepIndex) throws Exception {
         LabManifest lab = runs.lab().manifest();
         Step step = lab.guidance().steps().get(stepIndex);
-        List<Task> tasks = tasks(lab.id(), step.id());
+        List<Task> tasks = tasks(lab.id(), step);
         assertEquals(step.methods(), methods(tasks));
         assertEquals(step.tests(), tests(tasks));
         assertTrue(tasks.stream().allMatch(task -> task.maxHours() <= 2), tasks.toString());
@@ -106,15 +106,19 @@ class HandoutPracticeIT {
         }
     }
 
-    private static List<Task> tasks(String labId, String stepId) throws Exception {
+    private static List<Task> tasks(String labId, Step step) throws Exception {
         String handout = Files.readString(ROOT.resolve("handouts/" + labId + ".md"));
-        String section = handout.split("\n## Step " + stepId + ":", 2)[1].split("\n## ", 2)[0];
-        return TASK.matcher(section)
-                .results()
+        String section = handout.split("\n## Step " + step.id() + ":", 2)[1].split("\n## ", 2)[0];
+        List<MatchResult> listed = TASK.matcher(section).results().toList();
+        assertEquals(step.taskIds(), listed.stream().map(task -> task.group(4)).toList());
+        assertEquals(
+                step.tasks().stream().map(Step.Task::title).toList(),
+                listed.stream().map(task -> task.group(1)).toList());
+        return listed.stream()
                 .map(task -> new Task(
-                        Double.parseDouble(task.group(1)),
-                        List.of(task.group(2).split("`, `", -1)),
-                        List.of(task.group(3).split(" --test ", -1))))
+                        Double.parseDouble(task.group(2)),
+                        List.of(task.group(3).split("`, `", -1)),
+                        step.tasks().get(listed.indexOf(task)).tests()))
                 .toList();
     }
 

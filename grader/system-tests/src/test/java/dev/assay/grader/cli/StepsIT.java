@@ -57,8 +57,8 @@ class StepsIT {
                 - **Files:** `Counter.java` in `src/main/java/tally`
                 - **Methods:** `Counter.add`
                 - **Specification:** the Javadoc of [`Tally`](../labs/tally/src/main/java/course/tally/Tally.java)
-                - **Public tests:** `./assay check --part 1` (P1)
-                - **Stress tests:** `./assay stress --part 1` (X2)
+                - **Public tests:** `./assay check --part 1`
+                - **Stress tests:** `./assay stress --part 1`
 
                 """));
 
@@ -89,6 +89,24 @@ class StepsIT {
     }
 
     @Test
+    @DisplayName("a finished task names the next one, and only the last task ticks the step")
+    void tasks() throws Exception {
+        Program assay = new Program(folder);
+        String solution =
+                Checkout.root().resolve("solutions/rate-limiter/reference").toString();
+        String second =
+                assay.run("check", "rate-limiter", solution, "--part", "A.2").out();
+        assertTrue(second.contains("4 of 4 passed, 5 not run") && second.contains("All 4 selected tests"), second);
+        assertTrue(second.contains("task A.3 (Sliding counter and GCRA)") && second.contains("--part A.3"), second);
+        assertFalse(second.contains("✓ A "), second);
+        String last =
+                assay.run("check", "rate-limiter", solution, "--part", "A.4").out();
+        assertTrue(last.contains("✓ A ") && last.contains("Next, search for bugs"), last);
+        assertEquals(
+                2, assay.run("check", "rate-limiter", solution, "--part", "A.5").exitCode());
+    }
+
+    @Test
     @DisplayName("check and stress lead a student through the steps in the same order")
     void student() throws Exception {
         expect(0, "verify tally");
@@ -106,7 +124,7 @@ class StepsIT {
         student("return total = Math.min(number / 50 == 19 ? number - 1 : number, 1000);", "return 2 * total;");
         expect(0, "check tally work", "All 3 public tests passed.", "assay stress work");
         expect(1, "stress tally work --runs 1", "Start with X1");
-        String found = expect(1, "stress tally work", "Start with X2, in step 1 (Add).", "--test X2");
+        String found = expect(1, "stress tally work", "Start with X2.", "--test X2");
         assertTrue(found.indexOf("✗ X2") < found.indexOf("✗ X1"), found);
         expect(1, "stress tally work --test X1", "1 of 1 failed");
     }

@@ -40,8 +40,7 @@ final class StepUpdate {
                     joining.stream().map(LabManifest.Test::id));
             Stream<String> parts = Stream.concat(
                     step.parts().stream().filter(gradedParts::contains), isLast ? newParts.stream() : Stream.empty());
-            updated.add(new Step(
-                    step.id(), step.title(), step.methods(), tests.toList(), List.of(), parts.toList(), step.needs()));
+            updated.add(step.with(tests.toList(), parts.toList()));
         }
         return updated;
     }

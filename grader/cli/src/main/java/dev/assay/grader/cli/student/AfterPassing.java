@@ -6,6 +6,7 @@ import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Step;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.score.StepProgress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +23,10 @@ record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style sty
 
     /** The advice after {@code check}, or empty if there is nothing left to run. */
     Optional<String> check(Scorecard card) {
+        if (card.steps().stream().anyMatch(one -> one.unselected() > 0)) {
+            return nextTask(card)
+                    .or(() -> step.map(one -> "Next, check the whole step: " + style.onProject("check", option(one))));
+        }
         Optional<Scorecard.UnwrittenMethod> unwritten =
                 card.steps().stream().flatMap(one -> one.unwritten().stream()).findFirst();
         if (unwritten.isPresent()) {
@@ -41,6 +46,25 @@ record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style sty
                                 .onProject(
                                         "stress", step.map(AfterPassing::option).orElse("")))
                 : nextStep();
+    }
+
+    /** The task that follows the last one whose tests all ran; empty if there is none, or if it ends its step. */
+    Optional<String> nextTask(Scorecard card) {
+        StepProgress progress = card.steps().getLast();
+        Step current = lab.guidance().step(progress.id()).orElseThrow();
+        Optional<String> next = Optional.empty();
+        for (int i = current.tasks().size() - 1; i >= 0; i--) {
+            Step.Task task = current.tasks().get(i);
+            if (!task.tests().isEmpty() && progress.tests().containsAll(task.tests())) {
+                return next;
+            }
+            String id = current.taskIds().get(i);
+            if (!task.tests().isEmpty()) {
+                next = Optional.of("Next, continue with task %s (%s): %s"
+                        .formatted(id, task.title(), style.onProject("check", "--part " + id)));
+            }
+        }
+        return Optional.empty();
     }
 
     /** How to watch the solution run; empty if only one step was checked, or if the lab has no playground. */

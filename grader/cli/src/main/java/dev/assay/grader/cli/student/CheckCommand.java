@@ -179,10 +179,11 @@ public final class CheckCommand extends LabCommand {
                 List<PlotTable> plots = plots(verdict);
                 List<SourceFile> sources = new ArrayList<>(verdict.sources());
                 own.sources().forEach(test -> sources.add(SourceFile.of("src/test/java/" + test.path(), test.text())));
-                tell(verdict.card(), plots, sources, subject);
+                Scorecard card = verdict.card().asSelectionOf(subject.lab().manifest().withPublicTests());
+                tell(card, plots, sources, subject);
                 pointToOutput(verdict, subject);
                 ContractEdits.warning(subject.path()).ifPresent(terminal::say);
-                new FailurePage(terminal, folder, out, PAGE).write(verdict.card(), verdict.sources(), verdict.traces(), style(subject), plots);
+                new FailurePage(terminal, folder, out, PAGE).write(card, verdict.sources(), verdict.traces(), style(subject), plots);
                 yield exitCode(verdict.card());
             }
         };
@@ -218,10 +219,13 @@ public final class CheckCommand extends LabCommand {
                     : "These points are for practice: the real grade uses different random schedules.");
         }
         LabManifest lab = subject.lab().manifest();
-        if (exitCode(card) == ExitCode.HOLDS && !card.steps().isEmpty() && selection.namedTests().isEmpty()) {
+        if (exitCode(card) == ExitCode.HOLDS && !card.steps().isEmpty()) {
             AfterPassing next = new AfterPassing(lab, selection.step(lab), style(subject));
-            next.check(card).ifPresent(advice -> terminal.out().print("\n" + advice + "\n"));
-            next.explore(subject.lab().publicJar()).ifPresent(terminal.out()::println);
+            boolean namesTests = !selection.namedTests().isEmpty();
+            (namesTests ? next.nextTask(card) : next.check(card)).ifPresent(advice -> terminal.out().print("\n" + advice + "\n"));
+            if (!namesTests) {
+                next.explore(subject.lab().publicJar()).ifPresent(terminal.out()::println);
+            }
         }
         terminal.out().flush();
     }

@@ -19,7 +19,8 @@ final class SelectionOptions {
     @Option(
             names = "--part",
             paramLabel = "ID",
-            description = "Run only the tests of this step. The id of a part selects the step that completes it.")
+            description = "Run only the tests of this step. The id of a part selects the step that completes it."
+                    + " In `check`, a task such as A.2 selects its step's tests up to that task.")
     private String part;
 
     @Option(
@@ -42,13 +43,19 @@ final class SelectionOptions {
 
     /** The step that {@code --part} selects; empty without that option, and in a lab without steps. */
     Optional<Step> step(LabManifest lab) {
-        return Optional.ofNullable(part).flatMap(lab.guidance()::step);
+        return Optional.ofNullable(part).flatMap(lab.guidance()::step).or(() -> stepOfTask(lab));
+    }
+
+    private Optional<Step> stepOfTask(LabManifest lab) {
+        return lab.guidance().steps().stream()
+                .filter(step -> part != null && step.taskIds().contains(part))
+                .findFirst();
     }
 
     /** A note if {@code --part} names a part whose step has another id. */
     Optional<String> explainPart(LabManifest lab) {
         return step(lab)
-                .filter(step -> !step.id().equals(part))
+                .filter(step -> !step.id().equals(part) && step.parts().contains(part))
                 .map(step -> "running step %s, which completes part %s".formatted(step.id(), part));
     }
 
@@ -71,6 +78,8 @@ final class SelectionOptions {
         List<String> ofPart = lab.entries().stream()
                 .filter(test ->
                         step.map(one -> one.has(test)).orElse(test.part().equals(part)))
+                .filter(test ->
+                        stepOfTask(lab).map(one -> one.isDueAfter(part, test)).orElse(true))
                 .map(LabManifest.Test::id)
                 .toList();
         if (ofPart.isEmpty()) {

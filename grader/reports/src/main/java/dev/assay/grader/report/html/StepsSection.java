@@ -32,7 +32,7 @@ final class StepsSection {
     }
 
     private static Element row(Scorecard card, StepProgress step) {
-        boolean hasPassed = step.state() == StepProgress.State.PASSED;
+        boolean hasPassed = StepText.isTicked(card, step);
         boolean isNext = card.nextStep().equals(Optional.of(step));
         Status status =
                 new Status(hasPassed ? "✓" : isNext ? "→" : "", StepText.result(card, step), hasPassed ? "passed" : "");
