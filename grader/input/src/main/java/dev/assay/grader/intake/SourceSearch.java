@@ -274,7 +274,9 @@ final class SourceSearch implements AutoCloseable {
         if (isTest) {
             return isSource && (takesTests || isNamedAfterClass);
         }
-        return isNamedAfterClass
+        // A project's handout is often named like one of its classes.
+        boolean isHandout = isAuxiliary && (name.endsWith(".md") || name.endsWith(".html"));
+        return (isNamedAfterClass && !isHandout)
                 || Archives.isNamedLikeOne(name)
                 || name.toLowerCase(Locale.ROOT).contains(".java")
                 || !(isAuxiliary || name.endsWith(".class"));

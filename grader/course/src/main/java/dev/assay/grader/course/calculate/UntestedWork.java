@@ -4,7 +4,6 @@ import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.intake.PrintableText;
-import dev.assay.grader.intake.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -86,7 +85,7 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons) {
         }
         return reasons.stream()
                 .map(reason -> (attempt.repair().isPresent() ? "after the repair, " : "")
-                        + PrintableText.line(Wording.oneLine(reason), MAX_REASON_CHARS))
+                        + PrintableText.line(reason.strip().replaceAll("\\R\\s*", "; "), MAX_REASON_CHARS))
                 .toList();
     }
 

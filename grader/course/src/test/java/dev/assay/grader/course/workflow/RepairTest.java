@@ -177,7 +177,9 @@ class RepairTest {
         course.write("in/cy/Calc.java", CalcCourse.CALC);
         course.write("in/cy/Util.java", CalcCourse.UTIL);
         course.write("in/cy/report.pdf", "%PDF");
-        assertUpdate(Outcome.UP_TO_DATE, "100 50 50");
+        course.submit("in/di/src/main/java", CalcCourse.STUB);
+        course.write("in/di/handouts/stats.md", "Complete this:\n" + CalcCourse.STUB);
+        assertUpdate(Outcome.UP_TO_DATE, "100 50 50 50");
         assertTrue(course.output.toString().contains("an assigned class was not submitted: cy [calc.Stats]"));
     }
 
