@@ -85,7 +85,7 @@ class TutorialsIT {
                 "student-1,Tuesday,20,30\n",
                 "student-2,Thursday,15,\n",
                 "student-6,Thursday,18,\n",
-                "1 grade withheld",
+                "2 grades withheld",
                 "student-7,Tuesday,,\n");
     }
 
