@@ -51,7 +51,7 @@ final class IntakeAudit {
         for (String type : lab.assigned()) {
             Optional<Source> graded = Optional.ofNullable(byType.get(type));
             List<Source> holders = (graded.isEmpty() ? Stream.concat(taken.stream(), others.stream()) : strays.stream())
-                    .filter(source -> graded.isEmpty() || !(source.path().endsWith(".class") || isCopy(source, type)))
+                    .filter(source -> graded.isEmpty() || !(isDerived(source) || isCopy(source, type)))
                     .filter(source -> mayHold(source, type))
                     .toList();
             if (holders.isEmpty() && graded.isEmpty()) {
@@ -108,6 +108,13 @@ final class IntakeAudit {
                         copy.file(),
                         "%s was left out, and differs from the graded %s"
                                 .formatted(copy.file().shown(), graded.file().shown())));
+    }
+
+    /** A class file, a swap file or macOS's metadata shows only that its source existed. */
+    private static boolean isDerived(Source source) {
+        return source.path().endsWith(".class")
+                || source.file().name().startsWith("._")
+                || source.path().endsWith(".swp");
     }
 
     private static boolean isCopy(Source source, String type) {

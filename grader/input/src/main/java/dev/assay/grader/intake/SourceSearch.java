@@ -269,7 +269,7 @@ final class SourceSearch implements AutoCloseable {
         boolean isSource = SubmissionPaths.isSource(name);
         boolean isNamedAfterClass = lab.all().stream().anyMatch(file::isNamedAfter);
         if (file.isByproduct()) {
-            return isNamedAfterClass && !name.startsWith("._") && !name.endsWith(".swp");
+            return isNamedAfterClass;
         }
         if (isTest) {
             return isSource && (takesTests || isNamedAfterClass);
@@ -351,7 +351,8 @@ final class SourceSearch implements AutoCloseable {
     private List<Project> inLibrary(SubmittedFile jar, int depth) throws IOException, Rejected {
         inArchive(jar, depth, Need.OPTIONAL);
         Predicate<Project.Source> isForeign = source -> source.file().archive().startsWith(jar.place() + "/")
-                && Collections.disjoint(lab.all(), source.outline().qualifiedTypes());
+                && Collections.disjoint(lab.all(), source.outline().qualifiedTypes())
+                && !lab.all().contains(source.path().replaceFirst("\\.class$", "").replace('/', '.'));
         seen.values().removeIf(isForeign);
         candidates.removeIf(isForeign);
         return List.of();

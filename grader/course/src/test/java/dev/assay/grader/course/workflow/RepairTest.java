@@ -149,6 +149,15 @@ class RepairTest {
     }
 
     @Test
+    void aTraceOfAMissingSourceIsNoticed() throws Exception {
+        course.submit("in/cy", "");
+        Files.delete(folder.resolve("in/ben/Stats.java"));
+        Files.move(folder.resolve("in/cy/Stats.java"), folder.resolve("in/cy/._Stats.java"));
+        course.write("in/ben/part2.jar", UploadAccidentsTest.zip(Map.of("calc/Stats.class", new byte[1])));
+        assertUpdate(Outcome.BLOCKED, "100 - -");
+    }
+
+    @Test
     void oneAcceptanceReleasesEveryGrade() throws Exception {
         course.submit("in/cy", "");
         assertUpdate(Outcome.BLOCKED, "100 - -");
