@@ -157,7 +157,7 @@ final class SmallFailuresTest {
                 world.runToRest();
             }
             if (store.committed(ORDERS, "o1").value().tries() == 1) {
-                throw new Violation("status", "The order o1 was charged at the first try.");
+                throw new Violation("status", "The order o1 was charged at the first try.").about("o1");
             }
         };
         Shrinker.Failure small = small(body);
@@ -172,7 +172,7 @@ final class SmallFailuresTest {
     }
 
     @Test
-    @DisplayName("is explained by what somebody whom the sentence names has done, though nothing was written")
+    @DisplayName("is explained by what somebody whom the violation names has done, though nothing was written")
     void participants() {
         Consumer<Schedule> body = schedule -> {
             World world = new World(World.Setup.quiet(schedule, "student"));
@@ -183,7 +183,7 @@ final class SmallFailuresTest {
                 world.instance("b").begin("others", () -> store.insert(ORDERS, id, new Order("NEW", 0)));
                 world.runToRest();
             }
-            throw new Violation("gap", "phone7 lacks the second message of order99.");
+            throw new Violation("gap", "phone7 lacks the second message of order99.").about("phone7");
         };
         Shrinker.Failure small = small(body);
         Trace trace = Trace.of(small.recording(), small.violation(), 12);

@@ -106,7 +106,7 @@ final class CallText {
                 || (call.ending() == MethodCall.Ending.RETURNED && call.result() instanceof LoggedValue.Scalar);
     }
 
-    private String values(List<LoggedValue> values, int maxChars) {
+    String values(List<LoggedValue> values, int maxChars) {
         Set<String> before = introduced;
         String text = "";
         for (Form form : FORMS) {

@@ -155,6 +155,7 @@ final class Nodes<M, N extends Node<M, C>, C extends Context<M>> {
     private void end(Machine<M> machine) {
         machine.end();
         Fuel.check();
+        observation.compareFields(machine.id, nodes.get(machine.id));
         observation.throwIfBroken();
         if (machine.crashesAtEndOfHandler()) {
             crash(machine.id);

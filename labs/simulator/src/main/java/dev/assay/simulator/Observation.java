@@ -168,6 +168,12 @@ final class Observation<M> {
         }
     }
 
+    void compareFields(int id, Object node) {
+        if (recorder != null) {
+            recorder.compareFields(id, node);
+        }
+    }
+
     void handled(int id) {
         for (int i = 0; i < ofHandling.length; i++) {
             ofHandling[i].handled(id);

@@ -75,4 +75,10 @@ public final class RandomStream implements RandomSource {
         boolean isDrawn = Mix.bounded(advance(), 1000) < permille;
         return permille >= 1000 || edited(2, isDrawn ? 1 : 0) == 1;
     }
+
+    /** The opposite of {@link #chance} for the same draw. Shrinking lowers it to false too, so true should be the unusual case. */
+    public boolean missesChance(int permille) {
+        boolean isMissed = Mix.bounded(advance(), 1000) >= permille;
+        return permille <= 0 || edited(2, isMissed ? 1 : 0) == 1;
+    }
 }

@@ -7,9 +7,11 @@ import dev.assay.simulator.Recording.Fate;
 import dev.assay.simulator.Recording.Field;
 import dev.assay.simulator.Recording.Kind;
 import dev.assay.simulator.Recording.Message;
+import dev.assay.simulator.fuel.Caller;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.text.EventOutput;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -23,6 +25,8 @@ record Recorder(Recording recording) {
     private static final int MAX_DETAILS = 24;
     private static final int MAX_JOURNAL_LINES = 100;
     private static final int MAX_ROWS = 1_000;
+    private static final Activity MORE =
+            new Activity(Activity.Kind.OTHER, new Action("and more", ""), List.of(), NOTHING);
     /** A run with more events or messages is not recorded to its end: nobody would read it, and memory is finite. */
     private static final int MOST = 50_000;
 
@@ -32,6 +36,7 @@ record Recorder(Recording recording) {
 
     void booted(long timeNanos, int node) {
         recording.states.set(node, List.of());
+        recording.fields.remove(node);
         begin(timeNanos, node, Kind.BOOT, NOTHING, "");
     }
 
@@ -104,10 +109,10 @@ record Recorder(Recording recording) {
 
     /** Student code does something within the current event by which runs are not compared. */
     void detailed(String text) {
-        if (recording.current != null && recording.current.actions.size() < MAX_DETAILS) {
-            recording.current.actions.add(new Action(text, Fuel.hereInSubmission()));
-        } else if (recording.current != null && recording.current.actions.size() == MAX_DETAILS) {
-            recording.current.actions.add(new Action("and more", ""));
+        if (recording.current != null && recording.current.activities.size() < MAX_DETAILS) {
+            recording.current.activities.add(located(Activity.Kind.OTHER, text, NOTHING));
+        } else if (recording.current != null && recording.current.activities.size() == MAX_DETAILS) {
+            recording.current.activities.add(MORE);
         }
     }
 
@@ -156,7 +161,7 @@ record Recorder(Recording recording) {
         recording.messages.add(new Message(recording.messages.size(), from, to, type, body, body, sentBy, timeNanos));
         if (sentBy != NOTHING) {
             String line = "send to S" + to + ": " + Components.inWords(message);
-            noted(line, line);
+            noted(Activity.Kind.SEND, line, line, recording.messages.size() - 1);
         }
         return recording.messages.size() - 1;
     }
@@ -185,20 +190,20 @@ record Recorder(Recording recording) {
             if (recording.current.effects.size() < MAX_JOURNAL_LINES) {
                 recording.current.effects.add(words);
             }
-            noted(words, words);
+            noted(Activity.Kind.OTHER, words, words, NOTHING);
         }
     }
 
     void armed(String timer, long delayMillis) {
-        if (recording.current != null && recording.current.actions.size() < MAX_JOURNAL_LINES) {
-            recording.current.actions.add(new Action(
-                    "set timer " + shortened(timer) + " to " + delayMillis + " ms", Fuel.hereInSubmission()));
+        if (recording.current != null && recording.current.activities.size() < MAX_JOURNAL_LINES) {
+            recording.current.activities.add(located(
+                    Activity.Kind.SET_TIMER, "set timer " + shortened(timer) + " to " + delayMillis + " ms", NOTHING));
         }
     }
 
     void asked(int node) {
         if (recording.current != null && recording.current.node() == node) {
-            noted(ASKED, ASKED);
+            noted(Activity.Kind.QUERY, ASKED, ASKED, NOTHING);
         }
     }
 
@@ -266,7 +271,7 @@ record Recorder(Recording recording) {
     }
 
     /** Adds a line to the current event's journal: {@code line} is compared between runs, and people read {@code shown}. */
-    void noted(String line, String shown) {
+    void noted(Activity.Kind kind, String line, String shown, int message) {
         if (recording.current == null) {
             return;
         }
@@ -274,16 +279,35 @@ record Recorder(Recording recording) {
             recording.current.journal.add(line);
             recording.current.shown.add(shown);
             // A service answers on its caller's stack.
-            recording.current.actions.add(
-                    new Action(shown, recording.isOutside(recording.current.node()) ? "" : Fuel.hereInSubmission()));
+            boolean hasPlace = kind != Activity.Kind.QUERY && !recording.isOutside(recording.current.node());
+            recording.current.activities.add(
+                    hasPlace
+                            ? located(kind, shown, message)
+                            : new Activity(kind, new Action(shown, ""), List.of(), message));
         } else if (recording.current.journal.size() == MAX_JOURNAL_LINES) {
             recording.current.journal.add("and more");
             recording.current.shown.add("and more");
-            recording.current.actions.add(new Action("and more", ""));
+            recording.current.activities.add(MORE);
         }
     }
 
     private static String shortened(String text) {
         return text.length() <= MAX_REMARK_CHARS ? text : text.substring(0, MAX_REMARK_CHARS) + "...";
+    }
+
+    static Activity located(Activity.Kind kind, String text, int message) {
+        String place = Fuel.hereInSubmission();
+        return new Activity(kind, new Action(text, place), place.isEmpty() ? List.of() : Caller.ofThisCall(), message);
+    }
+
+    /** Notes which of the student's fields the current handler has changed. */
+    void compareFields(int id, Object node) {
+        if (recording.readsFields && node != null && recording.current != null && recording.current.node() == id) {
+            Map<String, String> after = NodeFields.of(node);
+            Change.between(recording.fields.getOrDefault(id, Map.of()), after).stream()
+                    .limit(MAX_DETAILS)
+                    .forEach(recording.current.changed::add);
+            recording.fields.put(id, after);
+        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.assay.simulator;
 
-import dev.assay.simulator.fuel.Caller;
 import dev.assay.simulator.fuel.MethodCall;
 import dev.assay.simulator.text.DifferingText;
 import dev.assay.simulator.text.EventOutput;
@@ -104,6 +103,10 @@ public final class Recording {
             return id;
         }
 
+        String operation() {
+            return type + shown.stream().map(field -> " " + field.value()).collect(Collectors.joining());
+        }
+
         /** Who sent it. */
         public int from() {
             return from;
@@ -166,12 +169,16 @@ public final class Recording {
         final List<String> effects = new ArrayList<>();
         final List<String> journal = new ArrayList<>();
         final List<String> shown = new ArrayList<>();
-        final List<Action> actions = new ArrayList<>();
+        final List<Activity> activities = new ArrayList<>();
+
+        /** The changed rows of a service, or the student's changed fields of a node. */
+        final List<Change> changed = new ArrayList<>();
+
         final List<Field> written = new ArrayList<>();
         final List<Field> writtenAsCompared = new ArrayList<>();
         final Set<String> rowsRead = new LinkedHashSet<>();
         final Set<String> rowsWritten = new LinkedHashSet<>();
-        /** Rows that it tried to write, and whether the service accepted that. A slice does not follow them. */
+        /** Rows that it tried to write, and whether the service accepted that. */
         final Map<String, Boolean> attempts = new LinkedHashMap<>();
         /** Null until something is printed. */
         EventOutput output;
@@ -179,10 +186,22 @@ public final class Recording {
         int continued = NOTHING;
         boolean unanswered;
         boolean beginsTransaction;
-        /** How long it then sleeps; 0 if it does not. */
-        long sleepNanos;
-        /** The student's frames of the port call that it makes, or of its sleep. */
-        List<Caller> callers = List.of();
+        /** The sleep that it begins, or null. */
+        Activity sleep;
+
+        /** What the service answered or the request returned: empty for no value, and null if that did not happen here. */
+        String result;
+
+        /** What its name or message does not say, such as the contents of a push. */
+        String detail = "";
+
+        /** An injected fault that has no event of its own. */
+        String fault = "";
+
+        /** The entries of a log that it has read. */
+        final List<String> delivered = new ArrayList<>();
+
+        boolean foundNothing;
         List<Field> changes = List.of();
         List<Field> shownChanges = List.of();
         List<Field> stateBefore = List.of();
@@ -245,7 +264,11 @@ public final class Recording {
 
         /** The {@linkplain #shown shown journal} and the timers that were set, with places. Runs are not compared by it. */
         public List<Action> actions() {
-            return List.copyOf(actions);
+            return activities.stream().map(Activity::action).toList();
+        }
+
+        List<Activity> activities(Activity.Kind wanted) {
+            return activities.stream().filter(one -> one.kind() == wanted).toList();
         }
 
         /** What is different in the data of a service afterwards; two runs are not compared by it. */
@@ -256,16 +279,6 @@ public final class Recording {
         /** The same in the words that saved explore sessions are compared by; not meant to be shown. */
         public List<Field> writtenAsCompared() {
             return List.copyOf(writtenAsCompared);
-        }
-
-        /** The names of what it read in a service. */
-        Set<String> rowsRead() {
-            return rowsRead;
-        }
-
-        /** The names of what it wrote in a service. */
-        Set<String> rowsWritten() {
-            return rowsWritten;
         }
 
         /** The event that it continues though no message came, or -1. */
@@ -311,15 +324,6 @@ public final class Recording {
         public boolean isStruck() {
             return struck;
         }
-
-        /** Whether it changed anything: state, disk, or who takes part. */
-        boolean isNotable() {
-            return !changes.isEmpty()
-                    || !effects.isEmpty()
-                    || kind == Kind.CRASH
-                    || kind == Kind.FAULT
-                    || kind == Kind.BOOT;
-        }
     }
 
     private final List<String> names = new ArrayList<>();
@@ -341,6 +345,14 @@ public final class Recording {
 
     Optional<String> settings = Optional.empty();
     boolean isSummarized;
+    boolean isOfServices;
+
+    /** By node, the student's fields after its last handler. */
+    final Map<Integer, Map<String, String>> fields = new HashMap<>();
+
+    /** Fields are read only in a run that is repeated for its explanation. */
+    boolean readsFields;
+
     List<MethodCall> methodCalls = List.of();
     Event current;
     boolean complete = true;
@@ -356,7 +368,9 @@ public final class Recording {
     }
 
     /** Of nobody yet. */
-    Recording() {}
+    Recording() {
+        isOfServices = true;
+    }
 
     /** One more takes part; gives its number. */
     int join(String name, boolean isOutside) {
@@ -415,8 +429,13 @@ public final class Recording {
 
     /** The message that an event handles, such as {@code tx put orders o1}. */
     String operation(Event event) {
-        Message call = messages.get(event.message);
-        return call.type + call.shown.stream().map(field -> " " + field.value()).collect(Collectors.joining());
+        return messages.get(event.message).operation();
+    }
+
+    /** The last message or port call of an event, or null. */
+    Message lastSentBy(Event event) {
+        return event.activities.reversed().stream().filter(one -> one.message() >= 0).findFirst()
+                .map(one -> messages.get(one.message())).orElse(null);
     }
 
     /** All messages, in the order in which they were sent. */

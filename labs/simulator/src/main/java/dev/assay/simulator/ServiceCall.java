@@ -43,7 +43,12 @@ record ServiceCall(int request, List<Recording.Event> statements) {
         return statements.getLast();
     }
 
-    boolean writes() {
-        return statements.stream().anyMatch(event -> !event.rowsWritten.isEmpty() || !event.attempts.isEmpty());
+    /** Whether it is known to have only looked. Any other call may have an effect that the recording does not see. */
+    boolean isRead() {
+        return statements.stream()
+                        .allMatch(event ->
+                                event.rowsWritten.isEmpty() && event.attempts.isEmpty() && event.delivered.isEmpty())
+                && statements.stream()
+                        .anyMatch(event -> !event.rowsRead.isEmpty() || event.foundNothing || event.result == null);
     }
 }

@@ -1,10 +1,10 @@
 package dev.assay.simulator;
 
-import dev.assay.simulator.fuel.Caller;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -90,9 +90,6 @@ public final class ServiceRecording {
      * @param sentBy the event that sends it
      */
     public int sent(long timeNanos, String from, String to, boolean isCall, String type, Words words, int sentBy) {
-        if (isCall && sentBy >= 0) {
-            recorder.recording().events.get(sentBy).callers = Caller.ofThisCall();
-        }
         List<Recording.Field> body = body(words.brief());
         return recorder.sent(
                 timeNanos, lane(from, !isCall), lane(to, isCall), type, body, body(words.full()), sentBy);
@@ -138,7 +135,52 @@ public final class ServiceRecording {
 
     /** What the event that goes on does. */
     public void noted(Words line) {
-        recorder.noted(line.brief(), line.full());
+        recorder.noted(Activity.Kind.OTHER, line.brief(), line.full(), -1);
+    }
+
+    /** The current event makes the port call that was {@linkplain #sent sent} as this message. */
+    public void called(Words line, int message) {
+        recorder.noted(Activity.Kind.PORT_CALL, line.brief(), line.full(), message);
+    }
+
+    /**
+     * A service answers, or a request ends, in the current event.
+     *
+     * @param result the value or the exception; empty if there is none
+     * @param foundNothing whether it is an empty collection or {@code Optional}
+     */
+    public void returned(Words line, String result, boolean foundNothing) {
+        recorder.noted(Activity.Kind.RESULT, line.brief(), line.full(), -1);
+        update(current(), event -> {
+            event.result = result;
+            event.foundNothing = foundNothing;
+        });
+    }
+
+    /** Adds what the latest event's name or message does not say. Runs are not compared by it. */
+    public void described(String detail) {
+        update(recorder.recording().eventCount() - 1, event -> event.detail = detail);
+    }
+
+    /** Notes an injected fault that has no event of its own. Runs are not compared by it. */
+    public void injected(int event, String fault) {
+        update(event, at -> at.fault = fault);
+    }
+
+    /** Notes that a read has delivered input, such as an entry of a log. */
+    public void delivered(int event, String input) {
+        update(event, at -> at.delivered.add(input));
+    }
+
+    /** Adds the old and new values of a {@linkplain #wrote write}. */
+    public void changed(int event, List<Change> changes) {
+        update(event, at -> at.changed.addAll(changes));
+    }
+
+    private void update(int event, Consumer<Recording.Event> change) {
+        if (event >= 0) {
+            change.accept(recorder.recording().events.get(event));
+        }
     }
 
     /** @deprecated pass {@link Words} */
@@ -241,17 +283,15 @@ public final class ServiceRecording {
 
     /** Notes that a request begins to sleep in this event; -1 stands for none. Runs are not compared by that. */
     public void sleeps(int event, long nanos) {
-        if (event >= 0 && recorder.recording().isSummarized) {
-            Recording.Event at = recorder.recording().events.get(event);
+        update(event, at -> {
             // After a port call has left, it is the service that takes its time.
-            if (at.callers.isEmpty()) {
-                at.sleepNanos = nanos;
-                at.callers = Caller.ofThisCall();
+            if (at.activities(Activity.Kind.PORT_CALL).isEmpty()) {
+                at.sleep = Recorder.located(Activity.Kind.OTHER, nanos / 1_000_000 + " ms", -1);
             }
-        }
+        });
     }
 
-    /** Lets the trace of a failure be a summary. Runs are not compared by that. */
+    /** Leaves ordinary reads out of the trace of a failure. Runs are not compared by that. */
     public void summarized() {
         recorder.recording().isSummarized = true;
     }

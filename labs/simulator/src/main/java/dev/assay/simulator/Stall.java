@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Waits for progress in a cluster. If there is none, it reports each node's state, timers and recent messages. */
 public final class Stall {
@@ -52,7 +53,11 @@ public final class Stall {
                 text.append("\n  S" + id + " " + describe(cluster, id, state, messages) + ".");
             }
         }
-        throw violation.saying(text.toString());
+        String[] connected = IntStream.range(0, cluster.size())
+                .filter(id -> !cluster.network().isIsolated(id))
+                .mapToObj(id -> "S" + id)
+                .toArray(String[]::new);
+        throw (violation.subject().ids().isEmpty() ? violation.about(connected) : violation).saying(text.toString());
     }
 
     private static String describe(

@@ -24,16 +24,19 @@ record Subject(List<String> ids, Optional<String> wrongValue) {
         return false;
     }
 
-    boolean occursIn(Recording.Field field) {
-        return occursIn(field.name()) || occursIn(field.value());
+    boolean occursIn(Change change) {
+        return occursIn(change.name()) || occursIn(change.before()) || occursIn(change.after());
     }
 
     /** Whether an event names the subject or happens at it. Without a subject, that is true of every event. */
     boolean concerns(Recording recording, Recording.Event event) {
         return ids.isEmpty()
-                || ids.contains(recording.name(event.node()))
+                || (event.node() >= 0 && ids.contains(recording.name(event.node())))
                 || occursIn(event.message() < 0 ? event.what() : recording.operation(event))
-                || event.written.stream().anyMatch(this::occursIn)
+                || occursIn(event.detail)
+                || event.delivered.stream().anyMatch(this::occursIn)
+                || event.rowsWritten.stream().anyMatch(this::occursIn)
+                || event.changed.stream().anyMatch(this::occursIn)
                 || event.shown.stream().anyMatch(this::occursIn);
     }
 

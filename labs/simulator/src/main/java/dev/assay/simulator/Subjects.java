@@ -17,12 +17,6 @@ record Subjects(List<String> names) {
                 .toList());
     }
 
-    /** The subjects that are not processes or services of a run. */
-    Subjects withoutParticipants(Recording recording) {
-        return new Subjects(
-                names.stream().filter(name -> !recording.hasLane(name)).toList());
-    }
-
     /** Whether a text has one of the names. */
     boolean occurIn(String text) {
         return names.stream().anyMatch(name -> occursIn(name, text));

@@ -1,17 +1,14 @@
 package dev.assay.simulator;
 
 import dev.assay.simulator.fuel.CallPath;
-import dev.assay.simulator.fuel.Caller;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * What a trace tells beyond the recorded text. Runs are not compared by it.
@@ -33,52 +30,44 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
 
     /** The notes for a trace. The violation of a run that passed has an empty rule. */
     public static TraceNotes of(Recording recording, Trace trace, Violation violation) {
-        String busiest = isAboutCost(violation) ? findBusiestLine(recording) : "";
-        if (recording.running.isEmpty()) {
-            return new TraceNotes(Map.of(), Map.of(), busiest);
-        }
+        return of(new Selection(recording, violation), trace);
+    }
+
+    static TraceNotes of(Selection selection, Trace trace) {
+        Recording recording = selection.recording;
+        Violation violation = selection.violation;
         Map<Integer, String> lines = new HashMap<>();
-        for (List<Integer> loop : Repetition.loops(recording)) {
-            Recording.Event last = recording.events.get(loop.getLast());
-            if (recording.isOutside(last.node()) || last.isUnanswered()) {
-                loop.forEach(id -> lines.put(id, "repeated %d times".formatted(loop.size())));
+        BiConsumer<Integer, String> add = (id, line) -> lines.merge(id, line, (first, _) -> first + "\n" + line);
+        for (int i = 0; i < trace.events().size() && trace.omitted() > 0; i++) {
+            int id = trace.events().get(i).id();
+            List<Recording.Event> group = selection.selected.getOrDefault(id, List.of());
+            if (recording.isOfServices && group.size() > 1) {
+                add.accept(
+                        id,
+                        "(" + group.size() + " times in "
+                                + (group.getLast().timeNanos()
+                                                - group.getFirst().timeNanos())
+                                        / 1_000_000 + " ms)");
+            } else if (group.size() > 2) {
+                add.accept(id, (group.getFirst().id() == id ? "(first of " : "(last of ") + group.size() + ")");
+            }
+            int cut = i + 1 == trace.events().size()
+                    ? 0
+                    : selection
+                            .selected
+                            .subMap(id + 1, trace.events().get(i + 1).id())
+                            .size();
+            if (cut > 0) {
+                add.accept(id, "the next " + cut + " entries do not fit in a trace; --all-steps prints them");
             }
         }
-        lines.putAll(waits(recording, violation));
-        addCallers(recording, trace, violation, lines);
-        return new TraceNotes(lines, labelRequests(recording, trace), busiest + findStuckRequest(recording, violation));
+        waits(recording, violation).forEach(add);
+        String busiest = isAboutCost(violation) ? findBusiestLine(recording) : "";
+        return new TraceNotes(lines, labelRequests(selection, trace), busiest + findStuckRequest(recording, violation));
     }
 
     static boolean isAboutCost(Violation violation) {
         return COST_RULES.contains(violation.rule());
-    }
-
-    /** The journal has a call's innermost line, so a note is needed only where other methods have led to it. */
-    private static void addCallers(Recording recording, Trace trace, Violation violation, Map<Integer, String> lines) {
-        int[] starts = recording.requestStarts();
-        Set<List<String>> named = new HashSet<>();
-        CallerLines callers = new CallerLines();
-        for (Recording.Event event : trace.events()) {
-            if (event.callers.size() > 1
-                    && named.add(event.callers.stream().map(Caller::method).toList())) {
-                callers.next(starts[event.id()], event.callers)
-                        .ifPresent(line -> lines.merge(event.id(), line, (note, _) -> line + "; " + note));
-            }
-        }
-        if (recording.isSummarized
-                && !violation.rule().isEmpty()
-                && !trace.events().isEmpty()) {
-            BiConsumer<Integer, String> add = (id, line) -> lines.merge(id, line, (note, _) -> note + "\n" + line);
-            recording.settings.ifPresent(
-                    settings -> add.accept(trace.events().getFirst().id(), "settings: " + settings));
-            new MethodNotes(recording)
-                    .of(
-                            trace.events().reversed().stream()
-                                    .map(Recording.Event::id)
-                                    .toList(),
-                            callers.named())
-                    .forEach((id, notes) -> notes.forEach(line -> add.accept(id, line)));
-        }
     }
 
     /** Only considers requests that the message names, because others, such as background loops, may wait forever. */
@@ -106,7 +95,10 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
 
     /** Where the oldest unfinished requests wait, by their last event. Empty if a step failed, which interrupts them all. */
     static Map<Integer, String> waits(Recording recording, Violation violation) {
-        if (violation.rule().isEmpty() || recording.eventOf(violation).isPresent()) {
+        // In a summarized run, other failures would only list the loops that run in the background.
+        if (violation.rule().isEmpty()
+                || (recording.isSummarized && !violation.rule().equals("answer"))
+                || recording.eventOf(violation).isPresent()) {
             return Map.of();
         }
         int[] starts = recording.requestStarts();
@@ -124,29 +116,28 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
         return waits;
     }
 
-    private static Map<Integer, String> labelRequests(Recording recording, Trace trace) {
-        int[] starts = recording.requestStarts();
-        Map<Integer, List<Integer>> requestsByInstance = new HashMap<>();
-        Map<Integer, Integer> ends = new HashMap<>();
-        recording.events.forEach(event -> ends.put(starts[event.id()], event.id()));
-        trace.events().stream()
-                .map(event -> starts[event.id()])
-                .filter(recording.running::containsKey)
-                .distinct()
-                .sorted()
-                .forEach(start -> requestsByInstance
-                        .computeIfAbsent(recording.events.get(start).node(), _ -> new ArrayList<>())
-                        .add(start));
-        Map<Integer, String> labels = new HashMap<>();
-        requestsByInstance.forEach((instance, requests) -> {
-            if (IntStream.range(1, requests.size()).anyMatch(i -> requests.get(i) < ends.get(requests.get(i - 1)))) {
-                trace.events().stream()
-                        .map(Recording.Event::id)
-                        .filter(id -> requests.contains(starts[id]))
-                        .forEach(id ->
-                                labels.put(id, recording.name(instance) + "." + (requests.indexOf(starts[id]) + 1)));
+    /** A request needs a label if an entry of another request of its instance comes between two of its own. */
+    private static Map<Integer, String> labelRequests(Selection selection, Trace trace) {
+        Map<Integer, Integer> latestByInstance = new HashMap<>();
+        Set<Integer> interrupted = new TreeSet<>();
+        for (Recording.Event event : trace.events()) {
+            int request = selection.requests.of(event);
+            Integer latest =
+                    latestByInstance.put(selection.recording.events.get(request).node(), request);
+            if (latest != null && latest != request && request != event.id()) {
+                interrupted.add(request);
             }
-        });
+        }
+        Map<String, Integer> counts = new HashMap<>();
+        Map<Integer, String> labels = new HashMap<>();
+        for (int request : interrupted) {
+            String instance = selection.recording.name(
+                    selection.recording.events.get(request).node());
+            String label = instance + "." + counts.merge(instance, 1, Integer::sum);
+            trace.events().stream()
+                    .filter(event -> selection.requests.of(event) == request)
+                    .forEach(event -> labels.put(event.id(), label));
+        }
         return labels;
     }
 
@@ -159,10 +150,9 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
                         .map(Recording.Message::sentBy)
                         .filter(id -> id >= 0)
                         .distinct()
-                        .flatMap(id -> recording.events.get(id).actions.stream())
-                        .filter(action -> action.text().startsWith("calls #")
-                                || action.text().startsWith("send to "))
-                        .map(Recording.Action::place)
+                        .flatMap(id -> recording.events.get(id).activities.stream())
+                        .filter(activity -> activity.message() >= 0)
+                        .map(activity -> activity.action().place())
                         .filter(place -> !place.isEmpty())
                         .toList();
         return places.stream()

@@ -60,6 +60,7 @@ public final class Trial {
     private final long mostEvents;
     private final List<RunDigest<?>> runs = new ArrayList<>();
     private Recording recording;
+    private boolean isExplained;
     private Controls.Listener listener;
     private long events;
     private int nodes;
@@ -179,6 +180,7 @@ public final class Trial {
 
     /** Starts to log the calls of the submission's methods. For the grader only. */
     public void startCallLog() {
+        isExplained = true;
         CallLog.start(Trial::currentEvent);
     }
 
@@ -220,7 +222,11 @@ public final class Trial {
     /** A new cluster begins: its recording, or null if nobody wants one. */
     Recording newRecording(int size) {
         CallLog.stop(); // the trace of a cluster already has each handler's input and output
-        return begin(records ? new Recording(size) : null);
+        Recording next = records ? new Recording(size) : null;
+        if (next != null) {
+            next.readsFields = isExplained;
+        }
+        return begin(next);
     }
 
     /** A new world of services begins: its recording, or null if nobody wants one. */

@@ -126,7 +126,8 @@ public final class Violation extends AssertionError implements Uncatchable {
 
     /**
      * The same failure, about one thing such as an order or a file. The replay of a run of services then shows only the
-     * requests, calls and rows in which one of its ids occurs as a whole word. Null and empty ids are ignored.
+     * requests, calls and rows in which one of its ids occurs as a whole word. In a cluster, pass the names of the nodes
+     * whose steps the replay should show, such as {@code "S0"}. Null and empty ids are ignored.
      */
     public Violation about(String... ids) {
         Violation same = copy(statement, sentence, hint, history);

@@ -89,16 +89,20 @@ public record HandoutRun(Scorecard card, SortedMap<String, TraceFile> traces) {
 
     private static FailedRun some(FailedRun run, int from, int to) {
         List<Event> events = run.events().stream().skip(from - 1L).limit(to - from + 1L).toList();
-        Set<Integer> ids = events.stream().map(Event::id).collect(Collectors.toSet());
         Set<Integer> handled = events.stream()
                 .flatMap(event -> event.message().stream().boxed())
                 .collect(Collectors.toSet());
         List<Message> messages = run.messages().stream()
                 .filter(one -> handled.contains(one.id())
-                        || one.sentBy().isPresent() && ids.contains(one.sentBy().getAsInt()))
+                        || one.sentBy().isPresent() && isWithin(events, one.sentBy().getAsInt())
+                        && (one.fate() != FailedRun.Fate.ARRIVED || run.event(one.sentBy().getAsInt()).isPresent()))
                 .toList();
         int omitted = run.omitted() + run.events().size() - events.size();
         return new FailedRun(run.verdict(), run.lanes(), messages, events, omitted, run.replay());
+    }
+
+    private static boolean isWithin(List<Event> events, int id) {
+        return !events.isEmpty() && events.getFirst().id() <= id && id <= events.getLast().id();
     }
 
     private static List<String> lines(String text) {

@@ -101,7 +101,7 @@ class HandoutTest {
         int count = TRACE.run().events().size();
         handout("<!-- run: steps flawed/Wrong D2, %d to %d -->".formatted(count, count)).write();
         int last = TRACE.run().events().getLast().id();
-        assertTrue(text().contains("⋮ %d steps omitted\n✗ ".formatted(last)), text());
+        assertTrue(text().contains("\n\n✗ ") && text().contains("⋮ %d other steps omitted".formatted(last)), text());
     }
 
     @Test

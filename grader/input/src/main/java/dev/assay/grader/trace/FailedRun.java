@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /**
  * A run that failed, made small: the events that explain the failure, and what is needed to let it happen again. Ids of
@@ -68,16 +69,16 @@ public record FailedRun(
     /** The folded events after the last of {@link #events}. */
     public List<Folded> foldedAtEnd() {
         int last = events.stream().mapToInt(Event::id).max().orElse(-1);
-        return folded.stream().filter(one -> one.id() > last).toList();
+        return folded.stream().filter(one -> one.id() >= last).toList();
     }
 
-    /** An event in one line. */
+    /** An event in one line, or the details of the shown event with this id. */
     public record Folded(int id, String text) {}
 
     /** The folded events between one of {@link #events} and the one before it. */
     public List<Folded> foldedBefore(Event event) {
         int previous = events.stream().mapToInt(Event::id).filter(id -> id < event.id()).max().orElse(-1);
-        return folded.stream().filter(one -> one.id() > previous && one.id() < event.id()).toList();
+        return folded.stream().filter(one -> one.id() >= previous && one.id() < event.id()).toList();
     }
 
     /**
@@ -230,7 +231,7 @@ public record FailedRun(
      * @param timeNanos when, in nanoseconds of virtual time
      * @param lane the id of the lane where it happened; empty for a fault of the network
      * @param kind what kind of event it is
-     * @param what the timer's name, or the fault in words; empty otherwise
+     * @param what the timer's name, the fault, a request with its result, or a service's answer; empty otherwise
      * @param message the id of the message that it handles
      * @param journal what its handler did to the world, and what the tests asked of it, in order
      * @param remarks the lines that the student's code printed or traced in it
@@ -281,5 +282,10 @@ public record FailedRun(
     /** The event of this id, if it is not left out. */
     public Optional<Event> event(int id) {
         return events.stream().filter(event -> event.id() == id).findFirst();
+    }
+
+    /** Whether times never decrease. They can if the test chose the order of events, because each node has its own clock. */
+    public boolean isInOrderOfTime() {
+        return IntStream.range(1, events.size()).allMatch(i -> events.get(i - 1).timeNanos() <= events.get(i).timeNanos());
     }
 }

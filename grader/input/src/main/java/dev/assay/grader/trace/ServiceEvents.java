@@ -41,4 +41,11 @@ public final class ServiceEvents {
     public static boolean callsServices(FailedRun run) {
         return isOfServices(run) && run.lanes().stream().anyMatch(lane -> lane.kind() != FailedRun.LaneKind.NODE);
     }
+
+    /** The port call that a service handles in this event; empty for every other event. */
+    public static Optional<FailedRun.Message> call(FailedRun run, Event event) {
+        boolean isAtService = run.lanes().stream()
+                .anyMatch(lane -> lane.id() == event.lane().orElse(-1) && lane.kind() != FailedRun.LaneKind.NODE);
+        return isAtService ? run.message(event.message().orElse(-1)) : Optional.empty();
+    }
 }

@@ -48,7 +48,7 @@ public final class Cells {
     }
 
     /** The text, or the beginning of it and an ellipsis, in at most so many cells. */
-    static String cut(String text, int width, String ellipsis) {
+    public static String cut(String text, int width, String ellipsis) {
         if (width(text) <= width) {
             return text;
         }

@@ -4,7 +4,6 @@ import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.report.TerminalCard.Style;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.EventKind;
 import dev.assay.grader.trace.FailedRun.Fate;
 import dev.assay.grader.trace.FailedRun.Field;
 import dev.assay.grader.trace.FailedRun.Lane;
@@ -17,13 +16,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
  * A run for a terminal, step by step: one event after another with its virtual time, the node, what came, what it did
- * and what changed. The event in which a rule was broken is marked; where events are left out, it is said how many.
+ * and what changed. The event in which a rule was broken is marked. If times can decrease, steps are numbered instead.
  */
 public final class TraceText {
     private static final int LEAST_WIDTH = 60;
@@ -46,12 +46,11 @@ public final class TraceText {
     private final Set<Integer> down = new HashSet<>();
     private final Set<Integer> handled = new HashSet<>();
     private final StringBuilder text = new StringBuilder();
-    private final boolean showsGaps;
+    private final boolean showsTimes;
     private long previousNanos;
 
-    private TraceText(FailedRun run, Style style, boolean unfolds) {
-        // In a run of services, nearly every step would have a line for the steps before it.
-        this.showsGaps = unfolds || !ServiceEvents.callsServices(run);
+    private TraceText(FailedRun run, Style style) {
+        this.showsTimes = run.isInOrderOfTime();
         this.run = run;
         this.timeWidth = run.events().stream().mapToInt(event -> millis(event.timeNanos()).length() + 1).reduce(TIME_WIDTH, Math::max);
         this.isPlain = style.isPlain();
@@ -86,20 +85,15 @@ public final class TraceText {
 
     /** @param unfolds whether the folded events are printed too, one line each */
     public static String render(FailedRun run, Style style, boolean unfolds) {
-        TraceText steps = new TraceText(run, style, unfolds);
-        int next = 0;
+        TraceText steps = new TraceText(run, style);
         for (Event event : run.events()) {
-            List<FailedRun.Folded> folded = unfolds ? run.foldedBefore(event) : List.of();
-            steps.gap(event.id() - next - folded.size());
-            steps.unfold(folded);
+            steps.unfold(unfolds ? run.foldedBefore(event) : List.of());
             steps.event(event);
-            next = event.id() + 1;
         }
-        List<FailedRun.Folded> atEnd = unfolds ? run.foldedAtEnd() : List.of();
-        steps.unfold(atEnd);
-        run.replay().ifPresent(replay -> steps.gap(replay.steps() - run.events().getLast().id() - 1 - atEnd.size()));
-        if (!steps.showsGaps && run.omitted() > 0) {
-            steps.aside(run.omitted() == 1 ? "1 other step omitted" : run.omitted() + " other steps omitted");
+        steps.unfold(unfolds ? run.foldedAtEnd() : List.of());
+        long omitted = run.omitted() - run.folded().stream().filter(one -> unfolds && run.event(one.id()).isEmpty()).count();
+        if (omitted > 0) {
+            steps.aside(omitted == 1 ? "1 other step omitted" : omitted + " other steps omitted");
         }
         if (run.verdict().event().isEmpty() && !run.verdict().rule().isEmpty()) {
             steps.text.append("The test found the problem after these steps, when it checked their result.\n");
@@ -122,13 +116,7 @@ public final class TraceText {
     }
 
     private void unfold(List<FailedRun.Folded> folded) {
-        folded.forEach(one -> text.append(" ".repeat(timeWidth + 2)).append(safe(one.text())).append('\n'));
-    }
-
-    private void gap(int count) {
-        if (count > 0 && showsGaps) {
-            aside(count == 1 ? "1 step omitted" : count + " steps omitted");
-        }
+        folded.forEach(one -> text.append(" ".repeat(timeWidth + 2)).append(styled(safe(one.text()))).append('\n'));
     }
 
     private void aside(String words) {
@@ -137,17 +125,19 @@ public final class TraceText {
 
     private void event(Event event) {
         Duration pause = Duration.ofNanos(event.timeNanos() - previousNanos);
-        if (pause.toMinutes() > 0 && !text.isEmpty()) {
+        if (showsTimes && pause.toMinutes() > 0 && !text.isEmpty()) {
             aside(coarse(pause) + " later");
         }
         previousNanos = event.timeNanos();
         boolean isFailing = run.verdict().event().isPresent() && run.verdict().event().getAsInt() == event.id();
-        String name = event.lane().isPresent() ? names.getOrDefault(event.lane().getAsInt(), "?") : "";
+        Optional<Message> call = ServiceEvents.call(run, event);
+        String name = names.getOrDefault(call.map(Message::from).orElse(event.lane().orElse(-1)), "");
+        String when = showsTimes ? millis(event.timeNanos()) : "step " + (run.events().indexOf(event) + 1);
         String head = (isFailing ? (isPlain ? "x" : "✗") : " ")
-                + Cells.padStart(millis(event.timeNanos()), timeWidth - 1)
+                + Cells.padStart(when, timeWidth - 1)
                 + "  "
                 + Cells.padEnd(name, nameWidth)
-                + "  ";
+                + " ".repeat(call.isPresent() ? 2 + HANG : 2);
         int column = Cells.width(head);
         boolean isFirst = true;
         for (String line : lines(parts(event), width - column - HANG)) {
@@ -157,41 +147,38 @@ public final class TraceText {
         }
     }
 
-    /** As many parts in a line as fit; only a part that is wider than a line is broken. */
+    /** Each part begins a line, unless it is a source position or a count that fits behind the one before it. */
     private List<String> lines(List<String> parts, int most) {
         List<String> lines = new ArrayList<>();
-        String line = "";
         for (String part : parts) {
-            String longer = line.isEmpty() ? part : line + separator() + part;
-            if (Cells.width(longer) <= most) {
-                line = longer;
+            boolean isAside = !lines.isEmpty() && (part.startsWith("[") || part.startsWith("("));
+            if (isAside && Cells.width(lines.getLast()) + Cells.width(styled(part)) < most) {
+                lines.add(lines.removeLast() + " " + styled(part));
             } else {
-                if (!line.isEmpty()) {
-                    lines.add(line);
-                }
-                List<String> broken = Cells.wrap(part, most);
-                lines.addAll(broken.subList(0, broken.size() - 1));
-                line = broken.getLast();
+                lines.addAll(Cells.wrap(styled(part), most));
             }
         }
-        lines.add(line);
         return lines;
     }
 
     /** What came, what it did, what changed. */
     private List<String> parts(Event event) {
         List<String> parts = new ArrayList<>();
-        parts.add(came(event));
+        parts.add(ServiceEvents.call(run, event).map(call -> called(call, event)).orElseGet(() -> came(event)));
+        List<String> changes = event.changes().stream().map(one -> safe(one.name()) + " " + safe(one.value())).toList();
+        parts.addAll(changes.isEmpty() || ServiceEvents.isOfServices(run) ? changes : List.of(String.join(", ", changes)));
         event.remarks().forEach(remark -> parts.add("prints \"" + safe(remark) + '"'));
         parts.addAll(did(event.journal()));
         parts.addAll(inVain(event));
         if (event.isStruck()) {
             parts.add("crash inside the handler");
         }
-        if (!event.changes().isEmpty()) {
-            parts.add((isPlain ? "=> " : "⇒ ") + fields(event.changes()));
-        }
         return parts;
+    }
+
+    private String called(Message call, Event event) {
+        return (names.getOrDefault(call.to(), "?") + "." + safe(call.type()) + " " + fields(call.body())).strip()
+                + (event.what().isEmpty() ? "" : " → " + safe(event.what()));
     }
 
     private String came(Event event) {
@@ -207,7 +194,8 @@ public final class TraceText {
                 yield "crashes";
             }
             case FAULT -> safe(ServiceEvents.describe(run, event).orElse("network: " + event.what()));
-            case CALL, REQUEST, REPLY -> word(event.kind()) + " " + safe(event.what());
+            case REQUEST -> safe(event.what());
+            case CALL, REPLY -> event.kind().word() + " " + safe(event.what());
         };
     }
 
@@ -241,7 +229,7 @@ public final class TraceText {
     private List<String> inVain(Event event) {
         Map<Fate, List<String>> receivers = new TreeMap<>();
         for (Message message : run.messages()) {
-            if (message.fate() != Fate.ARRIVED && message.sentBy().isPresent()
+            if (message.fate() != Fate.ARRIVED && message.fate() != Fate.UNDER_WAY && message.sentBy().isPresent()
                     && message.sentBy().getAsInt() == event.id()) {
                 receivers.computeIfAbsent(message.fate(), fate -> new ArrayList<>())
                         .add(names.getOrDefault(message.to(), "?"));
@@ -269,12 +257,8 @@ public final class TraceText {
                 .collect(Collectors.joining(" "));
     }
 
-    private static String word(EventKind kind) {
-        return kind.word();
-    }
-
-    private String separator() {
-        return isPlain ? " | " : " · ";
+    private String styled(String words) {
+        return isPlain ? words.replace("→", "->").replace("…", "...") : words;
     }
 
     /** The two largest units, such as {@code 3d 4h}, of at least a minute. */

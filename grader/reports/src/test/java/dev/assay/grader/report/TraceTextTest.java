@@ -23,12 +23,16 @@ class TraceTextTest {
     void example() {
         assertEquals(
                 """
-                      0.000  S0  boots · ⇒ role=FOLLOWER term=4
-                      0.000  S0  RequestVote from S1: term=5 lastLogIndex=0 lastLogTerm=0 · HardState term=4 votedFor=-1
+                      0.000  S0  boots
+                                   role FOLLOWER, term 4
+                      0.000  S0  RequestVote from S1: term=5 lastLogIndex=0 lastLogTerm=0
+                                   HardState term=4 votedFor=-1
                                    crash inside the handler
                       0.000  S0  crashes
-                      0.000  S0  restarts · ⇒ role=FOLLOWER term=4
-                ✗     0.000  S0  RequestVote from S3: term=4 lastLogIndex=0 lastLogTerm=0 · HardState term=4 votedFor=3
+                      0.000  S0  restarts
+                                   role FOLLOWER, term 4
+                ✗     0.000  S0  RequestVote from S3: term=4 lastLogIndex=0 lastLogTerm=0
+                                   HardState term=4 votedFor=3
                                    HardState term=4 votedFor=3
                 """,
                 TraceText.render(SampleTraces.of("two-step-save-D2").run(), WIDE));
@@ -76,5 +80,14 @@ class TraceTextTest {
         String text = TraceText.render(run, TerminalCard.Style.DEFAULT);
         assertTrue(text.chars().noneMatch(c -> c == 0x1b || c == 0x202e || c == '\r'), text);
         assertTrue(text.lines().noneMatch(line -> line.startsWith("::")), text);
+    }
+
+    @Test
+    @DisplayName("numbers its steps if time goes backwards")
+    void reordered() throws Exception {
+        String json = new String(SampleTraces.bytes("two-step-save-D2"), StandardCharsets.UTF_8)
+                .replaceFirst("\"time\": ?0", "\"time\": 660000000");
+        String text = TraceText.render(TraceJson.read(json.getBytes(StandardCharsets.UTF_8)).run(), WIDE);
+        assertTrue(text.contains("step 1  S0  boots") && !text.contains("660"), text);
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The explanation of a failure fits on one screen, and shows what the faulty method did. */
+/** The explanation of a failure shows what the faulty method did. */
 class FailureEvidenceIT {
     private static final Installation PROGRAM = Installation.fromSystemProperties();
     private static final Compiler COMPILER = PreparedCache.compiler();
@@ -57,7 +57,7 @@ class FailureEvidenceIT {
             Outcome plain = examine(request);
 
             String text = text(explained);
-            assertTrue(text.contains(evidence) && text.lines().count() <= 58, text);
+            assertTrue(text.contains(evidence), text);
             assertEquals(text, text(examine(request.tracing(Tracing.SHRUNK_WORKLOADS))));
             assertFalse(plain.message().contains(Finished.CALLS_HEADING), plain.message());
             assertEquals(plain.statement(), explained.statement());

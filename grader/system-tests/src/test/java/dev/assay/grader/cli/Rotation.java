@@ -6,6 +6,10 @@ final class Rotation {
 
     /** Whether it is the turn of the case with this index, if each case runs once in {@code period} commits. */
     static boolean includes(int index, int period) {
-        return (index + Integer.parseInt(System.getenv().getOrDefault("ROTATION", "0"))) % period == 0;
+        return (index + turn()) % period == 0;
+    }
+
+    static int turn() {
+        return Integer.parseInt(System.getenv().getOrDefault("ROTATION", "0"));
     }
 }

@@ -156,8 +156,11 @@ class TracedFailuresIT {
 
         assertTrue(stress.err().contains("X12 failed: create was called"), stress.err());
         assertTrue(stress.out().contains("1 of 2 stress tests failed."), stress.out());
-        assertTrue(replay.contains("REPRODUCED") && replay.lines().count() <= 70, replay);
-        assertTrue(replay.contains("maxAttempts=2") && replay.contains("< claim (Charges.java:"), replay);
+        assertTrue(replay.contains("REPRODUCED") && replay.strip().endsWith("X12.json project --all-steps"), replay);
+        assertTrue(replay.contains("[payment/Charges.java:") && replay.contains("claim:"), replay);
+        String all = assay.run("replay", "assay-out/traces/X12.json", "project", "--all-steps")
+                .out();
+        assertTrue(all.contains("maxAttempts=") && !replay.contains("maxAttempts="), all);
     }
 
     @Test

@@ -44,7 +44,7 @@ public record Traced(
     /** The longest frame of this kind, in bytes. */
     public static final int MOST_BYTES = 64 << 10;
 
-    /** A run keeps this many of its latest folded events. They do not count toward {@link #MOST_BYTES}. */
+    /** A run keeps at most this many folded events. They do not count toward {@link #MOST_BYTES}. */
     public static final int MAX_FOLDED = 2_000;
 
     /** The longest text of a folded event, in characters. */
@@ -212,7 +212,7 @@ public record Traced(
      * @param timeNanos when, in nanoseconds of virtual time
      * @param lane where it happened, or -1 for a fault of the network
      * @param kind what kind of event it is
-     * @param what the timer's name, or the fault in words; empty otherwise
+     * @param what the timer's name, the fault, a request with its result, or a service's answer; empty otherwise
      * @param message the message that it handles, or -1
      * @param journal what its handler did to the world, in order
      * @param remarks the lines that the student's code printed or traced in it

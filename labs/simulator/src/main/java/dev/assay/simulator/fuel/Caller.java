@@ -3,7 +3,7 @@ package dev.assay.simulator.fuel;
 import java.util.List;
 
 /**
- * A frame of the student's code on the stack of a port call. Internal: not part of the supported API.
+ * A frame of the student's code on the stack of a port call or of a node's action. Internal: not part of the supported API.
  *
  * @param method such as {@code Charges.claim}
  * @param line such as {@code Charges.java:48}
@@ -27,5 +27,12 @@ public record Caller(String method, String line) {
                         frame.getFileName() + ":" + frame.getLineNumber()))
                 .distinct()
                 .toList();
+    }
+
+    /** Such as {@code claim:48}, with the class if this frame is in another file than the given one. */
+    public String seenFrom(Caller other) {
+        int colon = line.lastIndexOf(':');
+        boolean isSameFile = other.line.startsWith(line.substring(0, colon + 1));
+        return (isSameFile ? method.substring(method.lastIndexOf('.') + 1) : method) + line.substring(colon);
     }
 }

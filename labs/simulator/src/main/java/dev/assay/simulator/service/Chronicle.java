@@ -3,6 +3,7 @@ package dev.assay.simulator.service;
 import dev.assay.simulator.ServiceRecording;
 import dev.assay.simulator.ServiceRecording.Words;
 import dev.assay.simulator.Trial;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -57,8 +58,9 @@ final class Chronicle {
         }
         String verb = PortCall.verb(call.operation());
         String rest = call.operation().substring(Math.min(verb.length() + 1, call.operation().length()));
-        recording.noted(Words.of("calls #" + call.index() + " " + call.port() + "." + call.operation()));
-        return recording.sent(now(), task.name(), call.port(), true, verb, Words.of(rest), task.event);
+        int message = recording.sent(now(), task.name(), call.port(), true, verb, Words.of(rest), task.event);
+        recording.called(Words.of("calls #" + call.index() + " " + call.port() + "." + call.operation()), message);
+        return message;
     }
 
     /** A call arrives at its service; gives the event. */
@@ -76,7 +78,11 @@ final class Chronicle {
         if (answer == null || Optional.empty().equals(answer)) {
             words = new Words(words.brief(), "OK, no value");
         }
-        recording.noted(new Words("answers " + words.brief(), "answers " + words.full()));
+        boolean isAbsent = Optional.empty().equals(answer);
+        recording.returned(
+                new Words("answers " + words.brief(), "answers " + words.full()),
+                answer == null ? "" : isAbsent ? "nothing" : words.full(),
+                isAbsent || answer instanceof Collection<?> all && ValueText.isLegible(all.getClass()) && all.isEmpty());
         return recording.sent(now(), port, task.name(), false, "answer", words, event);
     }
 
@@ -112,6 +118,7 @@ final class Chronicle {
                     name,
                     ValueText.changes(name, before, after),
                     ValueText.comparedChanges(name, before, after));
+            recording.changed(eventAtService(task), ValueText.differences(name, before, after));
         }
     }
 
@@ -129,6 +136,7 @@ final class Chronicle {
                     name,
                     ValueText.changes(name, null, row),
                     draft == null ? Map.of() : ValueText.comparedChanges(name, draft, row));
+            recording.changed(eventAtService(task), ValueText.differences(name, null, row));
         }
     }
 
@@ -216,9 +224,10 @@ final class Chronicle {
         }
     }
 
-    void pauses(Task task) {
+    void pauses(Task task, long maxMillis) {
         if (!isOff()) {
             recording.fault(now(), task.name() + " stands still");
+            recording.described("in " + task.what() + ", for up to " + maxMillis + " ms");
         }
     }
 
@@ -247,10 +256,12 @@ final class Chronicle {
         if (!isOff()) {
             recording.resumed(task.event);
             Words words = ValueText.words(result);
-            recording.noted(
+            recording.returned(
                     failure == null
                             ? new Words("ends: " + words.brief(), result == null ? "ends" : "ends: " + words.full())
-                            : Words.of("fails: " + failure.getClass().getSimpleName()));
+                            : Words.of("fails: " + failure.getClass().getSimpleName()),
+                    failure != null ? "threw " + failure.getClass().getSimpleName() : result == null ? "" : words.full(),
+                    false);
         }
     }
 
@@ -275,6 +286,25 @@ final class Chronicle {
     void configures(Object settings) {
         if (!isOff()) {
             recording.configured(ValueText.shown(settings));
+        }
+    }
+
+    /** The call that has just arrived carries a value that its name does not show. */
+    void carries(Object value) {
+        if (!isOff()) {
+            recording.described(ValueText.shown(value));
+        }
+    }
+
+    void delivers(Task task, Object input) {
+        if (!isOff() && task != null) {
+            recording.delivered(task.served, ValueText.shown(input));
+        }
+    }
+
+    void injects(int event, String fault) {
+        if (!isOff()) {
+            recording.injected(event, fault);
         }
     }
 }

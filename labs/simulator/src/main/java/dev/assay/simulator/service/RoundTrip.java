@@ -95,12 +95,16 @@ record RoundTrip<R>(
         }
         world.pause(task, outNanos);
         if (fault instanceof Fault.Dropped) {
+            world.chronicle().injects(task.event, "then " + port.name() + "." + call.operation() + " is silently dropped");
             world.chronicle().loses(message);
             world.pause(task, backNanos);
             return null;
         }
         int event = world.chronicle().arrives(port.name(), message);
         R answer = answer(event, fault);
+        if (fault instanceof Fault.Damaged) {
+            world.chronicle().injects(event, "one bit of the answer is flipped");
+        }
         int reply = world.chronicle().answers(task, port.name(), event, answer);
         if (fault instanceof Fault.CrashAfter) {
             return world.die(task);

@@ -73,6 +73,7 @@ public final class SimulatedPush implements Push {
         }
         Record copy = PlainData.copy(frame);
         world.call(service, "send " + to, TIMEOUT_MILLIS, () -> {
+            world.chronicle().carries(copy);
             Connection connection = connections.get(to);
             if (connection != null) {
                 long arrival = world.nowNanos() + latency.of(Mix.of(schedule.seed(), "push " + to, frames++));

@@ -1,5 +1,6 @@
 package dev.assay.simulator.service;
 
+import dev.assay.simulator.Change;
 import dev.assay.simulator.ServiceRecording.Words;
 import dev.assay.simulator.text.DifferingText;
 import java.lang.reflect.Field;
@@ -110,7 +111,7 @@ final class ValueText {
      * @param after null if it is not there any more
      */
     static Map<String, String> changes(String name, Object before, Object after) {
-        Function<Object, String> exact = value -> new ValueText(EXACT).of(value, 0);
+        Function<Object, String> exact = ValueText::exact;
         return changes(name, before, after, ValueText::shown, exact, (was, is) -> {
             String old = exact.apply(was);
             String now = exact.apply(is);
@@ -147,6 +148,29 @@ final class ValueText {
             }
         }
         return changes;
+    }
+
+    /** The changed fields of a row, or else the whole row. A value is null if the row does not exist. */
+    static List<Change> differences(String name, Object before, Object after) {
+        List<Change> fields = before instanceof Record && after != null && before.getClass() == after.getClass()
+                ? FIELDS.get(after.getClass()).stream()
+                        .map(field -> new Change(name + "." + field.getName(), exact(read(field, before)),
+                                exact(read(field, after)), leaves(read(field, after), 0).toList()))
+                        .filter(change -> !change.before().equals(change.after()))
+                        .toList()
+                : List.of();
+        return !fields.isEmpty() ? fields : List.of(new Change(name, before == null ? "" : exact(before),
+                after == null ? "" : exact(after), before instanceof Record ? List.of() : leaves(after, 0).toList()));
+    }
+
+    private static String exact(Object value) {
+        return new ValueText(EXACT).of(value, 0);
+    }
+
+    private static Stream<String> leaves(Object value, int depth) {
+        return value instanceof Record row && !isOfTheJdk(row.getClass()) && depth < BRIEF.maxDepth()
+                ? components(row).stream().flatMap(part -> leaves(part, depth + 1))
+                : Stream.of(value instanceof String text ? text : exact(value));
     }
 
     /** Whether what an object of this class says about itself is no student's word. */

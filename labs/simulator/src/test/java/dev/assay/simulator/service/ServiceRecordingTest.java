@@ -110,8 +110,8 @@ final class ServiceRecordingTest {
         Trace trace = Trace.of(trial.recording(), new Violation("lost", "c is not there."), 12);
         List<String> shown = trace.events().stream().map(event -> event.what() + event.journal()).toList();
         assertEquals("twice[calls #0 store.insert counts a]", shown.getFirst());
-        assertEquals(7 + 3, shown.size(), "the first request, and one tick: " + shown);
-        assertEquals(29 * 3, trace.omitted());
+        assertEquals(4 + 2, shown.size(), "the first request, and one tick: " + shown);
+        assertEquals(3 + 1 + 29 * 3, trace.omitted());
     }
 
     /** Fails if the second insert has happened and nobody knows. */

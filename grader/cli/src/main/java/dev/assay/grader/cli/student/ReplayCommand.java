@@ -29,6 +29,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -267,9 +268,19 @@ public final class ReplayCommand extends LabCommand {
                     terminal.out().println("Output of this run:");
                     OutputText.all(answer.output()).forEach(line -> terminal.out().println(WorkflowCommands.inert("  " + line)));
                 }
+                if (!allSteps && !answer.answer().rule().isEmpty() && answer.run().isPresent()) {
+                    terminal.out().println(WorkflowCommands.inert("\nMore detail: " + commandWithAllSteps()));
+                }
                 yield answer.answer().rule().isEmpty() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
             }
         };
+    }
+
+    private String commandWithAllSteps() {
+        return spec.commandLine().getParseResult().originalArgs().stream()
+                .filter(word -> !word.equals("--steps") && !word.equals("--debug"))
+                .map(word -> word.matches("[\\w./\\\\:=@-]+") ? word : '"' + word + '"')
+                .collect(Collectors.joining(" ", style().program() + " ", " --all-steps"));
     }
 
     private void head(TraceFile trace) {

@@ -71,7 +71,9 @@ final class Diagram {
         layout.messages().forEach(arrow -> arrow(svg, arrow));
         layout.events().forEach(row -> mark(svg, row));
         layout.texts().forEach(label -> label(svg, label));
-        times(svg);
+        if (run.isInOrderOfTime()) {
+            times(svg);
+        }
         return svg;
     }
 

@@ -10,6 +10,7 @@ import dev.assay.grader.report.html.Geometry.Line;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.FailedRun.Fate;
+import dev.assay.grader.trace.ServiceEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -80,11 +81,9 @@ final class DiagramLabels {
     private List<String> call(Event event) {
         FailedRun.Message message = words.handledBy(event);
         List<String> lines = new ArrayList<>();
-        if (message != null && event.changes().isEmpty()) {
-            event.journal().stream().filter(entry -> entry.startsWith("answers ")).findFirst().ifPresent(answer -> {
-                lines.add(cutMiddle(PADDING.matcher(EventWords.fields(message.body())).replaceAll("").strip()));
-                lines.add(cut(answer));
-            });
+        if (ServiceEvents.call(run, event).isPresent() && event.changes().isEmpty()) {
+            lines.add(cutMiddle(PADDING.matcher(EventWords.fields(message.body())).replaceAll("").strip()));
+            lines.add(event.what().isEmpty() ? "" : cut("answers " + event.what()));
         }
         lines.removeIf(String::isEmpty);
         return lines;
@@ -100,10 +99,10 @@ final class DiagramLabels {
     /** A changed value as a label. The former value is left out first, then the beginning of the name. */
     static String change(FailedRun.Field field) {
         String name = PADDING.matcher(field.name()).replaceAll("");
-        if (name.length() + 1 + field.value().length() <= MOST_CHARS) {
+        String value = field.value().replaceFirst("^.* → | \\(was .*\\)$", "");
+        if (name.length() + 1 + field.value().length() <= MOST_CHARS && !LogCells.isLog(name + " " + value)) {
             return cut(name + " " + field.value());
         }
-        String value = field.value().replaceFirst(" \\(was .*\\)$", "");
         int room = MOST_CHARS - 1 - Math.min(value.length(), MIN_VALUE_CHARS);
         return cut((name.length() <= room + 3 ? name : "..." + name.substring(name.length() - room + 3)) + " " + value);
     }

@@ -194,7 +194,6 @@ final class DiagramLayout {
         run.messages().stream()
                 .filter(message -> !handled.contains(message.id()))
                 .filter(message -> lanes.containsKey(message.from()) && lanes.containsKey(message.to()))
-                .filter(message -> message.sentBy().isEmpty() || rows.containsKey(message.sentBy().getAsInt()))
                 // What goes farthest falls least, so that the arrows of one event do not lie on each other.
                 .sorted(Comparator.comparingInt(
                         message -> -Math.abs(lanes.get(message.to()) - lanes.get(message.from()))))

@@ -21,7 +21,6 @@ import java.util.stream.Collectors;
 final class EventWords {
     private static final long NANOS_PER_TENTH = 100_000;
     private static final long NANOS_PER_HOUR = 3_600_000_000_000L;
-    private static final String SETTINGS = "settings: ";
     private static final String QUESTION = "asked by the tests";
     private static final int TENTHS_PER_MS = 10;
 
@@ -129,16 +128,7 @@ final class EventWords {
 
     /** What the event's handler did to the world; that the tests looked at the node after it is of no interest. */
     List<String> deeds(Event event) {
-        return event.journal().stream().filter(entry -> !entry.equals(QUESTION) && !entry.startsWith(SETTINGS)).toList();
-    }
-
-    /** The run's settings, which a trace stores in the journal of an event. */
-    List<String> settings() {
-        return run.events().stream()
-                .flatMap(event -> event.journal().stream())
-                .filter(entry -> entry.startsWith(SETTINGS))
-                .map(entry -> entry.substring(SETTINGS.length()))
-                .toList();
+        return event.journal().stream().filter(entry -> !entry.equals(QUESTION)).toList();
     }
 
     /** Whether a line of a journal marks the write of the value that the test found. */

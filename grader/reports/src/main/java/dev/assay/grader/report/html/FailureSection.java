@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 /** How a failure came about: a diagram, the same steps in words, and how to let it happen again. */
 final class FailureSection {
     private static final int MOST_DEEDS = 12;
+    private static final int MAX_PREVIEW_CHARS = 200;
     private static final int MAX_FOLDED_CHARS = 30_000;
 
     /** The measures of a step's text in report.css. A line has room for more characters, so the text always fits. */
@@ -28,7 +29,7 @@ final class FailureSection {
     private static final int MAX_DIAGRAM_PIXELS = 720;
 
     /** How a line of the journal ends if student code caused it. */
-    private static final Pattern PLACE = Pattern.compile(" \\[([^\\s\\[]+\\.java):(\\d{1,9})]$");
+    private static final Pattern PLACE = Pattern.compile("\\[([^\\s\\[]+\\.java):(\\d{1,9})(?: < [^\\]]*)?]$");
 
     private final Excerpt excerpt;
     private final String testId;
@@ -74,7 +75,9 @@ final class FailureSection {
         }
         details.add(Element.of("summary").text("Trace of %s (%d %s)".formatted(
                 run.hasPassed() ? "one run" : "the failure", run.events().size(), run.events().size() == 1 ? "step" : "steps")));
-        words.settings().forEach(settings -> details.add(Element.of("p", "again").text("Settings: ").text("code", "", settings)));
+        if (!run.hasPassed() && !run.events().isEmpty()) {
+            details.add(lastStep());
+        }
         layout.events().stream().filter(row -> words.isMarked(row.event()) && !words.isFailing(row.event()))
                 .forEach(row -> details.add(Element.of("p", "verdict").text("✗ ")
                         .add(Element.of("a").with("href", "#" + stepId(row.event())).text("Step " + row.number()))
@@ -140,12 +143,12 @@ final class FailureSection {
             if (!lines.isEmpty()) {
                 Element stretch = i == count
                         ? Element.of("div").text("p", "", "After the last step")
-                        : Element.of("div").with("id", foldId(run.events().get(i))).text("p", "", "Before step " + (i + 1));
+                        : Element.of("div").text("p", "", "Before step " + (i + 1));
                 stretches.add(stretch.add(Element.of("ul", "journal").add(lines.reversed())));
             }
         }
         return Element.of("details", "again")
-                .text("summary", "", "Folded events that these steps depend on, or that printed something (%d)".formatted(run.folded().size()))
+                .text("summary", "", "More detail, and the steps in between (%d)".formatted(run.folded().size()))
                 .add(stretches.reversed());
     }
 
@@ -153,26 +156,38 @@ final class FailureSection {
         return Anchor.ofSteps(testId) + "_event_" + event.id();
     }
 
-    private String foldId(Event event) {
-        return Anchor.ofSteps(testId) + "_before_" + event.id();
-    }
-
     // ---------------------------------------------------------------------------------------------------------- steps
 
+    /** Repeats the failing step above the diagram, in which it may be several screens down. */
+    private Element lastStep() {
+        Event last = run.events().stream().filter(words::isFailing).findFirst().orElse(run.events().getLast());
+        return Element.of("div", "last-step")
+                .add(Element.of("p").text(words.isFailing(last) ? "The failure is in " : "The test found the problem after ")
+                        .add(Element.of("a").with("href", "#" + stepId(last)).text("step " + (run.events().indexOf(last) + 1))).text(":"))
+                .add(entry(last).paragraphs().stream().limit(MOST_DEEDS)
+                        .map(line -> Element.of("p", "now").text(Cells.cut(line, MAX_PREVIEW_CHARS, "..."))).toList());
+    }
+
     private Element step(Event event) {
+        Element step = entry(event);
+        if (words.isFailing(event)) {
+            step.add(verdict("fails here")).text("p", "body", run.verdict().message().lines().findFirst().orElse(""));
+        }
+        Element item = Element.of("li", words.isMarked(event) ? "failing" : "");
+        return (words.isMarked(event) || event.equals(run.events().getLast()) ? item.with("id", stepId(event)) : item).add(step);
+    }
+
+    private Element entry(Event event) {
         Element step = Element.of("div");
         Event previous = run.events().get(Math.max(0, run.events().indexOf(event) - 1));
         Duration gap = Duration.ofNanos(event.timeNanos() - previous.timeNanos());
         if (gap.toMinutes() > 0) {
             step.text("p", "quiet", TraceText.coarse(gap) + " later");
         }
-        int folded = run.foldedBefore(event).size();
-        if (folded > 0) {
-            step.add(Element.of("p").add(Element.of("a").with("href", "#" + foldId(event))
-                    .text(folded == 1 ? "after 1 folded event" : "after %d folded events".formatted(folded))));
+        Element sentence = Element.of("p", "what");
+        if (run.isInOrderOfTime()) {
+            sentence.text("span", "when", EventWords.timeWithUnit(event.timeNanos())).text(" ");
         }
-        Element sentence = Element.of("p", "what")
-                .text("span", "when", EventWords.timeWithUnit(event.timeNanos())).text(" ");
         event.lane().ifPresent(lane -> sentence.text("strong", "who", words.lane(lane)).text(" "));
         Message message = words.handledBy(event);
         if (message != null) {
@@ -190,16 +205,12 @@ final class FailureSection {
         if (message != null && !message.body().isEmpty()) {
             step.text("p", "body", EventWords.fields(message.body()));
         }
+        if (message != null && !event.what().isEmpty()) {
+            step.text("p", "body", "→ " + event.what());
+        }
+        event.changes().forEach(one -> step.add(Element.of("p", "now").text(one.name() + " ").text("strong", "", one.value())));
         journal(step, event);
-        if (ServiceEvents.callsServices(run)) {
-            event.changes().forEach(row -> step.add(Element.of("p", "now").text("strong", "", row.name()).text(" " + row.value())));
-        } else if (!event.changes().isEmpty()) {
-            step.add(Element.of("p", "now").text("now ").text("strong", "", EventWords.fields(event.changes())));
-        }
-        if (words.isFailing(event)) {
-            step.add(verdict("fails here")).text("p", "body", run.verdict().message().lines().findFirst().orElse(""));
-        }
-        return (words.isMarked(event) ? Element.of("li", "failing").with("id", stepId(event)) : Element.of("li")).add(step);
+        return step;
     }
 
     private Element verdict(String where) {

@@ -30,15 +30,15 @@ class ServiceTraceTest {
                     FailedRun.Fate.ARRIVED,
                     false)),
             List.of(
-                    request(0, Duration.ZERO, "calls #0 counters.add [s/Tick.java:3]", "settings: Config(limit=1)"),
+                    request(0, Duration.ZERO, "calls #0 counters.add [s/Tick.java:3]"),
                     new Event(
                             1,
                             1,
                             OptionalInt.of(1),
                             EventKind.RECEIVE,
-                            "",
+                            "8",
                             OptionalInt.of(0),
-                            List.of("answers 8", "WRONG VALUE: this wrote 8"),
+                            List.of("WRONG VALUE: this wrote 8"),
                             List.of(),
                             List.of(),
                             false),
@@ -64,10 +64,13 @@ class ServiceTraceTest {
     }
 
     @Test
-    void theSettingsAndTheWrongWriteComeFirst() {
+    void theFailingStepAndTheWrongWriteComeFirst() {
         String top = page.substring(0, page.indexOf("<svg"));
         assertTrue(
-                top.contains("Config(limit=1)") && top.contains("Step 2</a> of this trace wrote the wrong value"), top);
+                top.contains("step 3</a>")
+                        && top.contains("tick")
+                        && top.contains("Step 2</a> of this trace wrote the wrong value"),
+                top);
         assertTrue(page.contains("<li class=\"wrong\">WRONG VALUE"), page);
     }
 

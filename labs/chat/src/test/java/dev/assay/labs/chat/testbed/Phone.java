@@ -403,6 +403,7 @@ public final class Phone {
                         "A device showed a message again, or after a later one: seq must grow.",
                         name() + " called show for seq " + message.seq() + " of " + message.conversation()
                                 + ", but had already shown seq " + last + ".")
+                        .about(name())
                         .withHint("Frames and pages can repeat messages. Show a message only if its seq is larger"
                                 + " than the last one shown, also after a restart.");
             }

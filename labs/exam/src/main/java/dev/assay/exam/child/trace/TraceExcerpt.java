@@ -2,12 +2,11 @@ package dev.assay.exam.child.trace;
 
 import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.Traced;
-import dev.assay.simulator.CausalHistory;
 import dev.assay.simulator.ClientOperation;
 import dev.assay.simulator.FinalState;
 import dev.assay.simulator.Recording;
-import dev.assay.simulator.SubjectHistory;
 import dev.assay.simulator.Trace;
+import dev.assay.simulator.TraceEntries;
 import dev.assay.simulator.TraceNotes;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
@@ -26,36 +25,35 @@ import java.util.stream.IntStream;
  * @param recording the whole run
  * @param trace the part of it
  * @param notes what is added to the recorded text
- * @param entries what replaces the recorded text of events, by their ids
+ * @param entries the text of its events
+ * @param maxValueChars about how long a value in an entry may be
  */
-public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes, Map<Integer, SubjectHistory.Entry> entries) {
+public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes, TraceEntries entries, int maxValueChars) {
     private static final int MOST_MESSAGES = 200;
     private static final int MOST_LINES = 30;
     private static final int MOST_VALUES = 40;
     private static final int MOST_CHARS = 600;
-    private static final int MAX_ACTION_CHARS = 520;
     private static final int MOST_NAME_CHARS = 40;
     private static final int MAX_FIELD_NAME_CHARS = 400;
     private static final int MOST_SENTENCE_CHARS = 2_000;
 
     /** An excerpt without notes. */
     public TraceExcerpt(Recording recording, Trace trace) {
-        this(recording, trace, TraceNotes.NONE, Map.of());
+        this(recording, trace, TraceNotes.NONE, new TraceEntries(recording, new Violation("", "")), MOST_CHARS / 2);
     }
 
     public Traced frame(String testId, Violation violation, int schedule, ReplayOrder replay) {
-        Set<Integer> shown = new HashSet<>();
-        trace.events().forEach(event -> shown.add(event.id()));
+        Map<Integer, TraceEntries.Entry> shown = entries.of(trace, notes, maxValueChars);
         int failedAt = recording.eventOf(violation).orElse(-1);
         return new Traced(
                 testId,
                 violation.rule(),
                 cut(violation.sentence() + notes.cause(), MOST_SENTENCE_CHARS),
                 schedule,
-                shown.contains(failedAt) ? failedAt : -1,
+                shown.containsKey(failedAt) ? failedAt : -1,
                 IntStream.range(0, trace.size()).mapToObj(this::lane).toList(),
                 messages(),
-                trace.events().stream().map(this::event).toList(),
+                trace.events().stream().map(event -> event(event, shown.get(event.id()))).toList(),
                 trace.omitted(),
                 replay,
                 recording.events().size(),
@@ -63,13 +61,13 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes, M
                 violation.history().stream().limit(Traced.MOST_OPERATIONS).map(TraceExcerpt::operation).toList());
     }
 
-    /** The rest of the causal history, one line for each event. */
+    /** The details of the shown events and the rest of the causal history, one line for each event. */
     public List<Traced.Folded> folded() {
-        List<Recording.Event> causes = CausalHistory.behind(trace, recording);
-        List<Recording.Message> messages = recording.messages();
-        return causes.stream()
-                .skip(Math.max(0, causes.size() - Traced.MAX_FOLDED))
-                .map(event -> folded(event.id(), line(event, messages), event.remarks()))
+        List<Recording.Event> events = recording.events();
+        Set<Recording.Event> shown = new HashSet<>(trace.events());
+        return entries.details(trace, Traced.MAX_FOLDED).entrySet().stream()
+                .map(line -> folded(line.getKey(), line.getValue(),
+                        shown.contains(events.get(line.getKey())) ? List.of() : events.get(line.getKey()).remarks()))
                 .toList();
     }
 
@@ -82,34 +80,6 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes, M
     Traced.FinalState finalState(Violation violation) {
         FinalState state = FinalState.of(recording, violation, Traced.MAX_ROWS);
         return new Traced.FinalState(values(state.rows()), state.omitted());
-    }
-
-    private String line(Recording.Event event, List<Recording.Message> messages) {
-        List<String> parts = new ArrayList<>();
-        parts.add(switch (event.kind()) {
-            case BOOT -> "starts";
-            case CRASH -> "crashes";
-            case TIMER -> event.what().equals("has slept") ? "wakes up from sleep" : "timer " + event.what();
-            case FAULT, REQUEST -> event.what();
-            case RECEIVE -> {
-                Recording.Message message = messages.get(event.message());
-                yield "%s from %s %s".formatted(message.type(), recording.name(message.from()), text(message.shown()));
-            }
-        });
-        event.actions().stream().filter(one -> !one.text().equals("asked by the tests"))
-                .forEach(one -> parts.add(one.locate(cut(one.text(), MOST_CHARS / 2))));
-        if (!event.shownChanges().isEmpty()) {
-            parts.add("now " + text(event.shownChanges()));
-        } else if (!entries.isEmpty() && !event.written().isEmpty()) {
-            parts.add("now " + text(event.written()));
-        }
-        return "%d ms %s: %s".formatted(event.timeNanos() / 1_000_000,
-                event.node() < 0 ? "fault" : recording.name(event.node()), String.join("; ", parts));
-    }
-
-    private static String text(List<Recording.Field> fields) {
-        return fields.stream().map(field -> (field.name().equals("of") ? "" : field.name() + "=") + field.value())
-                .collect(Collectors.joining(" "));
     }
 
     private static Traced.Operation operation(ClientOperation one) {
@@ -157,8 +127,8 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes, M
                 message.from(),
                 message.to(),
                 message.type() + label(event).map(name -> " " + name).orElse(""),
-                isTold ? List.of() : values(entries.isEmpty() ? message.shown() : message.shown().stream()
-                        .map(field -> new Recording.Field(field.name(), SubjectHistory.withShortIds(field.value()))).toList()),
+                isTold ? List.of() : values(message.shown().stream()
+                        .map(field -> new Recording.Field(field.name(), entries.shortened(field.value()))).toList()),
                 message.sentBy(),
                 message.sentNanos(),
                 switch (message.fate()) {
@@ -175,17 +145,9 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes, M
         return Optional.ofNullable(notes.labels().get(event)).map(name -> "(" + cut(name, MOST_NAME_CHARS) + ")");
     }
 
-    private List<String> journal(Recording.Event event) {
-        if (entries.containsKey(event.id())) {
-            return lines(entries.get(event.id()).journal(), MOST_LINES);
-        }
-        List<String> journal = lines(event.actions().stream().map(one -> one.locate(cut(one.text(), MAX_ACTION_CHARS))).toList(), MOST_LINES);
+    private Traced.Event event(Recording.Event event, TraceEntries.Entry entry) {
+        List<String> journal = lines(entry.journal(), MOST_LINES);
         label(event.id()).filter(_ -> event.kind() == Recording.Kind.TIMER).ifPresent(journal::addFirst);
-        notes.lines().getOrDefault(event.id(), "").lines().limit(MOST_LINES).forEach(note -> journal.add(cut(note, MOST_CHARS)));
-        return journal;
-    }
-
-    private Traced.Event event(Recording.Event event) {
         return new Traced.Event(
                 event.id(),
                 event.timeNanos(),
@@ -199,19 +161,12 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes, M
                     case FAULT -> Traced.EventKind.FAULT;
                 },
                 label(event.id()).filter(_ -> event.kind() == Recording.Kind.REQUEST).map(name -> name + " ").orElse("")
-                        + cut(event.what(), MOST_CHARS),
+                        + cut(entry.what(), MOST_CHARS),
                 event.message(),
-                journal(event),
+                journal,
                 event.remarks(),
-                values(changes(event)),
+                values(entry.changes()),
                 event.isStruck());
-    }
-
-    private List<Recording.Field> changes(Recording.Event event) {
-        if (entries.containsKey(event.id())) {
-            return entries.get(event.id()).changes();
-        }
-        return event.changes().isEmpty() ? event.written() : event.changesWithin(MOST_CHARS / 2);
     }
 
     private static List<String> lines(List<String> lines, int most) {

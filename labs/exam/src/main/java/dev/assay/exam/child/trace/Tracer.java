@@ -10,9 +10,8 @@ import dev.assay.exam.protocol.Traced;
 import dev.assay.simulator.Recording;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Shrinker;
-import dev.assay.simulator.SubjectHistory;
 import dev.assay.simulator.Trace;
-import dev.assay.simulator.TraceNotes;
+import dev.assay.simulator.TraceEntries;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.CallLog;
 import dev.assay.simulator.fuel.MethodCall;
@@ -41,7 +40,14 @@ public final class Tracer {
     private static final long MAX_WORKLOAD_EVENTS = 1_000_000;
     private static final long MAX_WORKLOAD_FUEL = 1_000_000_000;
 
-    private static final int MOST_EVENTS = 40;
+    /** In a run that passes no event explains more than another, so one of this length is shown completely. */
+    private static final int MAX_EVENTS_OF_WHOLE_RUN = 80;
+
+    private record Size(int events, int valueChars) {}
+
+    /** The first that fits a frame is used, so values are shortened before an entry is left out. */
+    private static final List<Size> SIZES = List.of(new Size(200, 160), new Size(200, 60), new Size(150, 60),
+            new Size(100, 60), new Size(40, 60), new Size(10, 60), new Size(1, 60));
 
     private final long fuel;
     private final Optional<Shrinker.Limits> workload;
@@ -77,7 +83,7 @@ public final class Tracer {
         found.ifPresent(one -> output = outputs.get(one.violation()));
         shrunk = found.map(Shrinker.Failure::violation);
         Optional<Shrinker.Failure> smallest = found.filter(one -> one.recording() != null);
-        writers = smallest.map(one -> SubjectHistory.writers(one.recording(), one.violation())).orElse(List.of());
+        writers = smallest.map(one -> TraceEntries.writers(one.recording(), one.violation())).orElse(List.of());
         return smallest
                 .flatMap(one -> frame(
                         testId,
@@ -97,7 +103,7 @@ public final class Tracer {
         return shrunk.map(calls::get).orElse(List.of());
     }
 
-    /** The {@linkplain SubjectHistory#writers methods that wrote the wrong value} in the run of the last {@link #trace}. */
+    /** The {@linkplain TraceEntries#writers methods that wrote the wrong value} in the run of the last {@link #trace}. */
     public List<String> writers() {
         return writers;
     }
@@ -142,14 +148,11 @@ public final class Tracer {
             return Optional.empty();
         }
         Violation broken = violation.orElseGet(() -> new Violation("", ""));
-        for (int most = MOST_EVENTS; most > 0; most /= 2) {
-            // In a run that passes no event explains more than another, so a short one is shown completely.
-            boolean isWhole = violation.isEmpty() && recording.eventCount() <= 2 * most;
-            Optional<SubjectHistory> history = most == MOST_EVENTS ? SubjectHistory.of(recording, broken) : Optional.empty();
-            Trace trace = isWhole ? Trace.between(recording, 0, recording.eventCount())
-                    : history.isPresent() ? history.get().trace() : Trace.of(recording, broken, most);
-            TraceExcerpt excerpt = new TraceExcerpt(recording, trace, TraceNotes.of(recording, trace, broken),
-                    history.map(SubjectHistory::entries).orElse(Map.of()));
+        TraceEntries entries = new TraceEntries(recording, broken);
+        for (Size size : SIZES) {
+            boolean isWhole = violation.isEmpty() && recording.eventCount() <= Math.min(size.events(), MAX_EVENTS_OF_WHOLE_RUN);
+            Trace trace = isWhole ? Trace.between(recording, 0, recording.eventCount()) : entries.trace(size.events());
+            TraceExcerpt excerpt = new TraceExcerpt(recording, trace, entries.notes(trace), entries, size.valueChars());
             Traced traced = excerpt.frame(testId, broken, schedule, replay);
             if (FrameCodec.size(traced) <= Traced.MOST_BYTES) {
                 return Optional.of(traced.folding(excerpt.folded()).endingIn(excerpt.finalState(broken)));

@@ -228,7 +228,8 @@ class TracerTest {
         TraceExcerpt excerpt = new TraceExcerpt(recording, Trace.of(recording, violation, 1));
         Set<Integer> kept = new TreeSet<>();
         excerpt.trace().events().forEach(event -> kept.add(event.id()));
-        excerpt.folded().forEach(event -> assertTrue(kept.add(event.id())));
+        excerpt.folded().forEach(event -> kept.add(event.id()));
+        assertEquals(excerpt.folded().size(), excerpt.folded().stream().map(Traced.Folded::id).distinct().count());
 
         assertFalse(excerpt.folded().isEmpty());
         for (int id : kept) {

@@ -22,6 +22,7 @@ public final class Lounge {
     private final SimulatedNotifier notifier;
     private final List<Long> began = new ArrayList<>();
     private final Request<?> run;
+    private final boolean recordsInputs;
     private long takesMillis;
     private int failures;
     private boolean timesOut;
@@ -31,11 +32,15 @@ public final class Lounge {
     public Lounge(FileStorageSolution solution, Schedule schedule) {
         world = new World(Office.setup(solution, schedule));
         world.summarizeFailures();
+        recordsInputs = schedule.isRevised("recorded notifications");
         notifier = new SimulatedNotifier(world, schedule, SimulatedNotifier.Quality.PERFECT);
         NotificationChannel channel = notifier.channel("device", Set.of(Cloud.NS));
         Instance device = world.instance("device");
         SyncEngine engine = () -> {
             began.add(world.nowMillis());
+            if (recordsInputs) {
+                world.note(() -> failures > 0 ? "begins a sync that fails" : "begins a sync");
+            }
             if (takesMillis > 0) {
                 device.time().sleep(takesMillis);
             }
@@ -88,6 +93,9 @@ public final class Lounge {
     /** The same, and the device is told so several times. */
     public void event(int times) {
         entries++;
+        if (recordsInputs) {
+            world.outside("server", () -> "announces journal entry " + entries, () -> {});
+        }
         for (int i = 0; i < times; i++) {
             notifier.deliver(Cloud.NS, new NamespaceChanged(Cloud.NS, entries));
         }

@@ -228,7 +228,8 @@ final class Gateway {
         Shop shop = plan.open();
         boolean isOrder = random.chance(600);
         part.set(isOrder ? "D" : "E");
-        PaymentRequest checkout = Inputs.checkout(random, 0, 1, Draw.oneOf(random, Cards.GOOD, Cards.DECLINED));
+        PaymentRequest checkout =
+                Inputs.checkout(schedule, random, 0, 1, Draw.oneOf(random, Cards.GOOD, Cards.DECLINED));
         shop.fund("s0", new Money(9, "JPY"));
         Runnable send = isOrder ? () -> shop.pay(checkout) : () -> shop.payout("p", "s0", "bank", new Money(4, "JPY"));
         send.run();
@@ -332,6 +333,7 @@ final class Gateway {
             for (int step = 0; step < 8; step++) {
                 if (schedule.choose(5, "step", step) > 0) {
                     burst(
+                            schedule,
                             shop,
                             schedule.stream("step", step),
                             step,
@@ -386,7 +388,12 @@ final class Gateway {
 
     /** A request, and within milliseconds often the same one again or one that conflicts with it. */
     private static void burst(
-            Shop shop, RandomStream random, int step, List<String> cards, List<PaymentRequest> contested) {
+            Schedule schedule,
+            Shop shop,
+            RandomStream random,
+            int step,
+            List<String> cards,
+            List<PaymentRequest> contested) {
         if (random.chance(350)) {
             String bankAccount = Draw.from(random, Inputs.BANK_ACCOUNTS);
             Money amount = new Money(Draw.oneOf(random, 100, 400, 700), "USD");
@@ -395,7 +402,8 @@ final class Gateway {
                 shop.world().runFor(random.nextInt(10));
             }
         } else {
-            PaymentRequest request = Inputs.checkout(random, step, 1 + random.nextInt(3), Draw.from(random, cards));
+            PaymentRequest request =
+                    Inputs.checkout(schedule, random, step, 1 + random.nextInt(3), Draw.from(random, cards));
             shop.pay(request);
             shop.world().runFor(Draw.scaled(random, 0, 300));
             PaymentRequest second = Draw.oneOf(
@@ -405,7 +413,7 @@ final class Gateway {
                     request,
                     request,
                     Inputs.namesake(random, request),
-                    Inputs.rival(random, 100 + step, request));
+                    Inputs.rival(schedule, random, 100 + step, request));
             if (second != null) {
                 shop.pay(second);
                 if (!second.equals(request)) {

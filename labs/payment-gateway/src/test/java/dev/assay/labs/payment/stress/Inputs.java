@@ -76,8 +76,10 @@ final class Inputs {
     }
 
     /** Usually the stem itself, sometimes a name of the maximum length that ends with it. */
-    static String name(RandomStream random, String stem) {
-        return random.chance(850) ? stem : Draw.text(random, "-._09AZz", 64 - stem.length()) + stem;
+    static String name(Schedule schedule, RandomStream random, String stem) {
+        boolean isShort =
+                schedule.isRevised("names shrink to their stem") ? !random.missesChance(850) : random.chance(850);
+        return isShort ? stem : Draw.text(random, "-._09AZz", 64 - stem.length()) + stem;
     }
 
     static List<String> invalidNames(RandomStream random) {
@@ -85,15 +87,19 @@ final class Inputs {
     }
 
     /** The sellers are s0 and s1. Most orders are in USD, so that they meet at the same wallets. */
-    static PaymentRequest checkout(RandomStream random, int number, int orders, String card) {
+    static PaymentRequest checkout(Schedule schedule, RandomStream random, int number, int orders, String card) {
         List<OrderSpec> specs = new ArrayList<>();
         for (int i = 0; i < orders; i++) {
             String currency = random.chance(700) ? "USD" : currency(random);
             String amount = (2 + random.nextInt(8)) + amount(random, currency).substring(1);
-            specs.add(new OrderSpec(name(random, "o" + number + "_" + i), "s" + random.nextInt(2), amount, currency));
+            specs.add(new OrderSpec(
+                    name(schedule, random, "o" + number + "_" + i), "s" + random.nextInt(2), amount, currency));
         }
         return new PaymentRequest(
-                name(random, "c" + number), name(random, "buyer"), card, Draw.shuffled(random, specs));
+                name(schedule, random, "c" + number),
+                name(schedule, random, "buyer"),
+                card,
+                Draw.shuffled(random, specs));
     }
 
     /** A valid request with the same checkout id that differs in one field. */
@@ -117,14 +123,14 @@ final class Inputs {
     }
 
     /** A checkout with an order of its own, and with one that the given request also has. */
-    static PaymentRequest rival(RandomStream random, int number, PaymentRequest request) {
-        PaymentRequest own = checkout(random, number, 1, Cards.GOOD);
+    static PaymentRequest rival(Schedule schedule, RandomStream random, int number, PaymentRequest request) {
+        PaymentRequest own = checkout(schedule, random, number, 1, Cards.GOOD);
         List<OrderSpec> orders = List.of(own.orders().getFirst(), Draw.from(random, request.orders()));
         return new PaymentRequest(own.checkoutId(), own.buyer(), own.cardToken(), Draw.shuffled(random, orders));
     }
 
     /** Every way to break one field of a valid request with a single order. */
-    static List<PaymentRequest> invalid(RandomStream random, PaymentRequest valid) {
+    static List<PaymentRequest> invalid(Schedule schedule, RandomStream random, PaymentRequest valid) {
         OrderSpec good = valid.orders().getFirst();
         List<PaymentRequest> requests = new ArrayList<>();
         List<OrderSpec> bad = new ArrayList<>(Arrays.asList(null, good));
@@ -138,7 +144,7 @@ final class Inputs {
         }
         bad.add(new OrderSpec("bad", "s0", Draw.oneOf(random, "0", "0.00"), "USD"));
         List<List<OrderSpec>> lists = new ArrayList<>(Arrays.asList(
-                null, List.of(), checkout(random, 99, 21, Cards.GOOD).orders()));
+                null, List.of(), checkout(schedule, random, 99, 21, Cards.GOOD).orders()));
         bad.forEach(order -> lists.add(Draw.shuffled(random, Arrays.asList(good, order))));
         lists.forEach(
                 orders -> requests.add(new PaymentRequest(valid.checkoutId(), valid.buyer(), Cards.GOOD, orders)));

@@ -38,6 +38,7 @@ import java.util.function.Function;
 final class QuietDay {
     private static final int MAX_WAIT_SECONDS = 60;
 
+    private final Schedule schedule;
     private final Shop shop;
     private final List<PaymentRequest> checkouts = new ArrayList<>();
     private final Map<String, Payout> payouts = new HashMap<>();
@@ -49,6 +50,7 @@ final class QuietDay {
     }
 
     QuietDay(PaymentSolution solution, Schedule schedule) {
+        this.schedule = schedule;
         shop = Inputs.plan(solution, schedule, Inputs.config(schedule.stream("config")))
                 .instances(2)
                 .eventsTo(1)
@@ -76,8 +78,8 @@ final class QuietDay {
 
     /** Sends invalid requests, and then a valid one with the same names, which must still be free. */
     void invalidRequests(RandomStream random) {
-        PaymentRequest valid = Inputs.checkout(random, 98, 1, Cards.GOOD);
-        for (PaymentRequest request : Inputs.invalid(random, valid)) {
+        PaymentRequest valid = Inputs.checkout(schedule, random, 98, 1, Cards.GOOD);
+        for (PaymentRequest request : Inputs.invalid(schedule, random, valid)) {
             Require.matches(
                     "invalid",
                     "For an invalid request, pay() did not return Rejected with the code INVALID.",
@@ -128,7 +130,11 @@ final class QuietDay {
         switch (random.nextInt(10)) {
             case 0, 1, 2 ->
                 pay(Inputs.checkout(
-                        random, number, Draw.oneOf(random, 1, 1, 1, 1, 2, 3, 20), Draw.from(random, Inputs.CARDS)));
+                        schedule,
+                        random,
+                        number,
+                        Draw.oneOf(random, 1, 1, 1, 1, 2, 3, 20),
+                        Draw.from(random, Inputs.CARDS)));
             case 3 -> repeat(known);
             case 4 ->
                 Require.about(known.checkoutId())
@@ -140,7 +146,7 @@ final class QuietDay {
                                 new PayReply.Rejected(PayReply.Code.KEY_REUSED),
                                 answer(shop.payAt(0, Inputs.namesake(random, known))));
             case 5 -> {
-                PaymentRequest rival = Inputs.rival(random, number, known);
+                PaymentRequest rival = Inputs.rival(schedule, random, number, known);
                 Require.about(rival.checkoutId(), known.checkoutId())
                         .matches(
                                 "order",

@@ -1,0 +1,148 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.pack.Overlay;
+import dev.assay.grader.trace.FailedRun;
+import dev.assay.grader.trace.FailedRun.Event;
+import dev.assay.grader.trace.FailedRun.EventKind;
+import dev.assay.grader.trace.ServiceEvents;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares traces with what {@code --all-steps} adds: an omitted step that matters must repeat one that is shown. */
+class CompleteTracesIT {
+    private static final int TRACES_PER_LAB = Integer.getInteger("assay.fuzz.cases", 3);
+    private static final Pattern STEP =
+            Pattern.compile("\\d+ ms (\\S+): ([^;]*?)(?: \\(and \\d+ more like it\\))?(;.*)?");
+    private static final Pattern ORDER = Pattern.compile("^(?:The order|Order) (\\w{1,30}) ");
+    private static final Installation PROGRAM = Installation.fromSystemProperties();
+    private static final Compiler COMPILER = PreparedCache.compiler();
+    private static final Examiner EXAMINER =
+            Examiner.on(PROGRAM, PreparedCache.existing(), _ -> {}).keepingChildren();
+
+    @AfterAll
+    static void end() {
+        COMPILER.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft-election", "paxos", "payment-gateway", "hotel-booking"})
+    void onlyRepeatsAndUnrelatedStepsAreOmitted(String labId) throws Exception {
+        List<String> names = new ArrayList<>(List.of(Checkout.root()
+                .resolve("solutions/" + labId + "/flawed")
+                .toFile()
+                .list()));
+        Collections.sort(names);
+        Collections.shuffle(names, new Random(Rotation.turn()));
+        int checked = 0;
+        try (LabRuns runs = new LabRuns(PROGRAM, labId, COMPILER, EXAMINER)) {
+            for (int i = 0; checked < TRACES_PER_LAB && i < names.size(); i++) {
+                // A trace that exceeds the limits of its format says so.
+                Optional<FailedRun> run = trace(runs, names.get(i))
+                        .filter(one -> !one.events().toString().contains("entries do not fit"));
+                if (run.isPresent()) {
+                    for (FailedRun.Folded omitted : run.get().folded()) {
+                        assertTrue(mayBeOmitted(run.get(), omitted), names.get(i) + " omits " + omitted);
+                    }
+                    checked++;
+                }
+            }
+        }
+        assertTrue(checked > 0);
+    }
+
+    @Test
+    void aClusterShowsTheStudentsFieldsAndCallers() throws Exception {
+        try (LabRuns runs = new LabRuns(PROGRAM, "raft-election", COMPILER, EXAMINER)) {
+            String events =
+                    trace(runs, "NoPersistOnGrant").orElseThrow().events().toString();
+            assertTrue(events.contains("votedFor -1 → ") && events.contains(" < adopt:"), events);
+        }
+    }
+
+    private static boolean mayBeOmitted(FailedRun run, FailedRun.Folded omitted) {
+        Matcher step = STEP.matcher(omitted.text());
+        boolean isOfServices = ServiceEvents.isOfServices(run);
+        // A violation may end its trace before requests that began later.
+        int end = run.events().stream()
+                .filter(event -> !isOfServices || event.kind() == EventKind.REQUEST)
+                .mapToInt(Event::id)
+                .max()
+                .orElse(0);
+        if (omitted.id() > end || run.event(omitted.id()).isPresent()) {
+            return true;
+        }
+        assertTrue(step.matches(), omitted.text());
+        String trigger = step.group(2);
+        List<Event> own = run.events().stream()
+                .filter(event -> step.group(1)
+                        .equals(
+                                event.lane().isEmpty()
+                                        ? "fault"
+                                        : run.lanes()
+                                                .get(event.lane().getAsInt())
+                                                .name()))
+                .toList();
+        if (trigger.equals("crashes")) {
+            return false;
+        }
+        if (!isOfServices) {
+            List<Integer> alike = own.stream()
+                    .filter(event ->
+                            trigger.startsWith(run.message(event.message().orElse(-1))
+                                    .map(message -> message.type() + " from ")
+                                    .orElse("timer " + event.what())))
+                    .map(Event::id)
+                    .toList();
+            return !trigger.matches("timer \\D+|\\w+ from S.*")
+                    || own.stream()
+                            .noneMatch(
+                                    event -> event.id() == run.verdict().event().orElse(-1))
+                    || (!alike.isEmpty() && alike.getFirst() < omitted.id() && omitted.id() < alike.getLast());
+        }
+        Optional<String> order = ORDER.matcher(run.verdict().message())
+                .results()
+                .map(match -> match.group(1))
+                .findFirst();
+        if (order.isPresent() && omitted.text().matches(".*; now .*\\borders/" + order.get() + "[.=].*")) {
+            return false;
+        }
+        boolean isFault = trigger.matches("unavailable|no answer, outcome unknown|.* stands still");
+        boolean isInput = order.isPresent() && trigger.matches("\\w+ " + order.get());
+        return !(isFault || isInput)
+                || own.stream().anyMatch(event -> event.what().contains(trigger));
+    }
+
+    private static Optional<FailedRun> trace(LabRuns runs, String name) throws Exception {
+        Overlay buggy = Overlay.flawed(Checkout.root(), runs.lab().manifest().id(), name.replace(".edit", ""));
+        ExaminationResult result = runs.run(
+                        buggy.submission(),
+                        List.of(runs.lab()
+                                .manifest()
+                                .test(buggy.caughtBy().getFirst())
+                                .orElseThrow()))
+                .orElseThrow();
+        Outcome outcome = assertInstanceOf(ExaminationResult.Outcomes.class, result, name)
+                .outcomes()
+                .getFirst();
+        assertFalse(outcome.message().contains("an error in Assay"), name + ": " + outcome.message());
+        return outcome.trace();
+    }
+}

@@ -1,0 +1,37 @@
+package dev.assay.simulator;
+
+import dev.assay.simulator.fuel.Caller;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * One thing that happened inside an event. Runs are not compared by it.
+ *
+ * @param callers the student's frames, innermost first
+ * @param message the message that it sent, or -1
+ */
+record Activity(Kind kind, Recording.Action action, List<Caller> callers, int message) {
+    enum Kind {
+        SEND,
+        SET_TIMER,
+        PORT_CALL,
+        /** A service answers, or a request ends. */
+        RESULT,
+        /** The test looks at a node. */
+        QUERY,
+        OTHER
+    }
+
+    /** Such as {@code " [raft/Server.java:150 < follow:141]"}; empty if no student code is involved. */
+    String position() {
+        if (action.place().isEmpty()) {
+            return "";
+        }
+        // The outermost frame usually only dispatches the event, so it is never the second caller.
+        return callers.stream()
+                .skip(1)
+                .limit(callers.size() > 3 ? 2 : 1)
+                .map(caller -> " < " + caller.seenFrom(callers.getFirst()))
+                .collect(Collectors.joining("", " [" + action.place(), "]"));
+    }
+}

@@ -1,0 +1,326 @@
+package dev.assay.simulator;
+
+import dev.assay.simulator.Recording.Event;
+import dev.assay.simulator.Recording.Kind;
+import dev.assay.simulator.Recording.Message;
+import dev.assay.simulator.fuel.MethodCall;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Selects the events that a trace shows. It folds repeats and ranks nothing, so no event has to compete for room. The
+ * rules are in docs/decisions/traces.md.
+ */
+final class Selection {
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+
+    final Recording recording;
+    final Violation violation;
+    final Requests requests;
+
+    /** For each selected event, all events that it stands for, in order. */
+    final NavigableMap<Integer, List<Event>> selected = new TreeMap<>();
+
+    /** The declared subject with the ids that its requests name; none if the run never mentions it. */
+    final Subject subject;
+
+    /** The reads of a race: another request wrote the row before the reader's own next write. */
+    final Set<Integer> overtaken = new HashSet<>();
+
+    private final int failing;
+    private final List<Event> events;
+    private final Map<List<?>, List<Event>> alike = new HashMap<>();
+
+    Selection(Recording recording, Violation violation) {
+        this.recording = recording;
+        this.violation = violation;
+        requests = new Requests(recording);
+        failing = recording.eventOf(violation).orElse(-1);
+        events = recording.events.stream()
+                .filter(event -> failing < 0 || event.id() <= failing)
+                .filter(event -> violation.hadHappened(recording.events.get(requests.of(event))))
+                .toList();
+        subject = recording.isOfServices ? widened(violation.subject()) : Subject.NONE;
+        if (recording.isOfServices) {
+            selectInServices();
+        } else {
+            selectInCluster();
+        }
+        add(failing < 0 && selected.isEmpty() ? recording.eventCount() - 1 : failing);
+    }
+
+    /** The selected events. If there are too many, the middle is left out. */
+    Trace trace(int maxEvents) {
+        List<Integer> ids = new ArrayList<>(selected.keySet());
+        if (ids.size() > maxEvents) {
+            ids.subList(maxEvents / 4, maxEvents / 4 + ids.size() - maxEvents).clear();
+        }
+        return Trace.of(recording, new TreeSet<>(ids));
+    }
+
+    private void add(int id) {
+        if (id >= 0) {
+            selected.putIfAbsent(id, List.of(recording.events.get(id)));
+            int request = requests.of(recording.events.get(id));
+            selected.putIfAbsent(request, List.of(recording.events.get(request)));
+        }
+    }
+
+    /** Adds an event to those with the same key, and selects it if it is their first. */
+    private boolean fold(Event event, Object... key) {
+        List<Event> group = alike.computeIfAbsent(Arrays.asList(key), _ -> new ArrayList<>());
+        group.add(event);
+        if (group.size() == 1) {
+            selected.put(event.id(), group);
+            add(event.id());
+        }
+        return group.size() == 1;
+    }
+
+    private void selectInCluster() {
+        Set<Integer> nodes = declaredNodes();
+        Set<Integer> crashed = new HashSet<>();
+        Set<Integer> delivered = new HashSet<>();
+        for (Event event : events) {
+            if (event.kind() == Kind.CRASH) {
+                crashed.add(event.node());
+                add(event.id());
+            } else if (event.isStruck() || (event.kind() == Kind.BOOT && crashed.contains(event.node()))) {
+                add(event.id());
+            } else if (nodes.contains(event.node())) {
+                fold(event, shape(recording, event), event.message() >= 0 && !delivered.add(event.message()));
+            }
+        }
+        alike.values().forEach(group -> selected.put(group.getLast().id(), group));
+        // A node may only have acted on another node's mistake.
+        for (int id : List.copyOf(selected.keySet())) {
+            Event event = recording.events.get(id);
+            if (id == failing || !event.changes.isEmpty() || !event.effects.isEmpty()) {
+                add(recording.before(event));
+            }
+        }
+    }
+
+    /** The subject's nodes, or else those that the lab's message names, or else all. */
+    private Set<Integer> declaredNodes() {
+        List<String> declared = violation.subject().ids();
+        List<String> names = !declared.isEmpty()
+                ? declared
+                : IntStream.range(0, recording.size())
+                        .mapToObj(recording::name)
+                        .filter(name -> Subjects.occursIn(name, violation.sentence()))
+                        .toList();
+        boolean namesNone = names.stream().noneMatch(recording::hasLane);
+        return IntStream.range(0, recording.size())
+                .filter(node -> namesNone
+                        || names.contains(recording.name(node))
+                        || (failing >= 0 && recording.events.get(failing).node() == node))
+                .boxed()
+                .collect(Collectors.toSet());
+    }
+
+    /** Events of one shape have the same node, trigger, source lines, receivers and changed fields. */
+    static List<?> shape(Recording recording, Event event) {
+        Message trigger = event.message() < 0 ? null : recording.messages.get(event.message());
+        Set<Object> did = new HashSet<>();
+        for (Activity activity : event.activities) {
+            if (activity.kind() != Activity.Kind.QUERY) {
+                did.add(List.of(activity.kind(), activity.action().place(), activity.callers()));
+            }
+            if (activity.message() >= 0) {
+                Message sent = recording.messages.get(activity.message());
+                did.add(List.of(variant(sent), trigger != null && sent.to() == trigger.from() ? -1 : sent.to()));
+            }
+        }
+        event.changes.forEach(field -> did.add(field.name()));
+        event.changed.forEach(change -> did.add(change.name().split("\\[", 2)[0]));
+        Object cause =
+                trigger == null ? NUMBER.matcher(event.what().split(" ", 2)[0]).replaceAll("") : variant(trigger);
+        return List.of(event.node(), event.kind(), cause, did);
+    }
+
+    /** A granted vote and a refused one may come from the same line. */
+    private static List<?> variant(Message message) {
+        return List.of(
+                message.type(),
+                message.body().stream()
+                        .filter(field -> field.value().equals("true"))
+                        .toList());
+    }
+
+    /** A request that changed the subject makes the rows that it names and writes part of it, such as a night's booking. */
+    private Subject widened(Subject declared) {
+        if (declared.ids().isEmpty() || events.stream().noneMatch(event -> concerns(declared, event))) {
+            return Subject.NONE;
+        }
+        Set<Integer> writers = writersOf(declared);
+        Set<String> ids = new LinkedHashSet<>(declared.ids());
+        for (Event event : events) {
+            if (!event.rowsWritten.isEmpty() && writers.contains(requests.of(event))) {
+                List<String> name =
+                        List.of(recording.events.get(requests.of(event)).what().split(" ", -1));
+                event.rowsWritten.stream()
+                        .map(row -> row.substring(row.indexOf('/') + 1))
+                        .filter(id -> !id.isEmpty() && name.contains(id))
+                        .forEach(ids::add);
+            }
+        }
+        return new Subject(List.copyOf(ids), declared.wrongValue());
+    }
+
+    private Set<Integer> writersOf(Subject about) {
+        return events.stream()
+                .filter(event -> !event.rowsWritten.isEmpty() && concerns(about, event))
+                .map(requests::of)
+                .collect(Collectors.toSet());
+    }
+
+    private boolean concerns(Subject about, Event event) {
+        return about.concerns(recording, event)
+                || (event.kind() == Kind.REQUEST
+                        && requests.input(event.id()).stream().anyMatch(about::occursIn));
+    }
+
+    private void selectInServices() {
+        Map<Integer, List<Event>> steps = stepsByRequest();
+        NavigableSet<Integer> writes = steps.values().stream()
+                .flatMap(List::stream)
+                .filter(event -> !event.rowsWritten.isEmpty() || event.kind() == Kind.CRASH)
+                .map(Event::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+        steps.forEach((request, own) -> {
+            Event start = recording.events.get(request);
+            Event end = requests.end(request);
+            List<String> input = requests.input(request);
+            List<?> course = own.stream()
+                    .map(step -> Arrays.asList(content(step), writes.floor(step.id())))
+                    .toList();
+            // A tick that has no arguments, effect or result says nothing about the writes around it.
+            boolean isIdle = own.equals(List.of(start)) && input.size() == 1 && "".equals(end.result);
+            boolean fails = failing >= 0 && requests.of(recording.events.get(failing)) == request;
+            if (fold(
+                    start,
+                    start.node(),
+                    input,
+                    end.result,
+                    requests.methods(request).stream().map(MethodCall::result).toList(),
+                    isIdle ? content(start) : course,
+                    fails)) {
+                own.stream()
+                        .filter(step -> step.id() != request)
+                        .forEach(step -> fold(step, request, content(step), writes.floor(step.id())));
+            }
+        });
+        TraceNotes.waits(recording, violation).keySet().forEach(this::add);
+    }
+
+    /** What two steps must share to be repeats. */
+    private List<?> content(Event event) {
+        Event before = event.continued < 0 ? null : recording.events.get(event.continued);
+        Message call = event.message() >= 0
+                ? recording.messages.get(event.message())
+                : event.isUnanswered() && before != null ? recording.lastSentBy(before) : null;
+        return Arrays.asList(
+                event.what(),
+                call == null ? null : List.of(call.to(), call.type(), call.shown(), call.fate()),
+                before == null || before.sleep == null ? null : before.sleep.callers(),
+                event.result,
+                event.detail,
+                event.activities(Activity.Kind.OTHER));
+    }
+
+    /** All faults, and the inputs and effects that concern the subject or a request that changed it. */
+    private Map<Integer, List<Event>> stepsByRequest() {
+        Set<Integer> whole = writersOf(subject);
+        // A loop in the background never ends, and serves all subjects.
+        whole.removeIf(request -> requests.end(request).result == null);
+        int last = -1;
+        for (Event event : events) {
+            if ((event.kind() == Kind.REQUEST || (event.result != null && !recording.isOutside(event.node())))
+                    && concerns(subject, event)) {
+                whole.add(requests.of(event));
+                last = requests.of(event);
+            }
+        }
+        int checked = failing < 0 ? last : requests.of(recording.events.get(failing));
+        findOvertakenReads();
+        // A read that has waited for its input belongs where the input arrived.
+        Map<Integer, Event> lateAnswers = new HashMap<>();
+        for (Event event : events) {
+            if (event.message() >= 0 && recording.before(event) >= 0) {
+                Event read = recording.events.get(recording.before(event));
+                if (!read.delivered.isEmpty()
+                        && recording.messages.get(event.message()).sentNanos() > read.timeNanos()) {
+                    lateAnswers.put(read.id(), event);
+                }
+            }
+        }
+        Map<Integer, List<Event>> steps = new TreeMap<>();
+        for (Event event : events) {
+            int request = requests.of(event);
+            ServiceCall call = requests.calls.get(event.id());
+            boolean isStep;
+            if (call != null) {
+                isStep = (whole.contains(request) || call.statements().stream().anyMatch(one -> concerns(subject, one)))
+                        && (!call.isRead()
+                                || !recording.isSummarized
+                                || request == checked
+                                || TraceNotes.isAboutCost(violation)
+                                || call.statements().stream().anyMatch(one -> overtaken.contains(one.id())));
+            } else {
+                isStep = whole.contains(request)
+                        && (event.kind() == Kind.REQUEST
+                                || (event.continued >= 0 && recording.events.get(event.continued).sleep != null)
+                                || !event.activities(Activity.Kind.OTHER).isEmpty());
+            }
+            if (isStep || isFault(event)) {
+                steps.computeIfAbsent(request, _ -> new ArrayList<>()).add(lateAnswers.getOrDefault(event.id(), event));
+            }
+        }
+        return steps;
+    }
+
+    private boolean isFault(Event event) {
+        return event.kind() == Kind.CRASH
+                || event.kind() == Kind.FAULT
+                || event.isUnanswered()
+                || !event.fault.isEmpty()
+                || (event.message() >= 0
+                        && recording.messages.get(event.message()).isLate());
+    }
+
+    private void findOvertakenReads() {
+        Map<String, Map<Integer, Integer>> readsByRow = new HashMap<>();
+        Map<Integer, Set<Integer>> staleByRequest = new HashMap<>();
+        for (Event event : events) {
+            int request = requests.of(event);
+            event.rowsRead.forEach(
+                    row -> readsByRow.computeIfAbsent(row, _ -> new HashMap<>()).put(request, event.id()));
+            for (String row : event.rowsWritten) {
+                Objects.requireNonNullElse(readsByRow.remove(row), Map.<Integer, Integer>of())
+                        .forEach((reader, read) -> {
+                            if (reader != request) {
+                                staleByRequest
+                                        .computeIfAbsent(reader, _ -> new HashSet<>())
+                                        .add(read);
+                            }
+                        });
+                overtaken.addAll(Objects.requireNonNullElse(staleByRequest.remove(request), Set.of()));
+            }
+        }
+    }
+}

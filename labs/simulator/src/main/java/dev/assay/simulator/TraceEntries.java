@@ -1,0 +1,466 @@
+package dev.assay.simulator;
+
+import dev.assay.simulator.Recording.Event;
+import dev.assay.simulator.Recording.Fate;
+import dev.assay.simulator.Recording.Field;
+import dev.assay.simulator.Recording.Kind;
+import dev.assay.simulator.Recording.Message;
+import dev.assay.simulator.fuel.Caller;
+import dev.assay.simulator.fuel.MethodCall;
+import dev.assay.simulator.text.DifferingText;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Turns the facts of a recording into the entries that a trace stores. Internal: not part of the supported API. */
+public final class TraceEntries {
+    private static final int MIN_LONG_ID_CHARS = 32;
+    private static final int MAX_ALIASES = 100;
+    private static final int MAX_CHANGES = 8;
+    private static final int MAX_DETAIL_CHARS = 300;
+    private static final Pattern ID = Pattern.compile("[\\w.-]{" + MIN_LONG_ID_CHARS + ",}");
+    private static final Pattern PADDING = Pattern.compile("\\b0{8,}(?=\\d)");
+
+    /**
+     * What a trace shows of an event.
+     *
+     * @param what a request with its result, a service's answer, a timer or a fault
+     */
+    public record Entry(String what, List<String> journal, List<Field> changes) {}
+
+    private final Selection selection;
+    private final Recording recording;
+    private final Violation violation;
+    private final Requests requests;
+    private final Optional<ServiceCall> wrongWrite;
+    private final Map<String, String> aliases = new LinkedHashMap<>();
+    private final Set<String> usedAliases = new LinkedHashSet<>();
+    private final Map<Integer, Event> arrivals = new HashMap<>();
+    private final Map<String, List<String>> lastInputs = new HashMap<>();
+    private final boolean showsTimers;
+    private CallText text = new CallText(List.of());
+    private int maxChars = MAX_DETAIL_CHARS;
+
+    /** The violation of a run that passed has an empty rule. */
+    public TraceEntries(Recording recording, Violation violation) {
+        this.recording = recording;
+        this.violation = violation;
+        selection = new Selection(recording, violation);
+        requests = selection.requests;
+        wrongWrite = violation.subject().wrongValue().flatMap(this::onlyWriteOf);
+        recording.events.forEach(event -> arrivals.putIfAbsent(event.message(), event));
+        Stream.concat(
+                        violation.subject().ids().stream(),
+                        selection.selected.keySet().stream().flatMap(id -> requests.input(id).stream()))
+                .filter(id -> ID.matcher(id).matches())
+                .distinct()
+                .limit(MAX_ALIASES)
+                .sorted(Comparator.comparingInt(id -> -id.length()))
+                .forEach(id -> {
+                    String alias = id.substring(0, 3) + "…" + id.substring(id.length() - 5);
+                    aliases.put(id, aliases.containsValue(alias) ? alias + "#" + aliases.size() : alias);
+                });
+        // A rule about timing fails when a timer fires, or when the test has waited.
+        showsTimers = violation.history().isEmpty()
+                && recording.eventOf(violation).stream()
+                        .allMatch(id -> recording.events.get(id).kind() == Kind.TIMER);
+    }
+
+    /** The selected events, without those in the middle if there are more than {@code maxEvents}. */
+    public Trace trace(int maxEvents) {
+        return selection.trace(maxEvents);
+    }
+
+    /** The notes for a trace of this run. */
+    public TraceNotes notes(Trace trace) {
+        return TraceNotes.of(selection, trace);
+    }
+
+    /** The student's methods that were running when the wrong value was written; empty if that write is not known. */
+    public static List<String> writers(Recording recording, Violation violation) {
+        if (violation.subject().wrongValue().isEmpty()) {
+            return List.of();
+        }
+        TraceEntries entries = new TraceEntries(recording, violation);
+        return entries
+                .wrongWrite
+                .flatMap(call -> entries.origin(entries.mainStatement(call).message()))
+                .stream()
+                .flatMap(call -> call.callers().stream())
+                .map(Caller::method)
+                .toList();
+    }
+
+    /** If several calls have set a field of the subject to this value, choosing one would be a guess. */
+    private Optional<ServiceCall> onlyWriteOf(String value) {
+        List<ServiceCall> writes = requests.calls.values().stream()
+                .filter(call -> selection.selected.containsKey(call.last().id()))
+                .filter(call -> call.last().changed.stream()
+                        .anyMatch(change -> violation.subject().occursIn(change.name())
+                                && change.values().contains(value)))
+                .toList();
+        return writes.size() == 1 ? Optional.of(writes.getFirst()) : Optional.empty();
+    }
+
+    /** The entries of a trace by event, with values of about {@code maxValueChars} characters at most. */
+    public Map<Integer, Entry> of(Trace trace, TraceNotes notes, int maxValueChars) {
+        maxChars = maxValueChars;
+        text = new CallText(List.of());
+        usedAliases.clear();
+        lastInputs.clear();
+        Map<Integer, Entry> entries = new LinkedHashMap<>();
+        Entry last = null;
+        for (Event event : trace.events()) {
+            int defined = usedAliases.size();
+            last = recording.isOfServices ? inServices(event) : inCluster(event);
+            List<String> journal = last.journal();
+            journal.addAll(0, notes.lines().getOrDefault(event.id(), "").lines().toList());
+            usedAliases.stream().skip(defined).forEach(id -> journal.add(aliases.get(id) + " is " + id));
+            journal.removeIf(String::isEmpty);
+            entries.put(event.id(), last);
+        }
+        if (last != null && recording.isOfServices && !requests.afterwards.isEmpty()) {
+            last.journal().add("then the test called " + aliased(text.of(requests.afterwards.getLast(), maxChars)));
+        }
+        return entries;
+    }
+
+    private Entry inCluster(Event event) {
+        List<String> journal = new ArrayList<>();
+        List<Change> view = Change.between(asMap(event.stateBefore), asMap(event.changes)).stream()
+                .filter(change -> !change.after().isEmpty())
+                .toList();
+        List<Change> own =
+                event.changed.stream().filter(change -> !view.contains(change)).toList();
+        if (event.kind() == Kind.BOOT) {
+            // Fields at their default values would crowd out what the node has recovered.
+            own = own.stream()
+                    .filter(change -> !Set.of("0", "false", "[]", "\"\"").contains(change.after()))
+                    .toList();
+        }
+        journal.add(fields(own).stream()
+                .map(field -> field.name() + " " + field.value())
+                .collect(Collectors.joining(", ")));
+        for (Activity activity : event.activities) {
+            if (activity.kind() == Activity.Kind.SET_TIMER ? showsTimers : activity.kind() != Activity.Kind.QUERY) {
+                journal.add(line(activity));
+            }
+        }
+        if (event.kind() == Kind.RECEIVE
+                && view.isEmpty()
+                && event.changed.isEmpty()
+                && event.activities.equals(event.activities(Activity.Kind.QUERY))) {
+            journal.add("(no visible effect)");
+        }
+        return new Entry(shortened(event.what()), journal, fields(view));
+    }
+
+    private Entry inServices(Event event) {
+        List<String> journal = new ArrayList<>();
+        String what = shortened(event.what());
+        event.activities(Activity.Kind.OTHER)
+                .forEach(activity -> journal.add(
+                        recording.isOutside(event.node())
+                                ? shortened(activity.action().text())
+                                : line(activity)));
+        journal.add(shortened(event.detail));
+        journal.add(event.fault);
+        Event read = event.delivered.isEmpty() && event.message() >= 0 && recording.before(event) >= 0
+                ? recording.events.get(recording.before(event))
+                : event;
+        read.delivered.stream()
+                .filter(selection.subject::occursIn)
+                .filter(input -> read.delivered.size() > 1 || input.length() > maxChars)
+                .limit(MAX_CHANGES)
+                .forEach(input -> journal.add("with " + shortened(input, 2 * maxChars)));
+        if (recording.isOutside(event.node())) {
+            return atService(event, journal);
+        } else if (event.kind() == Kind.REQUEST) {
+            what += request(event, journal);
+            Activity sleep = requests.end(event.id()).sleep;
+            if (sleep != null) {
+                journal.add("in its last step, sleeps " + line(sleep));
+            }
+        } else if (event.kind() == Kind.CRASH) {
+            recording.events.subList(0, event.id()).reversed().stream()
+                    .filter(earlier -> earlier.node() == event.node())
+                    .findFirst()
+                    .map(recording::lastSentBy)
+                    .ifPresent(call ->
+                            journal.add((arrivals.containsKey(call.id()) ? "during " : "before ") + located(call)));
+        } else if (event.continued >= 0) {
+            Event before = recording.events.get(event.continued);
+            Message call = recording.lastSentBy(before);
+            if (event.isUnanswered() && call != null) {
+                String fate =
+                        call.isLate() ? "delayed: " : call.fate() == Fate.ARRIVED ? "answer lost: " : "never arrived: ";
+                journal.addFirst(fate + located(call));
+            } else if (before.sleep != null) {
+                what = selection.selected.getOrDefault(event.id(), List.of(event)).stream()
+                        .map(wake -> recording
+                                .events
+                                .get(wake.continued)
+                                .sleep
+                                .action()
+                                .text())
+                        .distinct()
+                        .limit(MAX_CHANGES)
+                        .collect(Collectors.joining(", ", "slept ", ""));
+                journal.addFirst(before.sleep.position().strip());
+            }
+        }
+        if (event.equals(requests.end(requests.of(event))) && event.result == null) {
+            Optional.ofNullable(recording.lastSentBy(event))
+                    .filter(call -> !arrivals.containsKey(call.id()))
+                    .ifPresent(call -> journal.add("calls " + located(call)));
+        }
+        return new Entry(what, journal, fields(event.changed));
+    }
+
+    /** Adds the arguments that the request's name lacks, and returns its result. */
+    private String request(Event event, List<String> journal) {
+        List<MethodCall> methods = requests.methods(event.id());
+        String result = Objects.requireNonNullElse(requests.end(event.id()).result, "");
+        if (!methods.isEmpty()) {
+            MethodCall call = methods.getLast();
+            List<String> input = requests.input(event.id());
+            if (!input.stream().allMatch(event.what()::contains)) {
+                journal.addFirst(
+                        input.equals(lastInputs.put(event.what(), input))
+                                ? "(same arguments)"
+                                : aliased((methods.size() > 1 ? "last call: " : "") + call.method() + "("
+                                        + text.values(call.arguments(), maxChars) + ")"));
+            }
+            // A testbed may catch the exception, or drop the result.
+            if (call.ending() == MethodCall.Ending.THREW
+                    || (call.ending() == MethodCall.Ending.RETURNED && methods.size() == 1)) {
+                result = (call.ending() == MethodCall.Ending.THREW ? "threw " : "")
+                        + text.values(List.of(call.result()), maxChars);
+            }
+        }
+        return result.isEmpty() ? "" : " → " + shortened(result);
+    }
+
+    private Entry atService(Event event, List<String> journal) {
+        ServiceCall call = requests.calls.getOrDefault(event.id(), new ServiceCall(requests.of(event), List.of(event)));
+        List<Change> about =
+                event.changed.stream().filter(selection.subject::occursIn).toList();
+        List<Field> changes = fields(about.isEmpty() ? event.changed : about);
+        if (!about.isEmpty() && about.size() < event.changed.size()) {
+            changes.add(new Field("other changes:", Integer.toString(event.changed.size() - about.size())));
+        }
+        Event main = mainStatement(call);
+        origin(main.message())
+                .ifPresent(origin -> journal.addFirst(origin.position().strip()));
+        call.statements().stream()
+                .filter(one -> !one.equals(event))
+                .filter(one -> one.attempts.containsValue(false)
+                        || selection.overtaken.contains(one.id())
+                        || (changes.isEmpty() && one.equals(main)))
+                .limit(MAX_CHANGES)
+                .forEach(one -> journal.add("after " + shortened(recording.operation(one))
+                        + (one.result == null || one.result.isEmpty() ? "" : " → " + shortened(one.result))));
+        if (event.message() >= 0 && recording.messages.get(event.message()).isLate()) {
+            journal.add("arrives after its caller gave up");
+        }
+        if (wrongWrite.equals(Optional.of(call))) {
+            journal.add("WRONG VALUE: this wrote "
+                    + violation.subject().wrongValue().orElseThrow());
+        }
+        String answer = "".equals(event.result) && event.rowsWritten.isEmpty() && !event.rowsRead.isEmpty()
+                ? "nothing"
+                : Objects.requireNonNullElse(event.result, "");
+        boolean repeatsRow = event.changed.stream()
+                .anyMatch(change -> change.values().size() > 1 && answer.contains(change.after()));
+        return new Entry(repeatsRow ? "" : shortened(answer), journal, changes);
+    }
+
+    /** A transaction's commit is usually in a utility, so its last statement that names the subject stands for it. */
+    private Event mainStatement(ServiceCall call) {
+        List<Event> statements = call.statements();
+        return statements.reversed().stream()
+                .filter(one -> one.message() >= 0 && violation.subject().occursIn(recording.operation(one)))
+                .findFirst()
+                .orElse(statements.get(Math.max(0, statements.size() - 2)));
+    }
+
+    private Optional<Activity> origin(int message) {
+        int sender = message < 0 ? -1 : recording.messages.get(message).sentBy();
+        return sender < 0
+                ? Optional.empty()
+                : recording.events.get(sender).activities.stream()
+                        .filter(one -> one.message() == message)
+                        .findFirst();
+    }
+
+    private String located(Message call) {
+        return shortened(recording.name(call.to()) + "." + call.operation())
+                + origin(call.id()).map(Activity::position).orElse("");
+    }
+
+    private String line(Activity activity) {
+        return CallText.cut(aliased(activity.action().text()), 2 * maxChars) + activity.position();
+    }
+
+    private List<Field> fields(List<Change> changes) {
+        List<Field> fields = new ArrayList<>();
+        for (Change change : changes.subList(0, Math.min(changes.size(), MAX_CHANGES))) {
+            String before = aliased(change.before());
+            String after = aliased(change.after());
+            String value;
+            if (after.isEmpty()) {
+                value = "deleted";
+            } else if (before.isEmpty()) {
+                value = shortened(after, 3 * maxChars / 2);
+            } else if (before.equals(after)) {
+                value = "written, but unchanged";
+            } else {
+                value = DifferingText.of(before, after, maxChars / 2) + " → "
+                        + DifferingText.of(after, before, maxChars / 2);
+            }
+            fields.add(new Field(shortened(change.name()), value));
+        }
+        if (changes.size() > MAX_CHANGES) {
+            fields.add(new Field("and", (changes.size() - MAX_CHANGES) + " more"));
+        }
+        return fields;
+    }
+
+    private static Map<String, String> asMap(List<Field> fields) {
+        Map<String, String> values = new LinkedHashMap<>();
+        fields.forEach(field -> values.put(field.name(), field.value()));
+        return values;
+    }
+
+    /** A value as the latest entries show it: with aliases for long ids, and without its middle if it is long. */
+    public String shortened(String value) {
+        return shortened(value, maxChars);
+    }
+
+    private String shortened(String value, int chars) {
+        String full = aliased(value);
+        return full.length() <= chars
+                ? full
+                : full.substring(0, chars * 2 / 3) + "..." + full.substring(full.length() - chars / 3);
+    }
+
+    private String aliased(String value) {
+        String result = value;
+        for (Map.Entry<String, String> alias : aliases.entrySet()) {
+            if (result.contains(alias.getKey())) {
+                usedAliases.add(alias.getKey());
+                result = result.replace(alias.getKey(), alias.getValue());
+            }
+        }
+        return PADDING.matcher(result).replaceAll("0…");
+    }
+
+    /**
+     * What {@code --all-steps} adds, one line by event: the details of the shown events, and the events that they depend
+     * on. If those are too many, repeats are folded before anything is cut.
+     */
+    public SortedMap<Integer, String> details(Trace trace, int maxLines) {
+        NavigableMap<Integer, String> lines = new TreeMap<>();
+        for (Event event : trace.events()) {
+            List<String> parts = new ArrayList<>();
+            recording.settings.filter(_ -> lines.isEmpty()).ifPresent(settings -> parts.add("settings: " + settings));
+            event.activities(Activity.Kind.SET_TIMER).stream()
+                    .filter(_ -> !showsTimers)
+                    .forEach(one -> parts.add(line(one)));
+            requests.methods(event.id()).stream()
+                    .limit(2)
+                    .forEach(call -> text.inner(
+                                    Recency.byTurns(call.inner(), MethodCall::method, 1)
+                                            .toList()
+                                            .reversed(),
+                                    call.receiver().typeName())
+                            .ifPresent(parts::add));
+            if (!event.written.isEmpty()) {
+                parts.add("now " + joined(event.written));
+            }
+            if (!parts.isEmpty()) {
+                lines.put(event.id(), String.join("; ", parts));
+            }
+        }
+        Set<Event> others = new TreeSet<>(Comparator.comparingInt(Event::id));
+        others.addAll(CausalHistory.behind(trace, recording));
+        selection.selected.keySet().forEach(id -> others.add(recording.events.get(id)));
+        trace.events().forEach(others::remove);
+        int room = maxLines - lines.size();
+        Collection<List<Event>> groups = others.stream()
+                .collect(Collectors.groupingBy(event -> others.size() <= room
+                                || !event.rowsWritten.isEmpty()
+                                || selection.selected.containsKey(event.id())
+                        ? List.of(event.id())
+                        : List.of(
+                                Selection.shape(recording, event),
+                                event.remarks().isEmpty())))
+                .values();
+        int perEnd = Math.max(1, room / Math.max(1, 2 * groups.size()));
+        for (List<Event> group : groups) {
+            int folded = group.size() - 2 * perEnd;
+            for (int i = 0; i < group.size(); i++) {
+                if (i < perEnd || i >= perEnd + folded) {
+                    lines.put(
+                            group.get(i).id(),
+                            inOneLine(group.get(i))
+                                    + (i == perEnd - 1 && folded > 0 ? " (and " + folded + " more like it)" : ""));
+                }
+            }
+        }
+        while (lines.size() > maxLines) {
+            lines.pollFirstEntry();
+        }
+        return lines;
+    }
+
+    private String inOneLine(Event event) {
+        List<String> parts = new ArrayList<>();
+        parts.add(
+                switch (event.kind()) {
+                    case BOOT -> "starts";
+                    case CRASH -> "crashes";
+                    case TIMER -> (recording.isOfServices ? "" : "timer ") + event.what();
+                    case FAULT, REQUEST -> event.what();
+                    case RECEIVE -> {
+                        Message message = recording.messages.get(event.message());
+                        yield message.type() + " from " + recording.name(message.from()) + " "
+                                + joined(message.shown());
+                    }
+                });
+        for (Activity one : event.activities) {
+            if (one.kind() != Activity.Kind.QUERY) {
+                boolean isLost = one.message() >= 0
+                        && recording.messages.get(one.message()).fate() != Fate.ARRIVED;
+                parts.add(one.action().locate(CallText.cut(one.action().text(), MAX_DETAIL_CHARS))
+                        + (isLost ? " (not delivered)" : ""));
+            }
+        }
+        Stream.of(event.shownChanges, recording.isOfServices ? event.written : fields(event.changed))
+                .filter(changes -> !changes.isEmpty())
+                .forEach(changes -> parts.add("now " + joined(changes)));
+        return event.timeNanos() / 1_000_000 + " ms " + (event.node() < 0 ? "fault" : recording.name(event.node()))
+                + ": " + String.join("; ", parts);
+    }
+
+    private static String joined(List<Field> fields) {
+        return fields.stream()
+                .map(field -> (field.name().equals("of") ? "" : field.name() + "=") + field.value())
+                .collect(Collectors.joining(" "));
+    }
+}

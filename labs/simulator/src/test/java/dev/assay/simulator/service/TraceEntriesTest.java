@@ -1,0 +1,195 @@
+package dev.assay.simulator.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.kit.port.Table;
+import dev.assay.kit.port.Tx;
+import dev.assay.simulator.Recording;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Trace;
+import dev.assay.simulator.TraceEntries;
+import dev.assay.simulator.Trial;
+import dev.assay.simulator.Violation;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class TraceEntriesTest {
+    record Order(String status) {}
+
+    record Settings(int maxAttempts) {}
+
+    private static final Table<Order> ORDERS = new Table<>("orders", Order.class);
+    private static final String MARK = "WRONG VALUE";
+
+    private final Trial trial = Trial.recorded();
+    private final World world = new World(World.Setup.quiet(Schedule.of(1, trial), "student"));
+    private final SimulatedStore store = new SimulatedStore(world, "store");
+    private final Instance instance = world.instance("a");
+    private final Violation violation = Violation.of("status", "The order o2 is wrong.");
+
+    private void request(String what, Callable<Object> body) {
+        instance.begin(what, body);
+        world.runToRest();
+    }
+
+    private void setAll(String status) {
+        request("set " + status, () -> {
+            try (Tx tx = store.begin()) {
+                for (int i = 0; i < 20; i++) {
+                    tx.put(ORDERS, "o" + i, new Order(status));
+                }
+                tx.commit();
+            }
+            return null;
+        });
+    }
+
+    private List<TraceEntries.Entry> entries(Violation failure) {
+        TraceEntries entries = new TraceEntries(trial.recording(), failure);
+        Trace trace = entries.trace(200);
+        return List.copyOf(entries.of(trace, entries.notes(trace), 160).values());
+    }
+
+    private String details(Violation failure, int maxLines) {
+        TraceEntries entries = new TraceEntries(trial.recording(), failure);
+        return entries.details(entries.trace(200), maxLines).toString();
+    }
+
+    @Test
+    void aTransactionIsOneEntryWithOnlyTheDeclaredSubjectsRows() {
+        world.showSettings(new Settings(1));
+        setAll("NEW");
+
+        List<TraceEntries.Entry> entries = entries(violation.about("o1").during("", "a fault"));
+
+        assertEquals(2, entries.size(), "the request and its transaction");
+        assertFalse(entries.toString().contains("maxAttempts"));
+        assertTrue(details(violation, 100).contains("settings: Settings(maxAttempts=1)"));
+        assertEquals(
+                List.of(
+                        new Recording.Field("orders/o1", "Order(status=NEW)"),
+                        new Recording.Field("other changes:", "19")),
+                entries.getLast().changes());
+    }
+
+    @Test
+    void aRequestThatWroteNothingIsShownIfItIsAboutTheSubject() {
+        setAll("NEW");
+        request("cancel o1", () -> "ignored");
+        request("cancel o12", () -> "unrelated");
+        request("cancel o1-", () -> "unrelated");
+
+        String text = entries(violation.about("o1")).toString();
+
+        assertTrue(text.contains("ignored") && !text.contains("unrelated"), text);
+    }
+
+    @Test
+    void theWrongValueIsMarkedOnlyIfOneCallWroteIt() {
+        Violation failure = violation.about("o1").found("FAILED");
+        List.of("NEW", "FAILED", "PAID").forEach(this::setAll);
+        assertTrue(entries(failure).get(3).journal().contains(MARK + ": this wrote FAILED"));
+        assertFalse(entries(violation.about("o1")).toString().contains(MARK));
+
+        List.of("FAILED", "NEW").forEach(this::setAll);
+
+        assertFalse(entries(failure).toString().contains(MARK));
+        assertFalse(entries(failure.found("NEW")).toString().contains(MARK), "the row was also created with it");
+    }
+
+    @Test
+    void aLongHistoryKeepsEveryWrite() {
+        for (int i = 0; i < 60; i++) {
+            setAll("S" + i);
+        }
+
+        List<TraceEntries.Entry> entries = entries(violation.about("o1").found("S1"));
+
+        assertTrue(entries.size() == 120 && entries.toString().contains(MARK), entries.toString());
+        assertTrue(entries.getLast().toString().contains("S58 → S59"));
+    }
+
+    @Test
+    void aSummaryWithoutASubjectEndsWhenTheRuleWasViolated() {
+        world.summarizeFailures();
+        setAll("EARLY");
+        long violated = world.nowMillis();
+        world.runFor(10);
+        setAll("LATE");
+
+        String text = entries(violation.at(violated)).toString();
+
+        assertTrue(text.contains("EARLY") && !text.contains("LATE"), text);
+        assertTrue(entries(violation).toString().contains("LATE"));
+    }
+
+    @Test
+    void aWriteThatChangesNothingIsShown() {
+        List.of("NEW", "NEW").forEach(this::setAll);
+
+        assertEquals(
+                List.of(
+                        new Recording.Field("orders/o1", "written, but unchanged"),
+                        new Recording.Field("other changes:", "19")),
+                entries(violation.about("o1")).getLast().changes());
+    }
+
+    @Test
+    void aSubjectThatTheRunNeverMentionsHidesNothing() {
+        setAll("NEW");
+        assertEquals(entries(violation), entries(violation.about("o99", "")));
+    }
+
+    @Test
+    void equalRequestsFoldButNeverAcrossAWrite() {
+        for (String status : List.of("NEW", "PAID")) {
+            setAll(status);
+            IntStream.range(0, 300).forEach(_ -> request("webhook o1", () -> "OK"));
+        }
+        assertEquals(
+                Collections.nCopies(2, List.of("(300 times in 0 ms)")),
+                entries(violation.about("o1")).stream()
+                        .filter(entry -> entry.what().equals("webhook o1 → OK"))
+                        .map(TraceEntries.Entry::journal)
+                        .toList());
+    }
+
+    @Test
+    void aRequestThatChangedTheSubjectBringsItsOwnHistory() {
+        request(
+                "hold r1",
+                () -> store.insert(ORDERS, "night", new Order("HELD")) && store.insert(ORDERS, "r1", new Order("NEW")));
+        request("pay r1", () -> "paid");
+        request("pay r2", () -> "unrelated");
+        String text = entries(violation.about("night")).toString();
+        assertTrue(text.contains("paid") && !text.contains("unrelated"), text);
+    }
+
+    @Test
+    void aLongIdIsSpelledOutOnce() {
+        String id = "A.-".repeat(20) + "o0_0";
+        request("pay " + id, () -> store.insert(ORDERS, id, new Order("NEW")));
+        String text = entries(violation.about(id)).toString();
+        assertTrue(text.contains("A.-…-o0_0 is " + id) && text.indexOf(id) == text.lastIndexOf(id), text);
+    }
+
+    @Test
+    void allStepsFoldsPollsBeforeItCutsAnEarlyStep() {
+        request("early", () -> "unrelated");
+        IntStream.range(0, 500).forEach(i -> request("poll", () -> store.get(ORDERS, "due" + i)));
+        request("status o1", () -> "NEW");
+        String text = details(violation.about("o1"), 50);
+        assertTrue(text.contains("early") && text.contains("more like it"), text);
+    }
+
+    @Test
+    void aTraceThatExceedsItsFormatSaysWhereItIsCut() {
+        IntStream.range(0, 110).forEach(i -> setAll("S" + i));
+        assertTrue(entries(violation.about("o1")).toString().contains("the next 20 entries do not fit"));
+    }
+}
