@@ -73,7 +73,7 @@ public final class Compared {
             return " This followed a restart from a snapshot. Without it, accept() threw "
                     + thrown.getClass().getSimpleName() + ".";
         }
-        boolean isSame = actual == null || other == null
+        boolean isSame = (actual == null || other == null)
                 ? actual == null && other == null
                 : actual.verdict() == other.verdict() && difference("", actual.results(), other.results()) == null;
         return isSame ? "" : " This followed a restart from a snapshot, without which accept() returns something else.";
