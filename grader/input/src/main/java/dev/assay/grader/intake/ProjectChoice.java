@@ -53,7 +53,7 @@ final class ProjectChoice {
                                         chosen.shown(),
                                         other.shown()));
             }
-            if (!hasLab || haveSameSources(chosen, other) || (!lab.all().isEmpty() && agree(chosen, other))) {
+            if (!hasLab || haveSameSources(chosen, other) || (!lab.all().isEmpty() && areParts(chosen, other))) {
                 continue;
             }
             if (isRival) {
@@ -92,8 +92,11 @@ final class ProjectChoice {
                                 && ours.get(i).content().equals(theirs.get(i).content()));
     }
 
-    /** Whether no class differs between two projects, so that they can be parts of one. */
-    private static boolean agree(Project one, Project other) {
+    /** Whether two projects were packed separately and no class differs between them, so that they can be one. */
+    private static boolean areParts(Project one, Project other) {
+        if (one.archive().equals(other.archive())) {
+            return false;
+        }
         Map<String, String> texts = new HashMap<>();
         one.labSources()
                 .forEach(source -> source.outline().qualifiedTypes().forEach(type -> texts.put(type, source.text())));

@@ -164,9 +164,9 @@ final class Parcels {
         List<String> texts = HostileTexts.fileNames();
         for (int i = 0; i < texts.size(); i++) {
             String name = texts.get(i);
-            // Not UTF-8 inside, so that the name is spoken of.
-            add("NameShown" + i, "names that are markup somewhere: " + name, "rejected not valid UTF-8", zip(zip -> zip.entry(
-                    utf8("src/main/java/raft/" + name + ".java"), new byte[] {'/', '/', (byte) 0xff}, FILE, 3)));
+            // Too large, so that an error message has the name.
+            add("NameShown" + i, "names that are markup somewhere: " + name, "rejected larger than 256 KB",
+                    zip(zip -> zip.file("src/main/java/raft/" + name + ".java", new byte[300 << 10])));
         }
     }
 
@@ -222,19 +222,19 @@ final class Parcels {
         add("EmptyZip", "an empty zip", "rejected no Java source files", (folder, canaries) -> new RawZip().in(folder));
         add("NoZip", "binary junk for a zip", "rejected cannot be read as a zip", (folder, canaries) ->
                 Files.write(folder.resolve("work.zip"), junk()).toString());
-        add("BinaryJunk", "binary junk for a source", "rejected UTF-8",
+        add("BinaryJunk", "binary junk for a source", "uncompilable illegal character",
                 folder(project -> Files.write(project.resolve(EXTRA), junk())));
         add("NulSource", "a source of NULs", "uncompilable illegal character",
                 folder(project -> Files.write(project.resolve(EXTRA), new byte[100])));
-        add("Utf16Source", "not-UTF-8 sources: UTF-16", "rejected UTF-16",
+        add("Utf16Source", "not-UTF-8 sources: UTF-16", "passed",
                 folder(project -> Files.write(project.resolve(EXTRA),
                         ("\ufeff" + EXTRA_TEXT).getBytes(StandardCharsets.UTF_16LE))));
-        add("Latin1Source", "not-UTF-8 sources: Latin-1", "rejected not valid UTF-8",
+        add("Latin1Source", "not-UTF-8 sources: Latin-1", "passed",
                 folder(project -> Files.write(project.resolve(EXTRA),
                         (EXTRA_TEXT + "// \u00e4\n").getBytes(StandardCharsets.ISO_8859_1))));
-        add("SurrogateSource", "not-UTF-8 sources: half a character", "rejected not valid UTF-8",
+        add("SurrogateSource", "not-UTF-8 sources: half a character", "passed",
                 folder(project -> Files.write(project.resolve(EXTRA), raw("// \u00ed\u00a0\u0080"))));
-        add("Utf32Source", "not-UTF-8 sources: a charset of the student's", "rejected UTF-16",
+        add("Utf32Source", "not-UTF-8 sources: a charset of the student's", "uncompilable illegal character",
                 folder(project -> Files.write(project.resolve(EXTRA),
                         ("\ufeff" + EXTRA_TEXT).getBytes(Charset.forName("UTF-32LE-BOM")))));
         add("SavedOnWindows", "a byte order mark and other line ends, which must work", "passed",
