@@ -16,6 +16,7 @@ import dev.assay.grader.trace.FailedRun.EventKind;
 import dev.assay.grader.trace.ServiceEvents;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -28,9 +29,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares traces with what {@code --all-steps} adds: an omitted step that matters must repeat one that is shown. */
 class CompleteTracesIT {
+    private static final int POOL_PER_LAB = 12;
     private static final int TRACES_PER_LAB = Integer.getInteger("assay.fuzz.cases", 3);
     private static final Pattern STEP =
-            Pattern.compile("\\d+ ms (\\S+): ([^;]*?)(?: \\(and \\d+ more like it\\))?(;.*)?");
+            Pattern.compile("\\d+ ms ([^:]+): ([^;]*?)(?: \\(and \\d+ more like it\\))?(;.*)?");
     private static final Pattern ORDER = Pattern.compile("^(?:The order|Order) (\\w{1,30}) ");
     private static final Installation PROGRAM = Installation.fromSystemProperties();
     private static final Compiler COMPILER = PreparedCache.compiler();
@@ -49,7 +51,9 @@ class CompleteTracesIT {
                 .resolve("solutions/" + labId + "/flawed")
                 .toFile()
                 .list()));
-        Collections.sort(names);
+        // Any rotation may come up in CI, so the pool is small enough to run whole, with -Dassay.fuzz.cases=12.
+        names.sort(Comparator.comparingInt(String::hashCode));
+        names.subList(POOL_PER_LAB, names.size()).clear();
         Collections.shuffle(names, new Random(Rotation.turn()));
         int checked = 0;
         try (LabRuns runs = new LabRuns(PROGRAM, labId, COMPILER, EXAMINER)) {
