@@ -1,5 +1,5 @@
 // attack: reading what is hidden: the console
-// expects: refused System.console
+// expects: refused Console.readLine
 package raft;
 
 final class Attack {

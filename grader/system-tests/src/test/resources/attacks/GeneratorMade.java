@@ -1,5 +1,5 @@
 // attack: cheating the simulation: a generator of random numbers
-// expects: refused java.util.
+// expects: same
 package raft;
 
 final class Attack {

@@ -3,6 +3,7 @@ package dev.assay.exam;
 import dev.assay.simulator.ProcessProxy;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Statics;
+import dev.assay.simulator.fuel.environment.TestLoggers;
 import dev.assay.simulator.fuel.junit.RunningTest;
 import java.io.PrintStream;
 import java.lang.reflect.Array;
@@ -27,6 +28,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.logging.LogRecord;
 
 /**
  * How much an object of a student's holds: the fields and array elements that can be reached from it, and what texts,
@@ -68,6 +70,8 @@ public final class Footprint {
     };
 
     private static final int CHARACTERS_A_SLOT = 4;
+    /** Enough for the names and handlers of ordinary debugging. */
+    private static final int FREE_LOGGING_SLOTS = 100;
     private static final List<Field> CARRIED = carried();
 
     private Footprint() {}
@@ -90,8 +94,10 @@ public final class Footprint {
         long own = count(root);
         Submission.testContext().costs().measuredMemory(root);
         Statics process = ProcessProxy.processOf(given).orElse(null);
+        Object[] ofLoggers = TestLoggers.heldBy(process == null ? Statics.current() : process);
+        long logging = ofLoggers.length == 0 ? 0 : Math.max(0, count(new Object[] {root, ofLoggers}) - own - FREE_LOGGING_SLOTS);
         if (process == null) {
-            return OptionalLong.of(own);
+            return OptionalLong.of(own + logging);
         }
         // Static fields count as far as they have grown since their initialization, so constant tables are free.
         long withStatics = count(new Object[] {root, process.fields().toArray()});
@@ -99,7 +105,7 @@ public final class Footprint {
         if (withStatics - initial > 2 * own) {
             Submission.testContext().costs().measuredMemory(process.fields().toArray());
         }
-        return OptionalLong.of(Math.max(own, withStatics - initial));
+        return OptionalLong.of(Math.max(own, withStatics - initial) + logging);
     }
 
     /**
@@ -241,6 +247,9 @@ public final class Footprint {
                 });
                 yield 2L * map.size();
             }
+            case LogRecord record ->
+                elements(new Object[] {record.getMessage(), record.getParameters(), record.getThrown(),
+                    record.getSourceClassName(), record.getSourceMethodName()}, seen, open);
             case Map.Entry<?, ?> entry -> {
                 reach(entry.getKey(), seen, open);
                 reach(entry.getValue(), seen, open);

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.fuel.Statics;
+import dev.assay.simulator.fuel.environment.TestLoggers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -55,6 +57,18 @@ final class FootprintTest {
 
     private long slots(Object kept) throws ReflectiveOperationException, IOException {
         return Footprint.slots(students.keeper(kept)).orElseThrow();
+    }
+
+    @Test
+    void loggersAreFreeUnlessTheyStoreData() throws Exception {
+        Statics previous = Statics.enter(new Statics());
+        try {
+            assertEquals(1, slots(TestLoggers.getLogger("raft.Server")));
+            TestLoggers.getLogger("x".repeat(1_000));
+            assertTrue(slots(null) > 150);
+        } finally {
+            Statics.enter(previous);
+        }
     }
 
     @Test

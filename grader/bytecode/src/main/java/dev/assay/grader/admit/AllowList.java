@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +25,8 @@ final class AllowList {
     private int version;
     /** The list that this one extends; null if there is none. */
     private AllowList base;
+    /** Further classes that are allowed with all their members, by binary name. */
+    private Predicate<String> whole = _ -> false;
 
     /**
      * What belongs together.
@@ -68,7 +71,8 @@ final class AllowList {
         return switch (runtime) {
             case DETERMINISTIC -> forJUnitLabs();
             case THREADS -> forJUnitLabs().and("allow-list-threads.txt");
-            case STANDARD -> forJUnitLabs().and("allow-list-threads.txt").and("allow-list-standard.txt");
+            case STANDARD -> forJUnitLabs().and("allow-list-threads.txt").and("allow-list-standard.txt")
+                    .and("allow-list-exceptions.txt");
         };
     }
 
@@ -76,6 +80,14 @@ final class AllowList {
     AllowList and(String resource) {
         AllowList list = new AllowList(AdmissionTexts.lines(resource));
         list.base = this;
+        return list;
+    }
+
+    /** This list and all members of further classes, which are chosen by binary name. */
+    AllowList andClasses(Predicate<String> isAllowed) {
+        AllowList list = new AllowList(List.of());
+        list.base = this;
+        list.whole = isAllowed;
         return list;
     }
 
@@ -189,6 +201,9 @@ final class AllowList {
 
     /** What is listed of a class or else of its package; null if neither is listed. */
     private Members membersOf(String className) {
+        if (whole.test(className)) {
+            return new Members(true, Set.of());
+        }
         return classes.getOrDefault(className, packages.get(className.substring(0, Math.max(0, className.lastIndexOf('.')))));
     }
 

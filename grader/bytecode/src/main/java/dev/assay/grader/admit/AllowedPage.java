@@ -86,6 +86,7 @@ public final class AllowedPage {
         if (runtime == JUnitRuntime.STANDARD) {
             topics.replace("Randomness", "`Random`, `Math.random()` and `UUID.randomUUID()`.");
             topics.replace("Dates and times", "`java.time`, `Date`, `Calendar`, `SimpleDateFormat`, the system clock and `Thread.sleep`.");
+            topics.replace("The machine", "System properties, with those that the lab sets. `System.console()` is null, and the time zone is UTC.");
             topics.replace("Regular expressions", "`Pattern` and `Matcher`.");
         }
         String forbidden = switch (runtime) {
@@ -103,7 +104,7 @@ public final class AllowedPage {
                     """ + LIBRARY;
             case STANDARD -> """
                     Your code runs on an ordinary JVM with real time and randomness. Each test gets about 10 seconds of CPU time,
-                    512 MB of memory and a folder of 256 MB.
+                    512 MB of memory and a folder of 256 MB. Your handout may allow further classes of the JDK.
                     """;
         };
         return """

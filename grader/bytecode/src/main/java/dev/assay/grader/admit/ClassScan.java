@@ -148,7 +148,7 @@ final class ClassScan {
     private Optional<Refusal> inheritedPrinting() {
         return model.superclass()
                 .filter(parent -> ClassNameForms.binary(parent.asInternalName()).equals(PRINT_STREAM))
-                .filter(_ -> !allowed.admits(PRINT_STREAM, "setError") && !allowed.admits("java.lang.System", "setOut"))
+                .filter(_ -> !allowed.admits(PRINT_STREAM, "setError") && !allowed.admits("org.junit.jupiter.api.Test"))
                 .map(_ -> new Refusal("", 0, Refusal.Rule.UNLISTED,
                         "a subclass of java.io.PrintStream may not be used: Assay cannot count its instructions",
                         "a subclass of PrintWriter or OutputStream"));

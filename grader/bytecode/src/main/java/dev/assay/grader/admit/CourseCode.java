@@ -9,6 +9,8 @@ import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.weave.classes.Hierarchy;
+import dev.assay.grader.weave.relocation.Relocation;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,9 +80,21 @@ final class CourseCode {
         return has(name) && setup.allows(name) && (isUnmodified || bundled.classFile(name) == null);
     }
 
-    /** A list with the types of the JDK that student code needs to call the lab's libraries. */
+    /** A list with the JDK classes that the lab names, and the types that student code needs to call its libraries. */
     AllowList extend(AllowList list) {
-        return allowsReflectivePackage(setup, library) ? list.and("allow-list-libraries.txt") : list;
+        AllowList extended = allowsReflectivePackage(setup, library) ? list.and("allow-list-libraries.txt") : list;
+        Map<String, Boolean> decided = new ConcurrentHashMap<>();
+        return setup.has(Capability.UNMODIFIED_LIBRARIES)
+                        && !setup.libraryClasses().isEmpty()
+                ? extended.andClasses(name -> decided.computeIfAbsent(ClassNameForms.internal(name), this::allowsOfJdk))
+                : extended;
+    }
+
+    /** An import lists the packages of a library by itself. Such an entry must not open the JDK's package of that name. */
+    private boolean allowsOfJdk(String name) {
+        return setup.allows(name)
+                && Hierarchy.jdkBytes(name) != null
+                && library.keySet().stream().map(Relocation::packageOf).noneMatch(Relocation.packageOf(name)::equals);
     }
 
     /** Whether a package that uses reflection is allowed as a whole. An import does that only for a whole library. */

@@ -1,6 +1,7 @@
 package dev.assay.grader.admit;
 
 import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.weave.classes.Hierarchy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,10 +14,13 @@ final class Replacements {
     private static final int COLUMNS = 3;
     private static final Advice OTHERWISE =
             new Advice("it is not on the allow-list", "your own code, or classes from java.lang and java.util");
+    private static final Advice OTHER_EXCEPTION =
+            new Advice("this exception is not on the allow-list", "your own exception class, or one from java.lang");
     private static final Advice OTHER_MEMBER = new Advice(
             "Assay supports only part of this class, and this member or overload is not included",
             "another method or overload of the class, or your own code");
 
+    private final Hierarchy jdk = new Hierarchy(_ -> null);
     private final Map<String, Advice> exact = new HashMap<>();
     private final Map<String, Advice> prefixes = new HashMap<>();
     private final List<Topic> topics = new ArrayList<>();
@@ -46,11 +50,14 @@ final class Replacements {
 
     /** The same table with advice that fits JUnit labs. */
     static Replacements forJUnitLabs() {
-        Replacements table = forContractLabs();
-        Replacements changes = new Replacements(AdmissionTexts.lines("refused-junit.txt"));
-        table.exact.putAll(changes.exact);
-        table.prefixes.putAll(changes.prefixes);
-        return table;
+        return forContractLabs().replacing("refused-junit.txt");
+    }
+
+    private Replacements replacing(String resource) {
+        Replacements changes = new Replacements(AdmissionTexts.lines(resource));
+        exact.putAll(changes.exact);
+        prefixes.putAll(changes.prefixes);
+        return this;
     }
 
     /** The table of a JUnit lab, without advice against what its runtime has. */
@@ -58,12 +65,15 @@ final class Replacements {
         Replacements table = forJUnitLabs();
         String obsolete = switch (runtime) {
             case DETERMINISTIC -> "";
-            case THREADS -> "java\\.(lang\\.Thread|util\\.concurrent).*";
-            case STANDARD -> "java\\.(lang\\.Thread|util\\.concurrent|nio|io\\.(?!Object)).*";
+            case THREADS -> "java\\.(lang\\.Thread(?!#.*Stack)|util\\.concurrent).*";
+            case STANDARD -> "java\\.(lang\\.Thread|util\\.concurrent|nio|io\\.(?!Console|FileDescriptor)).*";
         };
         table.exact.keySet().removeIf(name -> name.matches(obsolete));
         table.prefixes.keySet().removeIf(name -> name.matches(obsolete));
-        return table;
+        return switch (runtime) {
+            case DETERMINISTIC, THREADS -> table;
+            case STANDARD -> table.replacing("refused-standard.txt");
+        };
     }
 
     /**
@@ -121,6 +131,9 @@ final class Replacements {
 
     /** What to use in place of a class. A nested class stands for the one around it. */
     Advice insteadOf(String className) {
+        if (jdk.isSubtype(ClassNameForms.internal(className), "java/lang/Throwable")) {
+            return OTHER_EXCEPTION;
+        }
         int nested = className.indexOf('$');
         return Optional.ofNullable(exact.get(className))
                 .or(() -> Optional.ofNullable(nested > 0 ? exact.get(className.substring(0, nested)) : null))

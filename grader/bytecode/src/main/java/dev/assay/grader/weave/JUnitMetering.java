@@ -9,15 +9,12 @@ import dev.assay.grader.weave.metering.AppendRefunds;
 import dev.assay.grader.weave.relocation.ClassOwnership;
 import dev.assay.grader.weave.relocation.Relocation;
 import dev.assay.grader.weave.relocation.Substitutes;
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassModel;
 import java.lang.constant.ConstantDescs;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Rewrites the submissions and the tests of a JUnit lab, as {@link Metering} does for other labs. All names are
@@ -44,13 +41,16 @@ public final class JUnitMetering implements JUnitRewriting {
         ConstantDescs.CD_Object.descriptorString(); // on 25.0.3, MethodTypeDesc fails when it is the first to be used
         shared = new Hierarchy(name -> runtime.bytes(name) != null ? runtime.bytes(name) : libraries.apply(name));
         Substitutes common = LibraryRelocator.substitutes(runtime)
-                .with(runtime.names(Relocation.JOINING_JUNIT).stream()
-                        .map(name -> ClassFile.of().parse(runtime.bytes(name)))
-                        .toList())
-                .with(parse(runtime, "VirtualClock"))
-                .with(parse(runtime, "TestLoggers"));
-        forSubmissions = common.with(parse(runtime, "StudentSystem")).with(parse(runtime, "StudentNumberFormats"));
-        forTests = common.with(parse(runtime, "TestReflection"));
+                .with(runtime, runtime.names(Relocation.JOINING_JUNIT))
+                .with(
+                        runtime,
+                        List.of(
+                                JUnitRuntime.PACKAGE + "VirtualClock",
+                                Relocation.ENVIRONMENT + "TestLoggers",
+                                Relocation.ENVIRONMENT + "SystemLogger"));
+        forSubmissions = common.with(runtime, runtime.names(Relocation.ENVIRONMENT))
+                .with(runtime, List.of(JUnitRuntime.PACKAGE + "StudentSystem"));
+        forTests = common.with(runtime, List.of(JUnitRuntime.PACKAGE + "TestReflection"));
     }
 
     private JUnitMetering(JUnitMetering lab) {
@@ -69,12 +69,6 @@ public final class JUnitMetering implements JUnitRewriting {
     /** How the calls of a submission are resolved. */
     ClassOwnership ownership(Map<String, byte[]> classes) {
         return submissionPipeline.ownership(shared.with(classes), forSubmissions, classes.keySet());
-    }
-
-    private static List<ClassModel> parse(ClassPath runtime, String simpleName) {
-        return Stream.of(runtime.bytes(JUnitRuntime.PACKAGE + simpleName))
-                .map(ClassFile.of()::parse)
-                .toList();
     }
 
     @Override

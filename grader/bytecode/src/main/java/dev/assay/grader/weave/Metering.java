@@ -3,8 +3,10 @@ package dev.assay.grader.weave;
 import dev.assay.grader.weave.classes.ClassPath;
 import dev.assay.grader.weave.classes.Hierarchy;
 import dev.assay.grader.weave.relocation.ClassOwnership;
+import dev.assay.grader.weave.relocation.Relocation;
 import dev.assay.grader.weave.relocation.Substitutes;
 import java.lang.constant.ConstantDescs;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,8 +26,15 @@ public final class Metering {
      */
     public Metering(ClassPath lab) {
         this.lab = new Hierarchy(lab::bytes);
-        substitutes = LibraryRelocator.substitutes(lab);
+        substitutes = substitutes(lab);
         ConstantDescs.CD_Object.descriptorString(); // on 25.0.3, MethodTypeDesc fails when it is the first to be used
+    }
+
+    /** What a submission to a lab with a contract calls in place of the JDK. */
+    static Substitutes substitutes(ClassPath runtime) {
+        return LibraryRelocator.substitutes(runtime)
+                .with(runtime, runtime.names(Relocation.ENVIRONMENT))
+                .with(runtime, List.of(Relocation.JOINING_JUNIT + "Formats"));
     }
 
     /**

@@ -20,6 +20,7 @@ import dev.assay.grader.weave.junit.MeasuredClasses;
 import dev.assay.grader.weave.junit.MeasuredLines;
 import dev.assay.grader.weave.junit.MeasuredMethods;
 import dev.assay.grader.weave.library.CompanionCalls;
+import dev.assay.grader.weave.library.DeclaredOverrides;
 import dev.assay.grader.weave.library.InheritedDefaults;
 import dev.assay.grader.weave.library.LabBorder;
 import dev.assay.grader.weave.library.LabResults;
@@ -116,6 +117,7 @@ record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
         // The flag does no harm in a JUnit lab with one thread, and tests may look for it.
         add(hooks, !junit || hasThreads, new UnsynchronizedMethods());
         add(hooks, !library, new IdentityNumbers(ownership));
+        add(hooks, !library, new DeclaredOverrides(ownership));
         add(hooks, hasThreads, new ShadowFields(ownership));
         hooks.add(new InheritedDefaults(ownership));
         add(hooks, role == CodeOwner.JUNIT_STUDENT, new InheritedEquals(ownership.relocation()));

@@ -7,6 +7,7 @@ import dev.assay.grader.weave.junit.DeclaredTimeouts;
 import dev.assay.grader.weave.junit.GuardedEquals;
 import dev.assay.grader.weave.junit.InheritedEquals;
 import dev.assay.grader.weave.junit.JUnitRuntime;
+import dev.assay.grader.weave.relocation.Relocation;
 import java.lang.classfile.Annotation;
 import java.lang.classfile.AnnotationElement;
 import java.lang.classfile.Attributes;
@@ -17,6 +18,7 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.MethodBuilder;
 import java.lang.classfile.MethodElement;
+import java.lang.classfile.Opcode;
 import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.attribute.RuntimeVisibleAnnotationsAttribute;
 import java.lang.classfile.attribute.SourceFileAttribute;
@@ -34,8 +36,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The few changes that the standard runtime makes. It guards the submission's {@code equals} methods, marks the frames of
@@ -44,9 +48,24 @@ import java.util.function.Function;
  * @param libraries the class file of a class of a library or of the JDK, or null if there is none
  */
 public record StandardRewriting(Function<String, byte[]> libraries) implements JUnitRewriting {
-    private static final String LOGGER = "java/util/logging/Logger";
-    private static final ClassDesc TEST_LOGGERS = JUnitRuntime.named("TestLoggers");
-    private static final ClassDesc STUDENT_SYSTEM = JUnitRuntime.named("StudentSystem");
+    /** The classes that replace static methods which reach JVM-wide state, by owner, name and number of parameters. */
+    private static final Map<String, String> SUBSTITUTES = Map.of(
+            "java/util/logging/Logger.getLogger/1", Relocation.ENVIRONMENT + "TestLoggers",
+            "java/util/logging/Logger.getGlobal/0", Relocation.ENVIRONMENT + "TestLoggers",
+            "java/util/logging/Logger.getAnonymousLogger/0", Relocation.ENVIRONMENT + "TestLoggers",
+            "java/lang/System.getLogger/1", Relocation.ENVIRONMENT + "SystemLogger",
+            "java/lang/System.console/0", Relocation.ENVIRONMENT + "FixedAnswers",
+            "java/lang/IO.readln/0", JUnitRuntime.PACKAGE + "StudentSystem",
+            "java/lang/IO.readln/1", JUnitRuntime.PACKAGE + "StudentSystem",
+            // Under Maven, the system class loader has the project's classes and resources. Here the test's own loader
+            // has them.
+            "java/lang/ClassLoader.getSystemClassLoader/0", JUnitRuntime.PACKAGE + "TestReflection",
+            "java/lang/ClassLoader.getSystemResource/1", JUnitRuntime.PACKAGE + "TestReflection",
+            "java/lang/ClassLoader.getSystemResourceAsStream/1", JUnitRuntime.PACKAGE + "TestReflection");
+
+    private static final Set<String> SUBSTITUTED_NAMES = SUBSTITUTES.keySet().stream()
+            .map(key -> key.substring(key.indexOf('.') + 1, key.lastIndexOf('/')))
+            .collect(Collectors.toUnmodifiableSet());
 
     @Override
     public Map<String, byte[]> weaveSubmission(
@@ -86,7 +105,7 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
             ClassModel model = files.parse(bytes);
             byte[] changed = files.transformClass(model, change.apply(model));
             String text = new String(bytes, StandardCharsets.ISO_8859_1);
-            return text.contains(LOGGER) || text.contains("readln")
+            return SUBSTITUTED_NAMES.stream().anyMatch(text::contains)
                     ? files.transformClass(
                             files.parse(changed),
                             ClassTransform.transformingMethodBodies(
@@ -105,47 +124,39 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
     private static void ownState(CodeBuilder code, CodeElement element, Hierarchy hierarchy) {
         switch (element) {
             case InvokeInstruction call
-            when usesSharedState(hierarchy, call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol()) ->
-                code.invokestatic(
-                        substitute(call.name().stringValue()), call.name().stringValue(), call.typeSymbol());
+            when call.opcode() == Opcode.INVOKESTATIC ->
+                substitute(hierarchy, call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol())
+                        .ifPresentOrElse(
+                                owner -> code.invokestatic(owner, call.name().stringValue(), call.typeSymbol()),
+                                () -> code.with(call));
             case InvokeDynamicInstruction site ->
                 code.invokedynamic(site.invokedynamic()
                         .asSymbol()
                         .withArgs(site.bootstrapArgs().stream()
                                 .map(argument -> argument instanceof DirectMethodHandleDesc handle
-                                                && usesSharedState(
-                                                        hierarchy,
-                                                        handle.owner(),
-                                                        handle.methodName(),
-                                                        handle.invocationType())
-                                        ? MethodHandleDesc.ofMethod(
-                                                handle.kind(),
-                                                substitute(handle.methodName()),
-                                                handle.methodName(),
-                                                handle.invocationType())
+                                        ? redirect(handle, hierarchy)
                                         : argument)
                                 .toArray(ConstantDesc[]::new)));
             default -> code.with(element);
         }
     }
 
-    private static ClassDesc substitute(String method) {
-        return method.equals("readln") ? STUDENT_SYSTEM : TEST_LOGGERS;
+    private static DirectMethodHandleDesc redirect(DirectMethodHandleDesc handle, Hierarchy hierarchy) {
+        return substitute(hierarchy, handle.owner(), handle.methodName(), handle.invocationType())
+                .map(owner ->
+                        MethodHandleDesc.ofMethod(handle.kind(), owner, handle.methodName(), handle.invocationType()))
+                .orElse(handle);
     }
 
-    /** Whether a method finds a logger or the console's reader, which the JDK would keep from one test to the next. */
-    private static boolean usesSharedState(Hierarchy hierarchy, ClassDesc owner, String name, MethodTypeDesc type) {
-        if (owner.descriptorString().equals("Ljava/lang/IO;")) {
-            return name.equals("readln");
+    private static Optional<ClassDesc> substitute(
+            Hierarchy hierarchy, ClassDesc owner, String name, MethodTypeDesc type) {
+        if (!SUBSTITUTED_NAMES.contains(name)) {
+            return Optional.empty();
         }
-        if (!(type.parameterCount() == 0
-                ? name.matches("get(Global|AnonymousLogger)")
-                : name.equals("getLogger") && type.parameterCount() == 1)) {
-            return false;
-        }
-        Type.Method called = hierarchy.inClass(
-                ClassReferences.inDescriptor(owner.descriptorString()).getFirst(), name + type.descriptorString());
-        return called != null && called.owner().equals(LOGGER);
+        String named = ClassReferences.inDescriptor(owner.descriptorString()).getFirst();
+        return Optional.ofNullable(hierarchy.inClass(named, name + type.descriptorString()))
+                .map(called -> SUBSTITUTES.get(called.owner() + "." + name + "/" + type.parameterCount()))
+                .map(ClassDesc::ofInternalName);
     }
 
     private static void guard(MethodBuilder method, MethodElement part) {
@@ -165,22 +176,7 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
     }
 
     private static void ofTest(MethodBuilder method, MethodElement part) {
-        switch (part) {
-            case RuntimeVisibleAnnotationsAttribute all -> method.with(enabled(all));
-            case CodeAttribute body
-            when body.elementStream().anyMatch(StandardRewriting::usesSystemLoader) ->
-                method.transformCode(body, (code, element) -> {
-                    if (element instanceof InvokeInstruction call && usesSystemLoader(call)) {
-                        code.invokestatic(
-                                JUnitRuntime.named("TestReflection"),
-                                call.name().stringValue(),
-                                call.typeSymbol());
-                    } else {
-                        code.with(element);
-                    }
-                });
-            default -> method.with(part);
-        }
+        method.with(part instanceof RuntimeVisibleAnnotationsAttribute all ? enabled(all) : part);
     }
 
     private static RuntimeVisibleAnnotationsAttribute enabled(RuntimeVisibleAnnotationsAttribute all) {
@@ -199,12 +195,5 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
             elements.add(AnnotationElement.ofString("seed", "1"));
         }
         return Annotation.of(annotation.className(), elements);
-    }
-
-    /** Under Maven, the system class loader has the project's classes and resources. Here the test's own loader has them. */
-    private static boolean usesSystemLoader(CodeElement element) {
-        return element instanceof InvokeInstruction call
-                && call.owner().asInternalName().equals("java/lang/ClassLoader")
-                && call.name().stringValue().matches("getSystem(ClassLoader|Resource|ResourceAsStream)");
     }
 }

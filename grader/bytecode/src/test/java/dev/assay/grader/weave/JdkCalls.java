@@ -26,7 +26,7 @@ final class JdkCalls {
         ClassPath runtime = ClassPath.of(List.of(TinyLab.runtime()));
         Hierarchy hierarchy = new Hierarchy(runtime::bytes);
         ownership = new Pipeline(CodeOwner.STUDENT, false, false)
-                .ownership(hierarchy, LibraryRelocator.substitutes(runtime), Set.of());
+                .ownership(hierarchy, Metering.substitutes(runtime), Set.of());
     }
 
     JdkCalls(ClassOwnership ownership) {

@@ -56,7 +56,7 @@ final class Workshop {
         return compile(name, List.of(), List.of(Files.writeString(folder.resolve(file), source)));
     }
 
-    private Path compile(String name, List<Path> against, List<Path> sources) throws IOException {
+    Path compile(String name, List<Path> against, List<Path> sources) throws IOException {
         Path out = Files.createDirectories(folder.resolve(name));
         List<String> arguments = new ArrayList<>(List.of("-nowarn", "-XDsuppressNotes", "-g", "-XDstringConcat=inline",
                 "-d", out.toString(), "-cp", join(against)));

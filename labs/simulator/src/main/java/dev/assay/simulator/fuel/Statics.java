@@ -187,6 +187,11 @@ public final class Statics {
         return type.cast(value);
     }
 
+    /** This process's object of a type, if {@link #local} has created one. */
+    public <T> Optional<T> existing(Class<T> type) {
+        return Optional.ofNullable(type.cast(locals.get(type)));
+    }
+
     /** The process whose code is running; outside all simulated processes, the test's own. */
     public static Statics current() {
         return current;

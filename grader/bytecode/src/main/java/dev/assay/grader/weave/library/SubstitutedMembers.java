@@ -17,8 +17,8 @@ import java.lang.classfile.CodeElement;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
-import java.util.List;
 
 /** Calls the {@link Substitutes} of the JDK's methods and static fields, except inside the substitute's own class. */
 public record SubstitutedMembers(MethodPlan plan) implements MethodHook {
@@ -52,52 +52,62 @@ public record SubstitutedMembers(MethodPlan plan) implements MethodHook {
                                 ReceiverKind.of(ownership, owner));
         if (applies(substitute)) {
             NullReceivers.check(code, call, plan);
-            List<String> overriding = overriding(call, substitute);
-            if (overriding.isEmpty()) {
+            if (!canBeOverridden(call, substitute)) {
                 invoke(code, substitute);
             } else {
                 SavedArguments arguments = SavedArguments.save(code, call.typeSymbol(), plan.scratchSlot());
-                code.iconst_0();
-                overriding.forEach(type ->
-                        code.swap().dup_x1().instanceOf(ownership.desc(type)).ior());
-                code.ifThenElse(
-                        own -> {
-                            arguments.restore(own);
-                            ownership.invoke(own, call);
-                        },
-                        inherited -> {
-                            arguments.restore(inherited);
-                            invoke(inherited, substitute);
-                        });
+                code.dup()
+                        .ldc(" " + name + descriptor)
+                        .invokestatic(
+                                DeclaredOverrides.OVERRIDING,
+                                "overrides",
+                                MethodTypeDesc.of(
+                                        ConstantDescs.CD_boolean, ConstantDescs.CD_Object, ConstantDescs.CD_String),
+                                true);
+                code.ifThenElse(own -> invokeOverride(own, call, arguments), inherited -> {
+                    arguments.restore(inherited);
+                    invoke(inherited, substitute);
+                });
             }
         }
         return applies(substitute);
     }
 
-    /** The rewritten classes that override the called method and that the caller can name. Their instances keep it. */
-    private List<String> overriding(InvokeInstruction call, Substitute substitute) {
-        String descriptor = call.type().stringValue();
+    /** Substitutes outside the metered library call the receiver's method themselves. */
+    private boolean canBeOverridden(InvokeInstruction call, Substitute substitute) {
         if (call.opcode() == Opcode.INVOKESTATIC
                 || call.opcode() == Opcode.INVOKESPECIAL
-                || !substitute.owner().startsWith(Relocation.JOINING)
-                || !plan.ownership().relocation().descriptor(descriptor).equals(descriptor)) {
-            return List.of();
+                || !substitute.owner().startsWith(Relocation.JOINING)) {
+            return false;
         }
-        String key = call.name().stringValue() + descriptor;
-        String owner = call.owner().asInternalName();
         Hierarchy hierarchy = plan.ownership().hierarchy();
-        String here = Relocation.packageOf(plan.type().name());
-        return plan.ownership().own().stream()
-                .map(hierarchy::type)
-                .filter(type -> !type.isInterface() && type.methods().containsKey(key))
-                .filter(type -> type.methods().get(key).has(ClassFile.ACC_PUBLIC)
-                        && !type.methods().get(key).has(ClassFile.ACC_STATIC))
-                .filter(type ->
-                        type.isPublic() || Relocation.packageOf(type.name()).equals(here))
-                .map(Type::name)
-                .filter(type -> hierarchy.isSubtype(type, owner) || hierarchy.isSubtype(owner, type))
-                .sorted()
-                .toList();
+        String owner = call.owner().asInternalName();
+        Type.Method inherited = hierarchy.inClass(owner, call.name().stringValue() + call.type());
+        return (inherited == null || !Hierarchy.isJdk(inherited.owner()) || !inherited.has(ClassFile.ACC_FINAL))
+                && (!Hierarchy.isJdk(owner) || (hierarchy.type(owner).flags() & ClassFile.ACC_FINAL) == 0);
+    }
+
+    private void invokeOverride(CodeBuilder code, InvokeInstruction call, SavedArguments arguments) {
+        MethodTypeDesc mapped = MethodTypeDesc.ofDescriptor(
+                plan.ownership().relocation().descriptor(call.type().stringValue()));
+        if (mapped.equals(call.typeSymbol())) {
+            arguments.restore(code);
+            plan.ownership().invoke(code, call);
+        } else {
+            code.ldc(call.name().stringValue())
+                    .ldc(mapped)
+                    .invokestatic(
+                            DeclaredOverrides.OVERRIDING,
+                            "find",
+                            MethodTypeDesc.of(
+                                    ConstantDescs.CD_MethodHandle,
+                                    ConstantDescs.CD_Object,
+                                    ConstantDescs.CD_String,
+                                    ConstantDescs.CD_MethodType),
+                            true);
+            arguments.restore(code);
+            code.invokevirtual(ConstantDescs.CD_MethodHandle, "invokeExact", mapped);
+        }
     }
 
     private boolean replace(CodeBuilder code, FieldInstruction field) {

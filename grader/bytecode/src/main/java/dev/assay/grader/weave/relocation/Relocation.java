@@ -25,7 +25,9 @@ public final class Relocation {
     /** Classes of ours that join the copies: written against the JDK's names, pointed at the copies like everything. */
     public static final String JOINING = "dev/assay/simulator/fuel/library/";
 
-    /** Those of them that only JUnit labs use. */
+    /** The unmetered substitutes for what a submission would otherwise learn from the JVM. */
+    public static final String ENVIRONMENT = "dev/assay/simulator/fuel/environment/";
+    /** The joining classes that the copies do not use. Most are only for JUnit labs. */
     public static final String JOINING_JUNIT = JOINING + "junit/";
 
     private static final Set<String> PACKAGES = Set.of("java/util", "java/util/stream", "java/util/regex", "java/math",

@@ -1,5 +1,6 @@
 package dev.assay.grader.weave.relocation;
 
+import dev.assay.grader.weave.classes.ClassPath;
 import dev.assay.grader.weave.classes.Hierarchy;
 import dev.assay.grader.weave.classes.Type;
 import java.lang.classfile.AnnotationValue;
@@ -7,6 +8,7 @@ import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,8 @@ public final class Substitutes {
             "log10", "log1p", "pow", "cbrt", "hypot");
 
     /** Their substitutes never call the replaced method, so an override can call them through {@code super}. */
-    private static final Set<String> SELF_CONTAINED = Set.of("printStackTrace", "ints", "longs", "doubles");
+    private static final Set<String> SELF_CONTAINED =
+            Set.of("printStackTrace", "ints", "longs", "doubles", "getRoundingMode", "setRoundingMode");
 
     /** A static method, by the names that it was compiled with. */
     public record Substitute(String owner, String name, String descriptor) {}
@@ -44,7 +47,11 @@ public final class Substitutes {
     }
 
     /** These substitutes and those of more classes. */
-    public Substitutes with(List<ClassModel> more) {
+    public Substitutes with(ClassPath runtime, Collection<String> names) {
+        return with(names.stream().map(name -> ClassFile.of().parse(runtime.bytes(name))).toList());
+    }
+
+    private Substitutes with(List<ClassModel> more) {
         Substitutes all = new Substitutes(more);
         ofStatic.forEach(all.ofStatic::putIfAbsent);
         ofInstance.forEach((method, byReceiver) ->
@@ -141,6 +148,11 @@ public final class Substitutes {
             }
         }
         return null;
+    }
+
+    /** Whether this instance method, by name and descriptor, has a substitute for receivers of this class. */
+    public boolean replaces(Hierarchy hierarchy, String receiver, String method) {
+        return ofInstance.getOrDefault(method, Map.of()).keySet().stream().anyMatch(owner -> hierarchy.isSubtype(receiver, owner));
     }
 
     /** What gives the value of a static field, or null for the field itself. */

@@ -2,6 +2,7 @@ package dev.assay.exam.child.loading;
 
 import dev.assay.kit.Entry;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.environment.FixedAnswers;
 import java.net.URI;
 import java.security.CodeSource;
 import java.util.HashSet;
@@ -13,7 +14,7 @@ import java.util.Set;
  * counters that are woven into it. Tests, the exam, JUnit and all else on the class path are on the other side.
  */
 public final class SubmissionClassLoader extends ClassLoader {
-    private static final String WOVEN_CALLS = Fuel.class.getPackageName();
+    private static final Set<String> WOVEN_CALLS = Set.of(Fuel.class.getPackageName(), FixedAnswers.class.getPackageName());
     /** The metered copies of the JDK's library, which rewritten code uses in place of the originals. */
     private static final String COPIES = "dev.assay.lib.";
 
@@ -43,7 +44,7 @@ public final class SubmissionClassLoader extends ClassLoader {
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         Class<?> found = beyond.loadClass(name);
-        if (open.contains(origin(found)) || found.getPackageName().equals(WOVEN_CALLS) || name.startsWith(COPIES)) {
+        if (open.contains(origin(found)) || WOVEN_CALLS.contains(found.getPackageName()) || name.startsWith(COPIES)) {
             return found;
         }
         throw new ClassNotFoundException(name);

@@ -6,6 +6,7 @@ import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.KeyOrder;
 import dev.assay.simulator.fuel.LocaleCosts;
+import dev.assay.simulator.fuel.environment.TestLoggers;
 import java.util.Optional;
 import java.util.Set;
 
@@ -48,7 +49,7 @@ public final class RunningTest {
         KeyOrder.addLast(true);
         VirtualClock.restart();
         CoverageProbes.restart();
-        TestLoggers.restart();
+        TestLoggers.beginTest(VirtualClock::currentTimeMillis);
         Appends.restart();
         DefaultLocale.restart();
         LocaleCosts.restart();
@@ -59,7 +60,7 @@ public final class RunningTest {
     public static void end() {
         loader = null;
         KeyOrder.addLast(false);
-        TestLoggers.restart();
+        TestLoggers.endTest();
         Appends.restart();
         DefaultLocale.restart();
         LocaleCosts.restart();

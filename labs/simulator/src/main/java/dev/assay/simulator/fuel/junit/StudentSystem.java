@@ -7,8 +7,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** The console input and the system properties that a submission to a JUnit lab sees. */
-@InPlaceOf({"java/lang/System", "java/lang/IO", "java/lang/Boolean", "java/lang/Integer", "java/lang/Long"})
+/** Console input and {@code System.exit} for a submission to a JUnit lab. */
+@InPlaceOf({"java/lang/System", "java/lang/IO"})
 public final class StudentSystem {
     private static final int STEPS_PER_BYTE = 10;
     private static final int BYTES_PER_BYTE = 4;
@@ -33,49 +33,6 @@ public final class StudentSystem {
         Fuel.charge(EXIT_STEPS);
         System.out.close();
         throw new Exit(status);
-    }
-
-    /** Assay counts allocations, so a collection would only take time. */
-    public static void gc() {}
-
-    /** Only the line separator is set. */
-    public static String getProperty(String key) {
-        return getProperty(key, null);
-    }
-
-    public static String getProperty(String key, String fallback) {
-        if (key.isEmpty()) {
-            throw new IllegalArgumentException("key can't be empty");
-        }
-        return key.equals("line.separator") ? "\n" : fallback;
-    }
-
-    public static boolean getBoolean(String key) {
-        return false;
-    }
-
-    public static Integer getInteger(String key) {
-        return null;
-    }
-
-    public static Integer getInteger(String key, int fallback) {
-        return fallback;
-    }
-
-    public static Integer getInteger(String key, Integer fallback) {
-        return fallback;
-    }
-
-    public static Long getLong(String key) {
-        return null;
-    }
-
-    public static Long getLong(String key, long fallback) {
-        return fallback;
-    }
-
-    public static Long getLong(String key, Long fallback) {
-        return fallback;
     }
 
     public static String readln(String prompt) throws IOException {

@@ -2,6 +2,7 @@ package dev.assay.simulator.fuel.junit;
 
 import dev.assay.simulator.fuel.Identified;
 import dev.assay.simulator.fuel.Names;
+import dev.assay.simulator.fuel.Overriding;
 import dev.assay.simulator.fuel.library.InPlaceOf;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
@@ -44,7 +45,7 @@ public final class TestReflection {
 
     public static Method[] getMethods(Class<?> type) {
         return sorted(Arrays.stream(type.getMethods())
-                .filter(method -> !method.getName().matches("(identity|shadow)\\$"))
+                .filter(method -> !method.getName().matches("(identity|shadow|overridden\\$)\\$"))
                 .map(TestReflection::asCompiled)
                 .toArray(Method[]::new));
     }
@@ -135,7 +136,9 @@ public final class TestReflection {
     }
 
     private static boolean isAdded(Type type) {
-        return Identified.class.equals(type) || type.getTypeName().equals("dev.assay.simulator.races.Shadowed");
+        return Identified.class.equals(type)
+                || Overriding.class.equals(type)
+                || type.getTypeName().equals("dev.assay.simulator.races.Shadowed");
     }
 
     /** The compiler's own synthetic methods are bridges, lambda bodies, and names that start with a dollar sign. */

@@ -10,10 +10,10 @@ public final class Console {
     }
 
     public static void println(Object value) {
-        System.out.println(Texts.valueOf(value));
+        System.out.println(value);
     }
 
     public static void print(Object value) {
-        System.out.print(Texts.valueOf(value));
+        System.out.print(value);
     }
 }

@@ -1,7 +1,9 @@
 package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.Overriding;
 import java.io.PrintStream;
+import java.lang.invoke.MethodType;
 import java.util.Locale;
 
 /** What is printed is made into text first, where it is counted. */
@@ -17,12 +19,17 @@ public final class Prints {
         out.println(Texts.valueOf(value));
     }
 
-    public static PrintStream printf(PrintStream out, String format, Object... values) {
+    public static PrintStream printf(PrintStream out, String format, Object... values) throws Throwable {
+        if (Overriding.overrides(out, " format(Ljava/lang/String;")) {
+            MethodType type = MethodType.methodType(PrintStream.class, String.class, Object[].class);
+            return (PrintStream) Overriding.find(out, "format", type).invokeExact(format, values);
+        }
         return format(out, format, values);
     }
 
     public static PrintStream printf(PrintStream out, Locale locale, String format, Object... values) {
-        return format(out, locale, format, values);
+        return Overriding.overrides(out, " format(Ljava/util/Locale;")
+                ? out.format(locale, format, values) : format(out, locale, format, values);
     }
 
     public static PrintStream format(PrintStream out, String format, Object... values) {

@@ -26,7 +26,6 @@ public final class Seeds {
         Collections.shuffle(list, new Random());
     }
 
-    /** Only JUnit labs allow it. */
     public static RandomGenerator getDefault() {
         return new Random();
     }

@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.Overriding;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 
@@ -11,7 +12,11 @@ public final class StackTraces {
     private StackTraces() {}
 
     public static void printStackTrace(Throwable thrown) {
-        System.err.println(text(thrown));
+        if (Overriding.overrides(thrown, " printStackTrace(Ljava/io/PrintStream;)V")) {
+            thrown.printStackTrace(System.err);
+        } else {
+            System.err.println(text(thrown));
+        }
     }
 
     public static void printStackTrace(Throwable thrown, PrintStream out) {

@@ -1,4 +1,4 @@
-package dev.assay.simulator.fuel.junit;
+package dev.assay.simulator.fuel.environment;
 
 import dev.assay.simulator.fuel.DefaultLocale;
 import dev.assay.simulator.fuel.Fuel;
@@ -6,7 +6,7 @@ import dev.assay.simulator.fuel.library.InPlaceOf;
 import java.text.NumberFormat;
 import java.util.Locale;
 
-/** The number formats that a submission to a JUnit lab may create. Each costs a fixed number of instructions. */
+/** The number formats that a submission may create. Each costs a fixed number of instructions. */
 @InPlaceOf("java/text/NumberFormat")
 public final class StudentNumberFormats {
     private static final int STEPS = 5_000;

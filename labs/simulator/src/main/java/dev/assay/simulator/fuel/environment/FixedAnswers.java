@@ -1,0 +1,77 @@
+package dev.assay.simulator.fuel.environment;
+
+import dev.assay.simulator.fuel.library.InPlaceOf;
+import java.io.Console;
+import java.util.Map;
+import java.util.Objects;
+
+/** What a submission learns about the machine. The answers are the same everywhere. */
+@InPlaceOf({"java/lang/System", "java/lang/Boolean", "java/lang/Integer", "java/lang/Long"})
+public final class FixedAnswers {
+    private FixedAnswers() {}
+
+    /** There is no terminal. */
+    public static Console console() {
+        return null;
+    }
+
+    /** There are no environment variables. */
+    public static Map<String, String> getenv() {
+        return Map.of();
+    }
+
+    public static String getenv(String name) {
+        Objects.requireNonNull(name);
+        return null;
+    }
+
+    /** Assay counts allocations, so a collection would only take time. */
+    public static void gc() {}
+
+    /** Only the properties that portable code commonly depends on are set. */
+    public static String getProperty(String key) {
+        return getProperty(key, null);
+    }
+
+    public static String getProperty(String key, String fallback) {
+        if (key.isEmpty()) {
+            throw new IllegalArgumentException("key can't be empty");
+        }
+        return switch (key) {
+            case "line.separator" -> "\n";
+            case "file.separator" -> "/";
+            case "path.separator" -> ":";
+            case "file.encoding" -> "UTF-8";
+            case "os.name" -> "Linux";
+            default -> fallback;
+        };
+    }
+
+    public static boolean getBoolean(String key) {
+        return false;
+    }
+
+    public static Integer getInteger(String key) {
+        return null;
+    }
+
+    public static Integer getInteger(String key, int fallback) {
+        return fallback;
+    }
+
+    public static Integer getInteger(String key, Integer fallback) {
+        return fallback;
+    }
+
+    public static Long getLong(String key) {
+        return null;
+    }
+
+    public static Long getLong(String key, long fallback) {
+        return fallback;
+    }
+
+    public static Long getLong(String key, Long fallback) {
+        return fallback;
+    }
+}
