@@ -2,6 +2,7 @@ package dev.assay.exam;
 
 import dev.assay.simulator.fuel.CostProfile;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.PrintTally;
 import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +25,7 @@ final class CostEvidence {
 
     private final IdentityHashMap<Work, Position> positions = new IdentityHashMap<>();
     private String workload = "";
+    private PrintTally prints = new PrintTally();
     private int count;
     private boolean isOpen;
     private Optional<Subject> subject = Optional.empty();
@@ -39,6 +41,7 @@ final class CostEvidence {
     void beginWorkload(String id) {
         workload = id;
         count = 0;
+        prints = new PrintTally();
         subject = Optional.empty();
     }
 
@@ -54,7 +57,7 @@ final class CostEvidence {
         if (toProfile.isPresent() && toProfile.get().position().equals(position)) {
             hotspot = Fuel.profile(toProfile.get().work().steps(), code);
         } else {
-            code.run();
+            prints.during(code);
         }
         Work work = new Work(Fuel.spent() - steps, Fuel.allocated() - bytes);
         if (isOpen && work.isCounted()) {
@@ -79,6 +82,11 @@ final class CostEvidence {
             subject = Optional.of(next);
             subjectAtSteps = Fuel.spentInAll();
         }
+    }
+
+    /** What the measured calls have printed, if the test's violation is about them; otherwise an empty tally. */
+    PrintTally prints() {
+        return !isOpen && subject.orElse(null) instanceof Instructions ? prints : new PrintTally();
     }
 
     /** Keeps the subject of the violation that the test has just thrown, if it has one. */

@@ -13,6 +13,7 @@ import dev.assay.simulator.fuel.CallLog;
 import dev.assay.simulator.fuel.FailureWatch;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.MethodCall;
+import dev.assay.simulator.fuel.PrintTally;
 import dev.assay.simulator.text.PrintLog;
 import dev.assay.simulator.text.TextTail;
 import java.lang.reflect.Constructor;
@@ -525,6 +526,11 @@ public final class TestContext {
             context.costs = second;
             context.results = null; // a repetition must leave nothing behind for later tests
         }));
+    }
+
+    /** The printing that has counted toward a failed limit on {@link Work}, if any. For the grader's child only. */
+    public PrintTally measuredPrints() {
+        return costs.prints();
     }
 
     /** The violation with which the test has failed, if any. For the grader's child only. */

@@ -41,6 +41,7 @@ import dev.assay.grader.weave.metering.LoggedCalls;
 import dev.assay.grader.weave.metering.MethodEntryExit;
 import dev.assay.grader.weave.metering.MonitorCalls;
 import dev.assay.grader.weave.metering.PricedCalls;
+import dev.assay.grader.weave.metering.PrintStatements;
 import dev.assay.grader.weave.metering.Remainders;
 import dev.assay.grader.weave.metering.UnsynchronizedMethods;
 import dev.assay.grader.weave.relocation.ClassOwnership;
@@ -154,6 +155,7 @@ record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
         add(hooks, library, _ -> new LibraryThrows());
 
         // Calls. A substitute is preferred to a metered copy, and a metered copy to a price.
+        add(hooks, submission, _ -> new PrintStatements());
         add(hooks, hasThreads, PrintStreamCalls::new);
         hooks.add(Clones::new);
         add(hooks, library, _ -> new MachineCalls());

@@ -30,8 +30,10 @@ public final class OutputText {
      * @param maxChars how many characters are kept, at least 1; a line is split only if it alone is longer
      */
     static List<String> last(TestOutput output, int maxLines, int maxChars) {
+        // Blank lines at the end must not push out the text.
+        String text = output.text().isBlank() ? output.text() : output.text().stripTrailing();
         List<String> lines =
-                PrintableText.lines(output.text(), Integer.MAX_VALUE).lines().toList();
+                PrintableText.lines(text, Integer.MAX_VALUE).lines().toList();
         List<String> kept = new ArrayList<>();
         int room = maxChars;
         for (String line : lines.reversed()) {

@@ -93,6 +93,14 @@ class EfficiencyIT {
     }
 
     @Test
+    void printingInAMeasuredOperationIsNamed() {
+        String message = results.get("printsList").message().orElseThrow();
+
+        assertTrue(message.contains("remove any debug output first. Your code prints at Cases.java:"), message);
+        assertFalse(results.get("searchesList").message().orElseThrow().contains("debug output"));
+    }
+
+    @Test
     void retainedMemoryIsBlamedOnTheFieldThatHoldsIt() {
         String message = results.get("failsLoitering").message().orElseThrow();
         assertTrue(message.contains("The field Pile.items keeps 16,385 of"), message);

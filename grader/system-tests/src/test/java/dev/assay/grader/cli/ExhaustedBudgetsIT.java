@@ -77,7 +77,7 @@ class ExhaustedBudgetsIT {
 
     @Test
     void printingIsMentionedOnlyIfThereWasALot() {
-        assertSays("chatty", "printed a lot");
+        assertSays("chatty", "remove any debug output", "prints at Work.java:");
         assertFalse(message("add").contains("print"), message("add"));
     }
 

@@ -286,6 +286,10 @@ final class Examination {
         return new Execution(finished.printing(TestOutputs.of(testContext.output())), testContext);
     }
 
+    private static String withNotes(String message, TestContext testContext) {
+        return CallPath.movedToEnd(message + testContext.measuredPrints().adviceWithLine() + workloadNote(testContext));
+    }
+
     private static String workloadNote(TestContext testContext) {
         return testContext.workload()
                 .map(stress -> " This happened in the workload of stress test %s: %s.".formatted(stress.id(), stress.title()))
@@ -294,8 +298,8 @@ final class Examination {
 
     private static Finished finished(ExaminationOrder.Test test, TestContext testContext, Optional<Verdict> verdict) {
         int schedulesRun = Math.max(1, testContext.schedulesBegun());
-        String note = workloadNote(testContext);
-        return verdict.map(one -> one.saying(CallPath.movedToEnd(one.message() + note))
+        String note = testContext.measuredPrints().advice() + workloadNote(testContext);
+        return verdict.map(one -> one.saying(withNotes(one.message(), testContext))
                         .stating(one.statement().isEmpty() ? "" : one.statement() + note, one.hint()))
                 .map(one -> TestResult.failed(test.id(), one, testContext.fuelSpent())
                         .inSchedule(testContext.schedule(), schedulesRun)
@@ -325,7 +329,7 @@ final class Examination {
         Optional<String> message = traced.map(Traced::message)
                 .or(() -> tracer.shrunk().map(Violation::sentence).filter(small -> !small.equals(failed.violation().sentence())));
         return message.map(one -> new TestResult(
-                finished.saying(CallPath.movedToEnd(one + workloadNote(testContext))).printing(tracer.output())
+                finished.saying(withNotes(one, testContext)).printing(tracer.output())
                         .observing(seen -> seen.from(seen.origin().writtenBy(tracer.writers()))),
                 traced));
     }

@@ -9,6 +9,7 @@ import dev.assay.exam.protocol.Measurement.Point;
 import dev.assay.exam.protocol.Measurement.Quantity;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.PrintTally;
 import dev.assay.simulator.fuel.junit.LineCosts;
 import dev.assay.simulator.fuel.junit.MeasuredCode;
 import java.util.ArrayList;
@@ -54,6 +55,9 @@ final class Experiment {
 
     /** For memory, what each field holds at each size. */
     private final List<Map<String, Long>> holdings = new ArrayList<>();
+
+    /** What the operations of the latest size have printed. */
+    private PrintTally prints = new PrintTally();
 
     Experiment(
             Quantity quantity,
@@ -204,6 +208,7 @@ final class Experiment {
     }
 
     private void measure(int size, Operations operations) {
+        prints = operations.prints;
         long linesBefore = MeasuredCode.linesRun();
         Object structure;
         try {
@@ -300,9 +305,16 @@ final class Experiment {
                 .mapToObj(i -> "%,d for n = %,d"
                         .formatted(points.get(i).count(), points.get(i).size()))
                 .collect(Collectors.joining("; "));
-        String message = "The %s must be %s, but it grows faster.\nCounted %s: %s.%s"
-                .formatted(quantity.description, bound.notation, quantity.unit, counts, aboutLine);
-        String statement = "The %s grows faster than this test allows.".formatted(quantity.description);
+        String message = "The %s must be %s, but it grows faster.%s\nCounted %s: %s.%s"
+                .formatted(
+                        quantity.description,
+                        bound.notation,
+                        prints.adviceWithLine(),
+                        quantity.unit,
+                        counts,
+                        aboutLine);
+        String statement =
+                "The %s grows faster than this test allows.".formatted(quantity.description) + prints.advice();
         return Measurements.fail(new Measurements.Failure(
                 new Verdict(Verdict.Kind.FAILED, Measurement.RULE, message, file, line, statement, ""),
                 Optional.of(new Measurement(quantity, bound, points, isStopped))));

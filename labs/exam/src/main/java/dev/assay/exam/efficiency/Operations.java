@@ -1,6 +1,7 @@
 package dev.assay.exam.efficiency;
 
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.PrintTally;
 import dev.assay.simulator.fuel.junit.LineCosts;
 import dev.assay.simulator.fuel.junit.MeasuredCode;
 import java.util.function.Consumer;
@@ -8,6 +9,7 @@ import java.util.function.LongFunction;
 
 /** Counts the instructions of the operations that a test measures for one size. */
 final class Operations implements Consumer<Runnable> {
+    final PrintTally prints = new PrintTally();
     long count;
     long steps;
     long bytes;
@@ -38,7 +40,7 @@ final class Operations implements Consumer<Runnable> {
         MeasuredCode.setInOperation(true);
         MeasuredCode.record(recorders.apply(count));
         try {
-            operation.run();
+            prints.during(operation);
         } finally {
             // An operation that is expected to throw counts too, as does one that uses up the budget.
             MeasuredCode.record(null);

@@ -5,7 +5,9 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.MutableCallSite;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Counts the work, the memory and the depth of calls of student code. Rewritten code calls {@link #enter} at the start
@@ -33,6 +35,7 @@ public final class Fuel {
     /** An exception that the JVM makes is paid for where it is caught. */
     private static final int HANDLER_BYTES = 1_000;
     private static final int MAX_DISCOUNTED_STEPS = 20_000;
+    private static final Pattern HASH_OR_TIME = Pattern.compile("%[^a-zA-Z%]*+[hHtT]");
     private static final int BULK_SHIFT = Integer.numberOfTrailingZeros(BYTES_A_STEP / Integer.BYTES);
     private static final int ARRAY_HEADER_BYTES = 16;
     private static final long UNLIMITED = Long.MAX_VALUE / 2;
@@ -413,7 +416,7 @@ public final class Fuel {
 
     /** What is left now, to be given to {@link #settle}. */
     public static long[] mark() {
-        return new long[] {left + held, bytesLeft + bytesHeld};
+        return new long[] {left + held, bytesLeft + bytesHeld, ObjectMethods.textSteps};
     }
 
     /** Since the mark at least this much is to have been spent: a round price, where the true one varies. */
@@ -431,13 +434,26 @@ public final class Fuel {
     /**
      * Refunds most of what a simulated process has spent since the mark on one line of debug output. Formatting costs
      * more than a typical handler does, and would otherwise decide whether a correct solution stays within its budget.
+     * The values' own code could hide work, so {@code toString} is paid in full.
      */
     public static void discountLogging(long[] mark) {
         if (tripped == null && !Statics.isInTest()) {
-            left += Math.min(mark[0] - left - held, MAX_DISCOUNTED_STEPS) * 3 / 4;
+            left += Math.clamp(mark[0] - left - held - (ObjectMethods.textSteps - mark[2]), 0, MAX_DISCOUNTED_STEPS) * 3 / 4;
             STEPS.rewind(isPaused ? -1 : left + held);
             holdSteps(left + held);
         }
+    }
+
+    /** The same for a formatted line, unless formatting can call another method of the student's than {@code toString}. */
+    public static void discountLogging(long[] mark, String format, Object... values) {
+        if (callsOnlyToString(format, values)) {
+            discountLogging(mark);
+        }
+    }
+
+    private static boolean callsOnlyToString(String format, Object[] values) {
+        return values == null || (!HASH_OR_TIME.matcher(format).find()
+                && Arrays.stream(values).noneMatch(value -> value instanceof Number && StudentLine.isStudents(value.getClass())));
     }
 
     /** Suspends counting, for work that may happen once or never, such as a class's initialisation. */

@@ -24,6 +24,9 @@ public final class ObjectMethods {
         }
     };
 
+    /** The steps spent inside {@code toString} methods so far. Only differences have a meaning. */
+    static long textSteps;
+
     private static int last;
 
     private ObjectMethods() {}
@@ -77,25 +80,34 @@ public final class ObjectMethods {
             case null -> throw absent("toString()");
             case String text -> text;
             case Class<?> type -> Names.text(type);
-            case Enum<?> constant -> constant.toString();
+            case Enum<?> constant -> ownText(constant);
             case CharSequence text when Contents.isJdks(text) -> {
                 Bulk.made(text.length());
                 yield text.toString();
             }
-            case Throwable thrown -> Bulk.made(Names.plain(thrown.toString()));
+            case Throwable thrown -> Bulk.made(Names.plain(ownText(thrown)));
             default -> {
                 int levels = object instanceof Number || object instanceof ByteBuffer ? 0 : Contents.pay(object, true);
                 boolean isUncounted = Contents.isUncounted(object);
                 if (isUncounted && !(object instanceof Integer || object instanceof Long)) {
                     Fuel.charge(TEXT_STEPS);
                 }
-                String text = object.toString();
+                String text = ownText(object);
                 if (levels > 1) {
                     Fuel.chargeLarge((levels - 1L) * text.length() >> 3); // each level copies the text of the next
                 }
                 yield isUncounted ? Bulk.made(Names.plain(text)) : text;
             }
         };
+    }
+
+    private static String ownText(Object object) {
+        long offset = textSteps - Fuel.spent();
+        try {
+            return object.toString();
+        } finally {
+            textSteps = offset + Fuel.spent();
+        }
     }
 
     private static NullPointerException absent(String called) {

@@ -1,5 +1,6 @@
 package dev.assay.simulator.text;
 
+import dev.assay.simulator.fuel.PrintTally;
 import java.util.function.Consumer;
 
 /**
@@ -20,8 +21,11 @@ public final class PrintLog {
 
     private static Consumer<String> listener = NO_LISTENER;
     private static boolean hasSystem;
+
+    /** Whether the kept output is from an earlier system, and gives way to the next text. */
+    private static boolean isStale;
+
     private static boolean isPaused;
-    private static long writes;
 
     private PrintLog() {}
 
@@ -31,8 +35,9 @@ public final class PrintLog {
         setUp = null;
         listener = NO_LISTENER;
         hasSystem = false;
+        isStale = false;
         isPaused = false;
-        writes = 0;
+        PrintTally.beginTest();
     }
 
     /** Forgets the output of the previous run, but not what the test printed before its first run. */
@@ -43,17 +48,17 @@ public final class PrintLog {
         TAIL.reset(setUp);
         listener = NO_LISTENER;
         hasSystem = false;
+        isStale = false;
     }
 
     /**
-     * Starts a simulated system. If a run builds several, its trace shows the last, so earlier output counts as cut.
+     * Starts a simulated system. If a run builds several, its trace shows the last, so earlier output counts as cut
+     * as soon as this one prints.
      *
      * @param recorder receives what is printed from now on, in the pieces in which it is printed
      */
     public static synchronized void beginSystem(Consumer<String> recorder) {
-        if (hasSystem) {
-            TAIL.skip(0);
-        }
+        isStale = hasSystem;
         hasSystem = true;
         listener = recorder;
     }
@@ -69,20 +74,16 @@ public final class PrintLog {
      * @param skippedChars how many characters directly before it were printed, but are too many to pass here
      */
     public static synchronized void print(int skippedChars, String text) {
-        if (isPaused) {
+        if (isPaused || text.isEmpty()) {
             return;
         }
-        if (skippedChars > 0) {
+        if (skippedChars > 0 || isStale) {
             TAIL.skip(skippedChars);
         }
-        writes++;
+        isStale = false;
+        PrintTally.printed(text.length());
         TAIL.append(text);
         listener.accept(text);
-    }
-
-    /** In how many pieces the current test has printed, in all its runs. */
-    public static synchronized long writes() {
-        return writes;
     }
 
     /** The end of the current run's output. */

@@ -20,14 +20,14 @@ public final class TextTail {
         /** The empty text. */
         public static final Snapshot EMPTY = new Snapshot("", 0);
 
-        /** The last lines that fit both limits. A line is split only if it alone is longer than {@code maxChars}. */
+        /** The last lines that fit both limits. A line is split only if nothing but blank lines would remain otherwise. */
         public Snapshot last(int maxLines, int maxChars) {
             int earliest = Math.max(0, text.length() - maxChars);
             int start = text.length();
             for (int lines = 0; lines < maxLines && start > 0; lines++) {
                 int lineStart = text.lastIndexOf('\n', start - 2) + 1;
                 if (lineStart < earliest) {
-                    start = lines == 0 ? earliest : start;
+                    start = text.substring(start).isBlank() ? earliest : start;
                     break;
                 }
                 start = lineStart;

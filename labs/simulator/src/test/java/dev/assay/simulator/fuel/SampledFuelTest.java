@@ -17,6 +17,31 @@ class SampledFuelTest {
     }
 
     @Test
+    void formattingIsDiscountedButTheWorkOfAValueIsNot() {
+        Object busy = new Object() {
+            @Override
+            public String toString() {
+                Fuel.charge(8_000);
+                return "";
+            }
+        };
+
+        assertEquals(2_000, costOfLogging("%s", () -> Fuel.charge(8_000)));
+        assertEquals(8_000, costOfLogging("%1$h", () -> Fuel.charge(8_000)));
+        assertEquals(8_000, costOfLogging("%s", () -> ObjectMethods.text(busy)), 200);
+    }
+
+    private static int costOfLogging(String format, Runnable formatting) {
+        Fuel.refill(Long.MAX_VALUE / 2);
+        Statics test = Statics.enter(new Statics());
+        long[] mark = Fuel.mark();
+        formatting.run();
+        Fuel.discountLogging(mark, format);
+        Statics.enter(test);
+        return (int) Fuel.spent();
+    }
+
+    @Test
     void theCountsAreThoseOfPlainCountersUpToTheLastStepAndByte() {
         for (int seed = 0; seed < 10; seed++) {
             Random random = new Random(seed);

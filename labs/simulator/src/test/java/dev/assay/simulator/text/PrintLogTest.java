@@ -60,6 +60,23 @@ class PrintLogTest {
     }
 
     @Test
+    void aSilentSystemLeavesTheOutputOfAnEarlierOne() {
+        for (String text : List.of("first\n", "")) {
+            PrintLog.beginSystem(PrintLog.NO_LISTENER);
+            print(text);
+        }
+
+        assertEquals(new Snapshot("first\n", 0), PrintLog.current());
+    }
+
+    @Test
+    void aBlankLineDoesNotPushOutALongOne() {
+        print("x".repeat(100_000) + "end\n\n");
+
+        assertTrue(PrintLog.current().text().endsWith("xend\n\n"));
+    }
+
+    @Test
     void textBelongsToTheEventAndProcessThatPrintedIt() {
         Trial trial = Trial.recorded();
         World world = new World(World.Setup.quiet(Schedule.of(1, trial), "student"));

@@ -12,6 +12,7 @@ import dev.assay.exam.protocol.Working;
 import dev.assay.exam.timeouts.CpuStopwatch;
 import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.fuel.CallPath;
+import dev.assay.simulator.fuel.PrintTally;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -140,7 +141,8 @@ final class TestWatchdog implements AutoCloseable {
     /** The verdict on a test that has exceeded a timeout that it declares. */
     Finished timedOut(Duration limit, Optional<StackTraceElement> frame) {
         String text =
-                "Your code exceeded this test's timeout%s. Look for a slow algorithm, an infinite loop or a long wait.";
+                "Your code exceeded this test's timeout%s. Look for a slow algorithm, an infinite loop or a long wait."
+                        + PrintTally.ofBudget().advice();
         return spent(testId, "CPU_TIME", text.formatted(""), frame)
                 .saying(text.formatted(" of " + limit.toMillis() + " ms"));
     }
@@ -191,7 +193,7 @@ final class TestWatchdog implements AutoCloseable {
     }
 
     private void timeOut(String message) throws IOException, InterruptedException {
-        stop(spent(testId, "CPU_TIME", message, studentFrame()));
+        stop(spent(testId, "CPU_TIME", message + PrintTally.ofBudget().advice(), studentFrame()));
     }
 
     private static Optional<StackTraceElement> studentFrame() {

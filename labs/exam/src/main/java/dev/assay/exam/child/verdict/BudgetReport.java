@@ -5,16 +5,13 @@ import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.CostProfile;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.PrintTally;
 import dev.assay.simulator.fuel.Statics;
 import dev.assay.simulator.fuel.Traffic;
-import dev.assay.simulator.text.PrintLog;
 import java.util.Optional;
 
 /** Says where an exhausted budget went. Only the message has lines and numbers; the statement is a fixed text. */
 public final class BudgetReport {
-    /** Printing is mentioned if there was a write for every so many instructions, about ten times what one costs. */
-    private static final int INSTRUCTIONS_PER_WRITE = 5_000;
-
     private BudgetReport() {}
 
     /**
@@ -26,20 +23,23 @@ public final class BudgetReport {
     public static Verdict of(String headline, String limit, String needlessCalls) {
         boolean isFuel = Fuel.cause() == Exhausted.Kind.FUEL;
         String text = headline + (isFuel ? " " + advice(needlessCalls) : "");
+        PrintTally prints = PrintTally.ofBudget();
+        String statement = text.formatted("") + prints.advice();
         Optional<String> stall = Fuel.stall().map(Traffic::describe);
         // If one request made all the calls, its most expensive line is inside the loop, and worth showing.
         if (stall.isPresent() && Fuel.ending() != CostProfile.Ending.ONE_LONG_CALL) {
             return FaultAttribution.spent(Fuel.cause(), "")
                     .saying(headline.formatted(limit)
                             + " The budget went into very many short handlers or calls, so look for " + needlessCalls
-                            + "." + stall.get())
-                    .stating(text.formatted(""), "");
+                            + "." + prints.adviceWithLine() + stall.get())
+                    .stating(statement, "");
         }
         Optional<CostProfile.Hotspot> hotspot = Fuel.hotspot();
         // After many calls, the line at which the budget happened to end would only mislead.
         boolean hidesStop = Fuel.place().isEmpty()
                 || (hotspot.isPresent() && isFuel && Fuel.ending() == CostProfile.Ending.MANY_CALLS);
         String message = text.formatted(limit + (hidesStop ? "" : " and was stopped at " + Fuel.place()))
+                + prints.adviceWithLine()
                 + stall.orElse("")
                 + hotspot.map(found -> found.describe("the budget's second half"))
                         .orElse("");
@@ -47,7 +47,7 @@ public final class BudgetReport {
         String place = hotspot.filter(_ -> !Fuel.place().isEmpty())
                 .map(found -> CallPath.place(found.calls().getFirst()))
                 .orElse(Fuel.place());
-        return FaultAttribution.spent(Fuel.cause(), place).saying(message).stating(text.formatted(""), "");
+        return FaultAttribution.spent(Fuel.cause(), place).saying(message).stating(statement, "");
     }
 
     /** Adds the reason to the verdict on a test that used up a budget which earlier tests had reduced. */
@@ -69,19 +69,16 @@ public final class BudgetReport {
                     + " Set.copyOf(...).";
         }
         return switch (Fuel.ending()) {
-                    case ONE_LONG_CALL ->
-                        "One call to your code ran for a long time and was still running when the budget ended. The"
-                                + " cause may be a slow algorithm or an infinite loop.";
-                    case SLOW_CALLS ->
-                        "Calls to your code were still returning after half of the budget was used, but the last one"
-                                + " ran for a long time. Look for a slow algorithm.";
-                    case MANY_CALLS ->
-                        "Your code was called many times. Make each call cheaper, or look for a mistake that causes"
-                                + " needless calls, such as " + needlessCalls + ".";
-                    case UNKNOWN -> "Look for expensive operations, such as library calls on large data.";
-                }
-                + (PrintLog.writes() > Fuel.spent() / INSTRUCTIONS_PER_WRITE
-                        ? " Your code also printed a lot, and printing counts too. Remove your debug output."
-                        : "");
+            case ONE_LONG_CALL ->
+                "One call to your code ran for a long time and was still running when the budget ended. The"
+                        + " cause may be a slow algorithm or an infinite loop.";
+            case SLOW_CALLS ->
+                "Calls to your code were still returning after half of the budget was used, but the last one"
+                        + " ran for a long time. Look for a slow algorithm.";
+            case MANY_CALLS ->
+                "Your code was called many times. Make each call cheaper, or look for a mistake that causes"
+                        + " needless calls, such as " + needlessCalls + ".";
+            case UNKNOWN -> "Look for expensive operations, such as library calls on large data.";
+        };
     }
 }

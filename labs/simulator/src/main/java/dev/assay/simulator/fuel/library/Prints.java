@@ -35,14 +35,14 @@ public final class Prints {
     public static PrintStream format(PrintStream out, String format, Object... values) {
         long[] mark = Fuel.mark();
         out.print(Texts.format(format, values));
-        Fuel.discountLogging(mark);
+        Fuel.discountLogging(mark, format, values);
         return out;
     }
 
     public static PrintStream format(PrintStream out, Locale locale, String format, Object... values) {
         long[] mark = Fuel.mark();
         out.print(Texts.format(locale, format, values));
-        Fuel.discountLogging(mark);
+        Fuel.discountLogging(mark, format, values);
         return out;
     }
 
