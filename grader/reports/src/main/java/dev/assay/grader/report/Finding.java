@@ -35,9 +35,18 @@ record Finding(
     static List<Finding> of(Scorecard card) {
         List<Finding> findings = new ArrayList<>();
         card.diagnostics().forEach(one -> findings.add(of(one)));
-        card.refusals().forEach(one -> findings.add(of(one)));
+        findings.addAll(ofRefusals(card));
         Failures.of(card).forEach(test -> findings.add(of(test, Failures.place(card, test))));
         NotStarted.of(card).ifPresent(work -> findings.add(of(work)));
+        return findings;
+    }
+
+    /** A finding for each forbidden use that a test may have reached, and one warning for all others. */
+    static List<Finding> ofRefusals(Scorecard card) {
+        List<Finding> findings = new ArrayList<>();
+        ForbiddenUses.reached(card).forEach(one -> findings.add(of(one)));
+        ForbiddenUses.summary(card, false).ifPresent(text -> findings.add(
+                new Finding(Level.WARNING, "unreached", "Forbidden code that did not run", text, Optional.empty(), "", 0, 0)));
         return findings;
     }
 

@@ -80,7 +80,7 @@ public final class GradescopeJson {
             NotStarted.of(card).ifPresent(work -> lines.add("\n" + NotStarted.TITLE + ". " + work.text()));
         }
         // Failed tests speak for themselves below.
-        Finding.of(card).stream().limit(card.diagnostics().size() + card.refusals().size()).forEach(finding -> {
+        Finding.of(card).stream().limit(card.diagnostics().size() + Finding.ofRefusals(card).size()).forEach(finding -> {
             String place = finding.file().isEmpty()
                     ? ""
                     : Sentences.line(finding.file()) + (finding.line() > 0 ? ":" + finding.line() : "") + ": ";

@@ -53,7 +53,8 @@ public final class Markdown {
             int warnings = card.diagnostics().size();
             findings("Compiler warnings", Finding.of(card).subList(0, warnings));
             findings("Not allowed: tests that reach these places fail",
-                    Finding.of(card).subList(warnings, warnings + card.refusals().size()));
+                    Finding.of(card).subList(warnings, warnings + ForbiddenUses.reached(card).size()));
+            ForbiddenUses.summary(card, false).ifPresent(summary -> line("\n" + summary));
         }
         identity();
     }

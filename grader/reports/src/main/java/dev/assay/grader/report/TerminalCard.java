@@ -13,6 +13,7 @@ import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -117,6 +118,14 @@ public final class TerminalCard {
         }
     }
 
+    /** How much a check explains in full. */
+    public enum Detail {
+        FIRST_FAILURE,
+        ALL_FAILURES,
+        /** Also the forbidden uses that no test reached. */
+        EVERYTHING
+    }
+
     private final Scorecard card;
     private final Style style;
     private final List<SourceFile> sources;
@@ -138,10 +147,11 @@ public final class TerminalCard {
 
     /** The same, with the line of each compile error quoted from these sources. */
     public static String render(Scorecard card, Style style, List<SourceFile> sources) {
-        return render(card, style, List.of(), sources);
+        return render(card, style, Optional.empty(), List.of(), sources);
     }
 
-    private static String render(Scorecard card, Style style, List<PlotTable> plots, List<SourceFile> sources) {
+    private static String render(
+            Scorecard card, Style style, Optional<Detail> ofCheck, List<PlotTable> plots, List<SourceFile> sources) {
         TerminalCard terminal = new TerminalCard(card, style, sources);
         terminal.title();
         if (card.status() == Scorecard.Status.UNGRADABLE) {
@@ -155,7 +165,7 @@ public final class TerminalCard {
             terminal.passed();
             terminal.stretchGoals();
             terminal.diagnostics();
-            terminal.trapped();
+            terminal.trapped(ofCheck);
             terminal.next();
         }
         return terminal.page.text();
@@ -168,24 +178,24 @@ public final class TerminalCard {
      * @param showsAll whether every failure is explained in full
      */
     public static String progress(Scorecard card, Style style, boolean showsAll) {
-        return progress(card, style, showsAll, List.of(), List.of());
+        return progress(card, style, showsAll ? Detail.ALL_FAILURES : Detail.FIRST_FAILURE, List.of(), List.of());
     }
 
     /** The same with a summary of each plot, and with the line of each compile error. */
-    public static String progress(Scorecard card, Style style, boolean showsAll, List<PlotTable> plots, List<SourceFile> sources) {
+    public static String progress(Scorecard card, Style style, Detail detail, List<PlotTable> plots, List<SourceFile> sources) {
         if (card.steps().isEmpty()) {
-            return render(card, style, plots, sources);
+            return render(card, style, Optional.of(detail), plots, sources);
         }
         TerminalCard terminal = new TerminalCard(card, style, sources);
         TerminalProgress progress = new TerminalProgress(card, terminal.page);
         terminal.title();
         progress.steps();
         plots.forEach(plot -> plot.writeTo(terminal.page));
-        progress.failures(showsAll);
+        progress.failures(detail != Detail.FIRST_FAILURE);
         new TerminalFailure(card, terminal.page).withoutFailure();
         terminal.skipped();
         terminal.diagnostics();
-        terminal.trapped();
+        terminal.trapped(Optional.of(detail));
         terminal.passed();
         terminal.next();
         return terminal.page.text();
@@ -319,7 +329,7 @@ public final class TerminalCard {
 
     private void ungradable() {
         diagnostics();
-        refusals();
+        refusals(card.refusals(), false);
         page.line("");
         String sentence = card.refusals().isEmpty()
                 ? "No tests were run. Fix the problems above and try again."
@@ -346,20 +356,28 @@ public final class TerminalCard {
         more(card.diagnostics().size());
     }
 
-    private void trapped() {
-        if (!card.refusals().isEmpty()) {
-            refusals();
+    private void trapped(Optional<Detail> ofCheck) {
+        boolean listsAll = ofCheck.equals(Optional.of(Detail.EVERYTHING));
+        List<Scorecard.Refusal> listed = listsAll ? card.refusals() : ForbiddenUses.reached(card);
+        if (!listed.isEmpty()) {
+            refusals(listed, listsAll);
             Cells.wrap("Every test that reaches one of these places fails, public or hidden.", width)
                     .forEach(page::line);
         }
+        if (!listsAll) {
+            ForbiddenUses.summary(card, ofCheck.isPresent(), style.onProject("check", "--all")).ifPresent(summary -> {
+                page.line("");
+                page.line(page.paint(ofCheck.isPresent() ? Colour.YELLOW : Colour.DIM, summary));
+            });
+        }
     }
 
-    private void refusals() {
-        if (card.refusals().isEmpty()) {
+    private void refusals(List<Scorecard.Refusal> listed, boolean listsAll) {
+        if (listed.isEmpty()) {
             return;
         }
         page.line("");
-        card.refusals().stream().limit(MOST_DIAGNOSTICS).forEach(one -> {
+        listed.stream().limit(listsAll ? listed.size() : MOST_DIAGNOSTICS).forEach(one -> {
             String place = place(one.file(), one.line(), 0);
             page.line(page.paint(Colour.RED, "not allowed") + (place.isEmpty() ? "" : " " + page.paint(Colour.CYAN, place)));
             for (String text : Cells.wrap(safeLines(one.message()), width - INDENT)) {
@@ -367,7 +385,9 @@ public final class TerminalCard {
             }
             page.indented("use", one.instead(), Colour.YELLOW);
         });
-        more(card.refusals().size());
+        if (!listsAll) {
+            more(listed.size());
+        }
     }
 
     private void more(int count) {

@@ -118,16 +118,16 @@ class GradeIT {
     }
 
     @Test
-    void whatIsForbiddenIsShownWithFileLineAndWhatToDoInstead() throws Exception {
+    void aForbiddenUseThatNoTestReachesTakesOneLine() throws Exception {
         project.with("public RaftStatus status()", "if (term < 0) { System.currentTimeMillis(); }");
         Program.Result result = grade(project.folder().toString());
         assertEquals(0, result.exitCode(), result.out() + result.err());
         assertEquals(100_00, score().get("score").getAsInt(), "no test reaches the call");
-        assertTrue(Files.readString(folder.resolve("out/report.html")).contains("currentTimeMillis may not be used"));
+        assertTrue(Files.readString(folder.resolve("out/report.html")).contains("No test reached 1 forbidden use"));
         JsonObject refusal = score().getAsJsonArray("refusals").get(0).getAsJsonObject();
         assertEquals("raft/RaftServer.java", refusal.get("file").getAsString());
         assertTrue(refusal.get("instead").getAsString().contains("now()"), refusal.toString());
-        assertTrue(result.out().contains("raft/RaftServer.java:" + refusal.get("line").getAsInt()), result.out());
+        assertTrue(result.out().contains("No test reached 1 forbidden use") && !result.out().contains("not allowed"), result.out());
     }
 
     @Test

@@ -17,6 +17,7 @@ import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.read.ClassListFile;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.read.submissions.UploadFinder;
+import dev.assay.grader.course.update.ForbiddenCalls;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
@@ -159,6 +160,7 @@ final class ClassGradeCommand extends LabCommand {
                 new RunWarnings(labId, grades.ledger())
                         .of(before, results, added.changes())
                         .forEach(store::say);
+                ForbiddenCalls.of(grades, MarksOption.termAsLastUsed(store, grades), labId).forEach(store::say);
                 return summary(results, added.changes().number());
             }
         } catch (UnusableDataException unfit) {

@@ -26,6 +26,7 @@ import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.Classroom50;
 import dev.assay.grader.report.Failures;
+import dev.assay.grader.report.ForbiddenUses;
 import dev.assay.grader.report.ReportContent;
 import dev.assay.grader.report.RunJson;
 import dev.assay.grader.report.RunReport;
@@ -306,6 +307,9 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
                     terminal.say("this project has another edition of the lab; `./assay update PACKAGE` updates it."
                             + " If it was published with fewer steps or tests, grade it with the same --course or --overrides");
                 }
+                if (!publicTests && card.status() == Scorecard.Status.GRADED) {
+                    sayHowToAllow(card);
+                }
                 ContractEdits.warning(path).ifPresent(terminal::say);
                 tellGitHub(content);
                 written.forEach(file -> terminal.say("wrote " + file));
@@ -315,6 +319,13 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
                 yield exitCode(card);
             }
         };
+    }
+
+    private void sayHowToAllow(Scorecard card) {
+        boolean isPlaceWithheld = reader == Reader.STUDENT && card.tests().stream().anyMatch(test -> test.isHidden() && test.hasFailed());
+        String caution = isPlaceWithheld ? " (`--audience instructor` leaves out classes that no test reached)" : "";
+        ForbiddenUses.howToAllow(card, ForbiddenUses.reached(card))
+                .ifPresent(advice -> terminal.say("for staff: the submission uses a forbidden JDK class; " + advice + caution));
     }
 
     @Override

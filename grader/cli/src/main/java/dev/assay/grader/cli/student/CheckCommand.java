@@ -211,7 +211,7 @@ public final class CheckCommand extends LabCommand {
     }
 
     private void tell(Scorecard card, List<PlotTable> plots, List<SourceFile> sources, Subject subject) throws IOException {
-        terminal.out().print(TerminalCard.progress(card, style(subject), selection.showsAllFailures(), plots, sources));
+        terminal.out().print(TerminalCard.progress(card, style(subject), selection.detail(), plots, sources));
         subject.notice().besideVerdict(terminal);
         if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
             terminal.out().println(subject.lab().manifest().has(Capability.PUBLIC_POINTS)

@@ -2,6 +2,7 @@ package dev.assay.grader.cli.student;
 
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Step;
+import dev.assay.grader.report.TerminalCard.Detail;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -29,7 +30,7 @@ final class SelectionOptions {
             description = "Run only this test. Repeat the option to run several tests.")
     private List<String> tests = List.of();
 
-    @Option(names = "--all", description = "Explain every failure in full, instead of only the first.")
+    @Option(names = "--all", description = "Explain every failure and every forbidden use in full.")
     private boolean all;
 
     /** The ids that {@code --test} names. */
@@ -37,8 +38,8 @@ final class SelectionOptions {
         return tests;
     }
 
-    boolean showsAllFailures() {
-        return all || !tests.isEmpty();
+    Detail detail() {
+        return all ? Detail.EVERYTHING : tests.isEmpty() ? Detail.FIRST_FAILURE : Detail.ALL_FAILURES;
     }
 
     /** The step that {@code --part} selects; empty without that option, and in a lab without steps. */

@@ -255,7 +255,8 @@ public final class StressCommand extends LabCommand {
         }
         var card = scorer.graded(sources, List.of(), trapped, unwritten, outcomes);
         terminal.out()
-                .print(TerminalCard.progress(card, style().of(path, out.toString()), selection.showsAllFailures()));
+                .print(TerminalCard.progress(
+                        card, style().of(path, out.toString()), selection.detail(), List.of(), List.of()));
         card.tests().stream()
                 .filter(Scorecard.TestScore::startHere)
                 .forEach(test -> terminal.out()

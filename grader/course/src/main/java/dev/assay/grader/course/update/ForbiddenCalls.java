@@ -1,7 +1,10 @@
 package dev.assay.grader.course.update;
 
+import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.report.ForbiddenUses;
+import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.Scorecard;
 import java.util.Comparator;
 import java.util.List;
@@ -13,14 +16,26 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Summarizes the forbidden calls that failed a test, so that the instructor sees points lost to the allow-list. */
-final class ForbiddenCalls {
+public final class ForbiddenCalls {
     private static final Optional<String> RULE = Optional.of("FORBIDDEN");
     private static final int MAX_NAMED_STUDENTS = 5;
 
     private final Map<String, Set<String>> studentsByCall = new TreeMap<>();
 
+    /** One line for each forbidden call that tests reached in the attempts that count for a lab. */
+    public static List<String> of(Gradebook book, Term term, String labId) {
+        ForbiddenCalls calls = new ForbiddenCalls();
+        term.marks().stream()
+                .filter(mark -> mark.labId().equals(labId))
+                .flatMap(mark -> mark.attempt().stream())
+                .filter(attempt -> areIn(attempt.score()))
+                .forEach(attempt -> calls.add(
+                        attempt.student().id(), ScoreJson.read(book.store().scoreJson(attempt.grade()))));
+        return calls.lines();
+    }
+
     /** Whether a test of this score has reached a forbidden call. */
-    static boolean areIn(StoredScore score) {
+    private static boolean areIn(StoredScore score) {
         return score.tests().stream().anyMatch(test -> test.rule().equals(RULE));
     }
 
@@ -28,18 +43,21 @@ final class ForbiddenCalls {
     void add(String studentId, Scorecard card) {
         card.tests().stream()
                 .filter(test -> test.rule().equals(RULE))
-                .flatMap(test -> reached(test, card.refusals()).stream())
+                .flatMap(test -> reached(test, card).stream())
                 .forEach(call -> studentsByCall
                         .computeIfAbsent(call, _ -> new TreeSet<>())
                         .add(studentId));
     }
 
     /** A call in code that the course supplies has no refusal, and the test's message describes it. */
-    private static List<String> reached(Scorecard.TestScore test, List<Scorecard.Refusal> refusals) {
-        List<String> calls = refusals.stream()
+    private static List<String> reached(Scorecard.TestScore test, Scorecard card) {
+        List<String> calls = card.refusals().stream()
                 .filter(one -> one.line() == test.line().orElse(-1))
                 .filter(one -> ("/" + one.file()).endsWith("/" + test.file().orElse("")))
-                .map(Scorecard.Refusal::message)
+                .map(one -> one.message()
+                        + ForbiddenUses.howToAllow(card, List.of(one))
+                                .map("; "::concat)
+                                .orElse(""))
                 .toList();
         return calls.isEmpty() ? List.of(test.statement().or(test::message).orElse("see the student's report")) : calls;
     }

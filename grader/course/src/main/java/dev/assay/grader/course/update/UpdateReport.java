@@ -10,7 +10,6 @@ import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.intake.Intake;
-import dev.assay.grader.report.ScoreJson;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -73,14 +72,7 @@ public final class UpdateReport {
 
     /** Prints the forbidden calls that tests reached in the attempts that count for a lab. */
     public void printForbiddenCalls(String labId, Consumer<String> print) {
-        ForbiddenCalls calls = new ForbiddenCalls();
-        term().marks().stream()
-                .filter(mark -> mark.labId().equals(labId))
-                .flatMap(mark -> mark.attempt().stream())
-                .filter(attempt -> ForbiddenCalls.areIn(attempt.score()))
-                .forEach(attempt -> calls.add(
-                        attempt.student().id(), ScoreJson.read(book.store().scoreJson(attempt.grade()))));
-        calls.lines().forEach(line -> print.accept(labId + ": " + line));
+        ForbiddenCalls.of(book, term(), labId).forEach(line -> print.accept(labId + ": " + line));
     }
 
     /** Records a note about the attempts that count and have no receipt, as far as their stored sources show untested work. */

@@ -13,15 +13,27 @@ import org.junit.jupiter.api.Test;
 class ForbiddenCallsTest {
     private static Scorecard stoppedAt(int line, String rule) {
         return ScoreJson.read("""
-                {"lab": {"id": "a", "title": "A", "version": "1", "digest": ""}, "grader": {"version": "", "jdk": ""},
+                {"lab": {"id": "a", "title": "A", "version": "1", "digest": "", "runtime": "standard"}, "grader": {"version": "", "jdk": ""},
                  "submission": {"files": []}, "status": "graded", "score": 0, "max": 100, "parts": [], "diagnostics": [],
                  "tests": [{"id": "A1", "part": "A", "title": "Sum", "visibility": "hidden", "status": "failed", "score": 0,
                             "max": 100, "schedules": 1, "schedule": null, "file": "Main.java", "line": %d, "needs": [],
                             "rule": "%s", "message": "in supplied code"}],
-                 "refusals": [{"file": "src/Main.java", "line": 1, "rule": "unlisted", "message": "File", "instead": "-"},
+                 "refusals": [{"file": "Main.java", "line": 3, "rule": "unlisted", "message": "java.net.URL may not be used", "instead": "-"},
+                              {"file": "src/Main.java", "line": 1, "rule": "unlisted", "message": "File", "instead": "-"},
                               {"file": "src/Main.java", "line": 2, "rule": "unlisted", "message": "Socket", "instead": "-"},
                               {"file": "src/OldMain.java", "line": 2, "rule": "unlisted", "message": "Timer", "instead": "-"}]}
                 """.formatted(line, rule).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void showsHowToAllowAJdkClass() {
+        ForbiddenCalls calls = new ForbiddenCalls();
+        calls.add("bo", stoppedAt(3, "FORBIDDEN"));
+
+        assertEquals(
+                List.of("1 student reached a forbidden call (bo): java.net.URL may not be used; to allow this, add to"
+                        + " lab.json: \"libraryClasses\": [\"java.net.URL\"]"),
+                calls.lines());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.assay.grader.report.html;
 
+import dev.assay.grader.report.ForbiddenUses;
 import dev.assay.grader.score.Scorecard;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +36,14 @@ final class FindingsSection {
 
     /** Refusals, if there are any. */
     Optional<Element> refusals() {
-        return section("refusals", "Not allowed in a submission", card.refusals().stream().limit(MOST).map(this::refusal).toList(),
-                card.refusals().size());
+        List<Scorecard.Refusal> reached = ForbiddenUses.reached(card);
+        return section("refusals", "Not allowed in a submission", reached.stream().limit(MOST).map(this::refusal).toList(),
+                reached.size());
+    }
+
+    /** The line about the forbidden uses that no test reached, if there are any. */
+    Optional<Element> unreached(boolean isCheck) {
+        return ForbiddenUses.summary(card, isCheck).map(text -> Element.of("p", "quiet").text(text));
     }
 
     private Element refusal(Scorecard.Refusal one) {

@@ -66,7 +66,9 @@ public final class HtmlReport {
         tests.notStarted().ifPresent(main::add);
         tests.passed().ifPresent(main::add);
         new GoalSections(card, new Excerpt(sources)).missedLines().ifPresent(main::add);
-        new FindingsSection(card, new Excerpt(sources)).refusals().ifPresent(main::add);
+        FindingsSection findings = new FindingsSection(card, new Excerpt(sources));
+        findings.refusals().ifPresent(main::add);
+        findings.unreached(true).ifPresent(main::add);
         return PAGE.bytes(
                 "Check: " + card.lab().title(), Element.of("div", "page").add(new ReportHeader(card).ofCheck(), main));
     }
@@ -94,6 +96,7 @@ public final class HtmlReport {
             goals.reached().ifPresent(main::add);
             goals.missedLines().ifPresent(main::add);
             findings.refusals().ifPresent(main::add);
+            findings.unreached(false).ifPresent(main::add);
             findings.diagnostics().ifPresent(main::add);
             main.add(tests.all());
             tests.passedCounts().ifPresent(main::add);

@@ -1,0 +1,71 @@
+package dev.assay.grader.report;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.report.TerminalCard.Detail;
+import dev.assay.grader.report.TerminalCard.Style;
+import dev.assay.grader.score.Scorecard;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Which forbidden uses a report explains, and which it only counts. */
+class ForbiddenUsesTest {
+    private static final String AT_PROXY = "'rule': 'FORBIDDEN', 'file': 'app/Main.java', 'line': 1";
+
+    private static Scorecard card(String runtime, String failure) {
+        return ScoreJson.read("""
+                {"lab": {"id": "a", "title": "A", "version": "1", "digest": "", "runtime": "%s"}, "grader": {"version": "", "jdk": ""},
+                 "submission": {"files": []}, "status": "graded", "score": 0, "max": 100, "parts": [], "diagnostics": [],
+                 "tests": [{"id": "A1", "part": "A", "title": "Sum", "visibility": "hidden", "status": "failed", "score": 0,
+                            "max": 100, "schedules": 1, "schedule": null, "needs": [], %s}],
+                 "refusals": [{"file": "Main.java", "line": 1, "rule": "unlisted", "instead": "-",
+                               "message": "java.lang.reflect.Proxy.newProxyInstance may not be used: reflection"},
+                              {"file": "Main.java", "line": 2, "rule": "unlisted", "instead": "-",
+                               "message": "app.Main inherits from org.web.Server, which may not be used: a library"}]}
+                """.formatted(runtime, failure.replace('\'', '"')).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void onlyTheReachedUseIsExplained() {
+        Scorecard card = card("standard", AT_PROXY);
+        String text = TerminalCard.render(card, Style.DEFAULT);
+
+        assertTrue(text.contains("not allowed Main.java:1") && !text.contains("Server"), text);
+        assertTrue(text.contains("No test reached 1 more forbidden use; see `assay check --all`."), text);
+        assertEquals(
+                List.of("unlisted", "unreached", "A1"),
+                Finding.of(card).stream().map(Finding::rule).toList());
+    }
+
+    @Test
+    void aCheckWarnsOfHiddenTestsAndListsEveryUseOnRequest() {
+        Scorecard card = card("standard", "'rule': 'API', 'line': null");
+        String brief = TerminalCard.progress(card, Style.DEFAULT, true);
+        String all = TerminalCard.progress(card, Style.DEFAULT, Detail.EVERYTHING, List.of(), List.of());
+
+        assertTrue(brief.contains("A hidden test could reach 2 forbidden uses") && !brief.contains("Proxy"), brief);
+        assertTrue(all.contains("Proxy") && all.contains("Server") && !all.contains("--all"), all);
+    }
+
+    @Test
+    void everyUseIsExplainedIfThePlaceOrTheRuleIsWithheld() {
+        for (String failure : List.of("'rule': 'FORBIDDEN', 'line': null", "'line': null")) {
+            Scorecard card = card("standard", failure);
+
+            assertEquals(card.refusals(), ForbiddenUses.reached(card));
+        }
+    }
+
+    @Test
+    void onlyJdkClassesInTheStandardRuntimeCanBeAllowed() {
+        Scorecard card = card("standard", AT_PROXY);
+
+        assertEquals(
+                Optional.of("to allow this, add to lab.json: \"libraryClasses\": [\"java.lang.reflect.Proxy\"]"),
+                ForbiddenUses.howToAllow(card, card.refusals()));
+        assertEquals(Optional.empty(), ForbiddenUses.howToAllow(card("threads", AT_PROXY), card.refusals()));
+    }
+}
