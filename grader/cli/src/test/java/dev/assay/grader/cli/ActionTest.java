@@ -63,7 +63,13 @@ class ActionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CACHE_MODE=, wait", "CACHE_MODE=write, wait", "CACHE_MODE=read, ''", "ACTIONS_CACHE_MODE=none, ''"})
+    @CsvSource({
+        "CACHE_MODE=, wait",
+        "CACHE_MODE=write, wait",
+        "CACHE_MODE=write-only, ''",
+        "CACHE_MODE=read, ''",
+        "ACTIONS_CACHE_MODE=none, ''"
+    })
     void buildsCachesOnlyIfTheJobMaySaveThem(String variables, String expected) throws Exception {
         assertEquals(expected + "\n", run("""
                 echo 'echo "${ASSAY_CACHES-}"; exit 2' > assay && touch jq && chmod +x assay jq
