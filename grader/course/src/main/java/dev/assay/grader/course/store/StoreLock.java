@@ -72,15 +72,15 @@ public final class StoreLock implements AutoCloseable {
             session.close();
             throw e;
         }
-        return new StoreLock(() -> release(session)).keepIf(isTaken);
+        return new StoreLock(session).keepIf(isTaken);
     }
 
-    private static void release(Connection session) throws SQLException {
-        try (session) {
-            // A restart of the server has released the lock already.
-            if (session.isValid(0)) {
-                session.rollback();
-            }
+    /** Whether the server or a pooler has ended the lock's connection, so that another process could take the lock. */
+    public boolean isLost() {
+        try {
+            return holder instanceof Connection session && !session.isValid(0);
+        } catch (SQLException e) {
+            throw new StoreException("cannot check the lock on the grade database: " + e.getMessage(), e);
         }
     }
 
@@ -93,8 +93,10 @@ public final class StoreLock implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            holder.close();
+        try (holder) {
+            if (holder instanceof Connection session && !isLost()) {
+                session.rollback();
+            }
         } catch (Exception e) {
             throw new StoreException("cannot unlock the grade database: " + e.getMessage(), e);
         }

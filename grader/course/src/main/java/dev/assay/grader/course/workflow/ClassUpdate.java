@@ -113,8 +113,15 @@ public record ClassUpdate(
             }
             say.accept("waiting for another `assay class update` that is using this grade database");
         }
-        try (StoreLock _ = lock.isPresent() ? lock.get() : StoreLock.take(place)) {
-            return update(place, connect);
+        try (StoreLock held = lock.isPresent() ? lock.get() : StoreLock.take(place)) {
+            Outcome outcome = update(place, connect);
+            if (held.isLost()) {
+                say.accept(
+                        "warning: this update lost its lock on the grade database, so another one may have run at the"
+                                + " same time. Run it again. If the server did not restart, turn off transaction_timeout in"
+                                + " the server and its pooler.");
+            }
+            return outcome;
         }
     }
 

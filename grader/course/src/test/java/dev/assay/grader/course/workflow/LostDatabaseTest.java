@@ -1,5 +1,6 @@
 package dev.assay.grader.course.workflow;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,9 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -171,5 +174,20 @@ class LostDatabaseTest {
 
         new CourseDatabase(course.file(), course.place, course.say).acceptRestored();
         assertAdaGets(80, course);
+    }
+
+    @Test
+    @EnabledIfEnvironmentVariable(named = "ASSAY_TEST_POSTGRES", matches = ".+")
+    void anUpdateReportsThatItHasLostTheLock() throws Exception {
+        SmallCourse course = graded(System.getenv("ASSAY_TEST_POSTGRES"));
+        course.submit(20);
+        List<String> said = new ArrayList<>();
+        course.say = line -> {
+            said.add(line);
+            assertDoesNotThrow(() -> course.execute("select pg_terminate_backend(pid, 60000) from pg_locks"
+                    + " where locktype = 'advisory' and objid = 'assay_store'::regclass::oid"));
+        };
+        course.update();
+        assertTrue(said.getLast().contains("lost its lock"), said::toString);
     }
 }
