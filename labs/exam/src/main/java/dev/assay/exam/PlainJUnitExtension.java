@@ -2,7 +2,9 @@ package dev.assay.exam;
 
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
@@ -13,11 +15,25 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 public final class PlainJUnitExtension
         implements BeforeEachCallback,
                 AfterEachCallback,
+                InvocationInterceptor,
                 TestExecutionExceptionHandler,
                 LifecycleMethodExecutionExceptionHandler {
     @Override
     public void beforeEach(ExtensionContext context) {
         Submission.testContext().beginPlain(context.getRequiredTestMethod());
+        Submission.testContext().plain().ifPresent(test -> test.runsIn(context.getRequiredTestClass()));
+    }
+
+    /** JUnit calls the other methods only for the factory of dynamic tests. */
+    @Override
+    public void interceptDynamicTest(
+            Invocation<Void> invocation, DynamicTestInvocationContext test, ExtensionContext context) throws Throwable {
+        try {
+            invocation.proceed();
+        } catch (Throwable thrown) {
+            handleTestExecutionException(context, thrown);
+        }
+        Submission.testContext().plain().ifPresent(PlainTest::skipIfUnchecked);
     }
 
     @Override

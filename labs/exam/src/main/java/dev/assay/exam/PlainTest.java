@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -25,7 +26,7 @@ final class PlainTest {
     PlainTest(Method method, StaticState statics) {
         this.test = new ProjectTest(method);
         this.statics = statics;
-        test.setting("unchecked").or(() -> ProjectTest.ofLab("unchecked")).ifPresent(gaps::add);
+        test.setting("unchecked").ifPresent(gaps::add);
         ProjectTest.ofLab("classes").stream()
                 .flatMap(names -> Stream.of(names.split(" ", -1)))
                 .flatMap(name -> Stream.ofNullable(
@@ -37,6 +38,11 @@ final class PlainTest {
     /** Notes a reason why the test must not pass, as a sentence. */
     void leavesUnchecked(String reason) {
         gaps.add(reason);
+    }
+
+    /** Notes what all of the lab's tests leave unchecked, unless this is a student's own test. */
+    void runsIn(Class<?> testClass) {
+        ProjectTest.ofLab("unchecked").filter(_ -> test.isSuppliedIn(testClass)).ifPresent(gaps::add);
     }
 
     void beginSchedule() {
@@ -70,7 +76,10 @@ final class PlainTest {
 
     /** The failure with its hint, the solution's static fields, the command, and the student's exception as its cause. */
     Throwable explained(Throwable thrown) {
-        if (thrown instanceof TestAbortedException) {
+        // Jupiter also skips a test for an assumption of JUnit 4, which need not be on the class path.
+        if (thrown instanceof TestAbortedException
+                || Stream.<Class<?>>iterate(thrown.getClass(), Objects::nonNull, Class::getSuperclass)
+                        .anyMatch(type -> type.getName().equals("org.junit.internal.AssumptionViolatedException"))) {
             return thrown;
         }
         String notes = test.hint(thrown).map(hint -> "\nHint: " + hint).orElse("")

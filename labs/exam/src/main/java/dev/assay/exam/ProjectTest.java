@@ -23,6 +23,12 @@ record ProjectTest(Method method) {
         return check().map(Check::id).or(() -> setting("id"));
     }
 
+    /** Whether the lab lists the test, which {@code testClass} declares or inherits. */
+    boolean isSuppliedIn(Class<?> testClass) {
+        return id().or(() -> ofLab(testClass.getName() + "." + method.getName() + ".id"))
+                .isPresent();
+    }
+
     Optional<String> name() {
         return check().map(Check::title).or(() -> setting("title")).flatMap(title -> id().map(id -> id + " " + title));
     }
