@@ -47,9 +47,16 @@ public record LabWriter(Path pack, Notes notes) {
                         sources.starter().isEmpty()
                                 ? "the marks in the solution"
                                 : "labs/%s/src/starter".formatted(id)));
+        var instructions = project.instructions();
+        if (instructions.isEmpty() && Files.notExists(pack.resolve("handouts/%s.md".formatted(id)))) {
+            project.readmeAbove()
+                    .ifPresent(file -> notes.add(
+                            "../%s is outside the project, so it is not the handout. If it is meant for students, copy it to handouts/%s.md."
+                                    .formatted(file.getFileName(), id)));
+        }
         new ImportedHandout(pack, id, manifest.title(), notes)
                 .write(
-                        project.instructions(),
+                        instructions,
                         (sources.isAllSupplied() ? "Write tests for %s." : "Implement %s so that the tests pass.")
                                 .formatted(Notes.list(sources.testedClasses())))
                 .ifPresent(written::add);

@@ -33,7 +33,7 @@ public record MavenDependencies(Installation program, Path scratch, Map<String, 
 
     /** Downloads each pom once, with the user's settings for Maven. */
     public static PomRepository poms(Installation program) {
-        Map<Coordinates, Optional<String>> known = new HashMap<>();
+        Map<Coordinates, PomRepository.Download> known = new HashMap<>();
         return (pom, repositories) -> {
             if (!known.containsKey(pom)) {
                 Path scratch = Files.createTempDirectory("assay-pom-");
@@ -47,13 +47,21 @@ public record MavenDependencies(Installation program, Path scratch, Map<String, 
         };
     }
 
-    private Optional<String> download(Coordinates pom) throws IOException {
-        if (run(List.of(pom.excluding(new Coordinates("*", "*", ""))), List.of(), List.of())
-                .isPresent()) {
-            return Optional.empty();
-        }
-        List<Path> files = FileTree.files(scratch.resolve(JUnitSources.DEPENDENCIES));
-        return files.isEmpty() ? Optional.empty() : Optional.of(JUnitSources.text(files.getFirst(), pom.toString()));
+    private PomRepository.Download download(Coordinates pom) throws IOException {
+        Optional<String> error = run(List.of(pom.excluding(new Coordinates("*", "*", ""))), List.of(), List.of());
+        List<Path> files = error.isPresent() ? List.of() : FileTree.files(scratch.resolve(JUnitSources.DEPENDENCIES));
+        return files.isEmpty()
+                ? new PomRepository.Missing(error.map(MavenDependencies::reason).orElse("Maven wrote no file"))
+                : new PomRepository.Found(JUnitSources.text(files.getFirst(), pom.toString()));
+    }
+
+    /** Maven's errors on one line, without the generated project's name and the general advice. */
+    private static String reason(String errors) {
+        return PrintableText.line(
+                errors.replaceAll("(?s)\\[ERROR]|Failed to execute goal.*?assay:imported:jar:1:?|-> \\[Help.*", "")
+                        .replaceAll("\\s+", " ")
+                        .strip(),
+                400);
     }
 
     /** Whether the library comes with Assay. */
@@ -120,8 +128,7 @@ public record MavenDependencies(Installation program, Path scratch, Map<String, 
                                     Notes.list(missing.stream()
                                             .map(Coordinates::toString)
                                             .toList()),
-                                    PrintableText.lines(
-                                            error.get().lines().findFirst().orElse(""), 400)));
+                                    reason(error.get())));
             wanted.removeAll(missing);
             platforms.removeAll(missing);
         }
@@ -155,7 +162,7 @@ public record MavenDependencies(Installation program, Path scratch, Map<String, 
                                 .map(one -> "<repository>%s%s</repository>"
                                         .formatted(element("id", one.getKey()), element("url", one.getValue())))
                                 .collect(Collectors.joining()),
-                        xml(managed.stream().map(this::aligned).toList(), "dependency", _ -> ""),
+                        xml(managed.stream().map(this::aligned).toList(), "dependency", MavenDependencies::exclusions),
                         xml(platforms, "dependency", _ -> "<type>pom</type><scope>import</scope>"),
                         xml(wanted, "dependency", MavenDependencies::details)));
     }
@@ -176,7 +183,11 @@ public record MavenDependencies(Installation program, Path scratch, Map<String, 
         return element("type", library.type())
                 + element("scope", library.isForMain() ? "compile" : "test")
                 + element("classifier", library.classifier())
-                + "<exclusions>%s</exclusions>".formatted(xml(library.exclusions(), "exclusion", _ -> ""));
+                + exclusions(library);
+    }
+
+    private static String exclusions(Coordinates library) {
+        return "<exclusions>%s</exclusions>".formatted(xml(library.exclusions(), "exclusion", _ -> ""));
     }
 
     private static String element(String name, String text) {

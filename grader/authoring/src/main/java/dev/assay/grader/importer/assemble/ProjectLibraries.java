@@ -38,7 +38,7 @@ public final class ProjectLibraries {
     public JUnitSources addTo(JUnitSources sources, Path scratch, Notes notes) throws IOException {
         List<String> ignored = description.all(Field.IGNORED).stream().sorted().toList();
         if (!ignored.isEmpty()) {
-            notes.addCause("These settings of the project's build were ignored: " + Notes.list(ignored));
+            notes.addCause("These settings of the project's build were ignored: " + String.join(", ", ignored));
         }
         List<Path> jars = new ArrayList<>(sources.libraries());
         List<Coordinates> dependencies = new ArrayList<>(description.all(Field.DEPENDENCIES));

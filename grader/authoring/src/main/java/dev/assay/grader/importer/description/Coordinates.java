@@ -54,16 +54,28 @@ public record Coordinates(
         return with(version.isEmpty() ? other.version : version, isForMain || other.isForMain);
     }
 
-    /** This library without one of its own dependencies. */
-    public Coordinates excluding(Coordinates other) {
+    /** This library without some of its own dependencies. */
+    public Coordinates excluding(Coordinates... others) {
         return new Coordinates(
                 group,
                 artifact,
                 version,
                 type,
                 classifier,
-                Stream.concat(exclusions.stream(), Stream.of(other)).toList(),
+                Stream.concat(exclusions.stream(), Stream.of(others)).toList(),
                 isForMain);
+    }
+
+    /** Whether this declaration's exclusions match a library. */
+    public boolean excludes(Coordinates other) {
+        return exclusions.stream()
+                .anyMatch(one -> List.of("*", other.group).contains(one.group)
+                        && List.of("*", other.artifact).contains(one.artifact));
+    }
+
+    /** This library with the exclusions of the declaration that brings it in. */
+    public Coordinates below(Coordinates user) {
+        return excluding(user.exclusions.toArray(Coordinates[]::new));
     }
 
     /** Fills in what this declaration leaves to the dependency management of a Gradle build. */

@@ -291,12 +291,16 @@ public final class ProjectFiles {
                 .map(name -> ".docs/" + name)
                 .filter(path -> Files.isRegularFile(root.resolve(path)))
                 .toList();
-        if (paths.isEmpty() && Files.isRegularFile(root.resolve("README.md"))) {
-            paths = List.of("README.md");
+        Optional<Path> readme = readmeIn(root);
+        if (readme.isEmpty() && !root.equals(named) && root.startsWith(named)) {
+            readme = readmeAbove();
         }
-        if (paths.isEmpty() && Files.isRegularFile(root.resolveSibling("README.md")) && isOnlyProject()) {
-            String text = JUnitSources.text(root.resolveSibling("README.md"), "../README.md");
-            return Optional.of(new Instructions("../README.md", text.strip(), root.getParent()));
+        if (paths.isEmpty() && readme.isPresent()) {
+            String origin = FileTree.relative(root, readme.get());
+            return Optional.of(new Instructions(
+                    origin,
+                    JUnitSources.text(readme.get(), origin).strip(),
+                    readme.get().getParent()));
         }
         List<String> texts = new ArrayList<>();
         for (String path : paths) {
@@ -307,13 +311,18 @@ public final class ProjectFiles {
                 : Optional.of(new Instructions(String.join(", ", paths), String.join("\n\n", texts), root));
     }
 
-    /** A README above several projects describes the course, not this assignment. */
-    private boolean isOnlyProject() throws IOException {
-        try (Stream<Path> folders = Files.list(root.getParent())) {
-            return !named.equals(root)
-                    || folders.filter(one -> FileTree.hasBuildFile(one) && !FileTree.isPack(one))
-                            .toList()
-                            .equals(List.of(root));
+    /** The README beside the project's folder, which may be meant for staff. */
+    public Optional<Path> readmeAbove() throws IOException {
+        return root.getParent() != null && Files.isReadable(root.getParent())
+                ? readmeIn(root.getParent())
+                : Optional.empty();
+    }
+
+    private static Optional<Path> readmeIn(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file ->
+                            file.getFileName().toString().equalsIgnoreCase("README.md") && Files.isRegularFile(file))
+                    .min(Path::compareTo);
         }
     }
 

@@ -73,7 +73,10 @@ record DescriptionFormat(Path root) {
                         Shape.LIST,
                         DescriptionFormat::dependencies,
                         DescriptionFormat::dependencyJson),
-                list(Field.MANAGED, DescriptionFormat::coordinates, Coordinates::toString),
+                list(
+                        Field.MANAGED,
+                        json -> json.isObject() ? dependency(json) : coordinates(json),
+                        one -> one.exclusions().isEmpty() ? one.toString() : dependencyJson(one)),
                 list(Field.PLATFORMS, DescriptionFormat::coordinates, Coordinates::toString),
                 list(
                         Field.JARS,

@@ -64,7 +64,17 @@ final class EffectivePoms extends DefaultModelBuilderFactory implements ModelRes
         if (Files.isRegularFile(file) && !modules.containsKey(file)) {
             var options =
                     Map.of(ModelReader.IS_STRICT, false, ModelProcessor.SOURCE, new FileModelSource(file.toFile()));
-            Model pom = new PomParser().read(file.toFile(), options);
+            Model pom;
+            try {
+                pom = new PomParser().read(file.toFile(), options);
+            } catch (InvalidLab | IOException e) {
+                // The project's own pom and its parents are read again, and then stop the import.
+                found.add(
+                        Field.UNREAD,
+                        "%s, which matters only if the project uses that module: %s"
+                                .formatted(file, e.getMessage().replace(file.toString(), "it")));
+                return;
+            }
             modules.put(file, pom);
             if (pom.getParent() != null) {
                 addModule(file.resolveSibling(pom.getParent().getRelativePath()));
@@ -124,10 +134,13 @@ final class EffectivePoms extends DefaultModelBuilderFactory implements ModelRes
     public ModelSource resolveModel(Parent parent) {
         var pom = new Coordinates(
                 parent.getGroupId(), parent.getArtifactId(), parent.getVersion(), "pom", "", List.of(), false);
-        Optional<ModelSource> published = download(remote, pom);
-        if (published.isPresent()) {
-            return published.get();
-        }
+        return switch (download(remote, pom)) {
+            case PomRepository.Found(String text) -> new StringModelSource(text, pom.toString());
+            case PomRepository.Missing(String reason) -> unpublished(parent, pom, reason);
+        };
+    }
+
+    private ModelSource unpublished(Parent parent, Coordinates pom, String reason) {
         String child = parent.getLocation("").getSource().getLocation();
         Optional<Path> local = named(pom.artifact())
                 .filter(file -> !file.toString().equals(child))
@@ -135,7 +148,7 @@ final class EffectivePoms extends DefaultModelBuilderFactory implements ModelRes
         if (local.isEmpty()) {
             found.add(
                     Field.UNREAD,
-                    "the parent %s, which Maven could not download (edit \"dependencies\")".formatted(pom));
+                    "the parent %s, which Maven could not download (edit \"dependencies\"): %s".formatted(pom, reason));
         }
         return source(local, pom);
     }
@@ -150,13 +163,16 @@ final class EffectivePoms extends DefaultModelBuilderFactory implements ModelRes
     public ModelSource resolveModel(String group, String artifact, String version) {
         var pom = new Coordinates(group, artifact, version, "pom", "", List.of(), false);
         Optional<Path> local = module(group, artifact);
-        return local.isPresent() ? source(local, pom) : download(boms, pom).orElseGet(() -> source(local, pom));
+        return local.isEmpty() && download(boms, pom) instanceof PomRepository.Found(String text)
+                ? new StringModelSource(text, pom.toString())
+                : source(local, pom);
     }
 
-    private Optional<ModelSource> download(PomRepository from, Coordinates pom) {
+    private PomRepository.Download download(PomRepository from, Coordinates pom) {
         try {
-            Optional<String> text = pom.isComplete() ? from.find(pom, repositories) : Optional.empty();
-            return text.map(xml -> new StringModelSource(xml, pom.toString()));
+            return pom.isComplete()
+                    ? from.find(pom, repositories)
+                    : new PomRepository.Missing("its coordinates are incomplete");
         } catch (IOException e) {
             throw new UncheckedIOException(pom + " cannot be downloaded", e);
         }

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.maven.model.Build;
 import org.apache.maven.model.Dependency;
@@ -41,6 +42,7 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
 /** Describes a Maven project from its effective pom. None of its plugins is run. */
 final class MavenPoms {
     private static final String SUREFIRE = "maven-surefire-plugin";
+    private static final String COMPILER = "maven-compiler-plugin";
     private static final String CHECKSTYLE = "maven-checkstyle-plugin";
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[\\w.-]+}|@[\\w.-]+@");
     private static final Pattern DEFINITION = Pattern.compile("-D([^\\s=]+)(?:=(\"[^\"]*\"|\\S*))?");
@@ -48,6 +50,16 @@ final class MavenPoms {
     /** Surefire's settings that the import applies, and those that cannot change a result. */
     private static final String KNOWN_SETTING = "includes|excludes|groups|excludedGroups|argLine|systemProperties"
             + "|systemPropertyVariables|trimStackTrace|testFailureIgnore|useSystemClassLoader|useModulePath|skip.*|.*[rR]eport.*";
+
+    /** The same for the compiler, as {@code name=value}. */
+    private static final String KNOWN_OF_COMPILER =
+            "(?s)(release|source|target|enablePreview|annotationProcessorPaths|compilerArgs|compilerArgument"
+                    + "|testExcludes|show\\w+|verbose)=.*|(parameters|debug)=true|proc=none|encoding=(?i:utf-?8)";
+
+    /** The executions that the import stands in for, and the goals of build-helper that it applies. */
+    private static final String KNOWN_EXECUTION = "default-(compile|testCompile|test)";
+
+    private static final String KNOWN_GOAL = "add-(test-)?(source|resource)";
 
     private final Path project;
     private final ProjectDescription.Builder found;
@@ -69,6 +81,7 @@ final class MavenPoms {
         reader.reportUnread(seen);
         reader.readLibraries();
         reader.readCompiler();
+        reader.readExecutions();
         reader.readSurefire();
         reader.readResources();
         return reader.folders().plus(reader.found.build());
@@ -168,6 +181,9 @@ final class MavenPoms {
                 found.add(Field.JARS, new Jar(path(dependency.getSystemPath()), true));
             } else if (module.isPresent()) {
                 found.add(Unresolved.MODULES, module.get().getParent());
+                found.add(
+                        Unresolved.MODULE_USES,
+                        new Unresolved.ModuleUse(module.get().getParent(), library));
             } else {
                 found.add(Field.DEPENDENCIES, library);
                 if ("runtime".equals(dependency.getScope())) {
@@ -179,7 +195,7 @@ final class MavenPoms {
 
     private void readCompiler() {
         found.from("the compiler's settings in the poms");
-        Object settings = settings("maven-compiler-plugin", "default-compile");
+        Object settings = settings(COMPILER, "default-compile");
         Function<String, String> value = name -> setting(settings, name, "maven.compiler." + name);
         Stream.of(
                         value.apply("release"),
@@ -193,13 +209,85 @@ final class MavenPoms {
                 || value.apply("enablePreview").equals("true")) {
             found.add(Field.PREVIEW, true);
         }
+        Stream.of(settings, settings(COMPILER, "default-testCompile")).forEach(this::reportCompiler);
+        pom.getProperties().stringPropertyNames().stream()
+                .sorted()
+                .filter(name -> name.startsWith("maven.compiler."))
+                .map(name -> name.substring("maven.compiler.".length()))
+                .filter(name -> name.matches("(?!version$)\\w+")) // The others are the project's own variables.
+                .forEach(name -> reportCompiler(name, value.apply(name)));
+    }
+
+    private void reportCompiler(Object settings) {
+        below(settings, "*").forEach(one -> reportCompiler(one.getName(), text(one.getValue())));
         below(settings, "annotationProcessorPaths", "*")
                 .map(one -> new Coordinates(child(one, "groupId"), child(one, "artifactId"), child(one, "version")))
                 .forEach(one -> found.add(Field.PROCESSORS, one.toString()));
         Stream.concat(below(settings, "compilerArgs", "*"), below(settings, "compilerArgument"))
                 .map(one -> text(one.getValue()))
                 .filter(option -> option.matches("-(?!parameters$|g$|Xlint|-enable-preview).*"))
-                .forEach(option -> ignore("the compiler option " + option));
+                .forEach(option -> ignoreForUsersToo("the compiler option " + option));
+    }
+
+    private void reportCompiler(String name, String value) {
+        if (!(name + "=" + value).matches(KNOWN_OF_COMPILER)) {
+            ignoreForUsersToo("the compiler setting " + name);
+        }
+    }
+
+    /** The compiler's patterns for tests to leave out, as far as they mean the same to Surefire. */
+    private List<String> uncompiledTests() {
+        Map<Boolean, List<String>> patterns = below(settings(COMPILER, "default-testCompile"), "testExcludes", "*")
+                .map(one -> text(one.getValue()))
+                .collect(Collectors.partitioningBy(one -> one.matches("(\\*\\*|\\w+)/[^.]*(\\.java|\\*)")));
+        patterns.get(false).forEach(one -> ignore(one + " in the compiler's testExcludes"));
+        return patterns.get(true);
+    }
+
+    /** Adds the resources of build-helper to the model, as that plugin does, and reports the other executions. */
+    private void readExecutions() {
+        found.from("the plugins in the poms");
+        Build build = pom.getBuild();
+        List<Plugin> plugins = new ArrayList<>(build.getPlugins());
+        // Maven runs these even if they are only managed.
+        Stream.of(COMPILER, SUREFIRE, "maven-resources-plugin")
+                .filter(name -> plugin(name, build).isEmpty())
+                .forEach(name -> plugin(name, build.getPluginManagement()).ifPresent(plugins::add));
+        for (Plugin plugin : plugins) {
+            for (PluginExecution execution : plugin.getExecutions()) {
+                List<String> goals = execution.getGoals();
+                if (goals.contains("add-resource")) {
+                    resources(execution).forEach(build::addResource);
+                }
+                if (goals.contains("add-test-resource")) {
+                    resources(execution).forEach(build::addTestResource);
+                }
+                boolean isApplied = execution.getId().matches(KNOWN_EXECUTION)
+                        || (!goals.isEmpty() && goals.stream().allMatch(goal -> goal.matches(KNOWN_GOAL)));
+                boolean runsInMaven = !"none".equals(execution.getPhase());
+                if (isApplied != runsInMaven) {
+                    ignoreForUsersToo("the execution %s of %s %s"
+                            .formatted(
+                                    execution.getId(),
+                                    plugin.getArtifactId(),
+                                    runsInMaven ? goals : "being switched off"));
+                }
+            }
+        }
+    }
+
+    private static Stream<Resource> resources(PluginExecution execution) {
+        return below(execution.getConfiguration(), "resources", "*")
+                .filter(one -> !child(one, "directory").isEmpty())
+                .map(one -> {
+                    var resource = new Resource();
+                    resource.setDirectory(child(one, "directory"));
+                    resource.setTargetPath(child(one, "targetPath"));
+                    resource.setFiltering(child(one, "filtering"));
+                    below(one, "includes", "*").forEach(pattern -> resource.addInclude(text(pattern.getValue())));
+                    below(one, "excludes", "*").forEach(pattern -> resource.addExclude(text(pattern.getValue())));
+                    return resource;
+                });
     }
 
     private ProjectDescription folders() {
@@ -275,10 +363,6 @@ final class MavenPoms {
     private void readSurefire() {
         found.from("Surefire's settings in the poms");
         Object settings = settings(SUREFIRE, "default-test");
-        plugin(SUREFIRE, pom.getBuild(), pom.getBuild().getPluginManagement())
-                .filter(plugin -> plugin.getExecutions().stream()
-                        .anyMatch(one -> !one.getId().equals("default-test")))
-                .ifPresent(_ -> ignore("further executions of Surefire"));
         below(settings, "systemPropertyVariables", "*").forEach(one -> define(one.getName(), text(one.getValue())));
         below(settings, "systemProperties", "*").forEach(one -> define(child(one, "name"), child(one, "value")));
         Function<String, String> value = name -> setting(settings, name, name);
@@ -311,13 +395,21 @@ final class MavenPoms {
                 Field.SELECTION,
                 new Surefire(
                         patterns.apply("includes", Surefire.DEFAULT_INCLUDES),
-                        patterns.apply("excludes", Surefire.DEFAULT_EXCLUDES),
+                        Stream.concat(
+                                        patterns.apply("excludes", Surefire.DEFAULT_EXCLUDES).stream(),
+                                        uncompiledTests().stream())
+                                .toList(),
                         list(value.apply("groups")).toList(),
                         list(value.apply("excludedGroups")).toList()));
     }
 
     private void ignore(String setting) {
         found.add(Field.IGNORED, setting);
+    }
+
+    private void ignoreForUsersToo(String setting) {
+        ignore(setting);
+        found.add(Unresolved.EXPORTED_IGNORED, setting);
     }
 
     /** The items between commas. Maven leaves out one whose variable is not set. */

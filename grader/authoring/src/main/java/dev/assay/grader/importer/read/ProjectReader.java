@@ -13,19 +13,21 @@ import dev.assay.grader.lab.InvalidLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Combines what the readers say about a project and its modules into one description. No build is run. */
 public final class ProjectReader {
     /** What a project gets from the modules that it depends on. */
     private static final Set<Field<?>> INHERITED = Set.of(
             Field.SHARED,
-            Field.DEPENDENCIES,
             Field.JARS,
             Field.EXCLUDED_JARS,
-            Unresolved.EXPORTED,
             Unresolved.EXPORTED_RESOURCES,
             Unresolved.MIN_VERSIONS,
             Field.RESOURCE_RULES,
@@ -33,6 +35,13 @@ public final class ProjectReader {
             Field.PLATFORMS,
             Field.PROCESSORS,
             Field.UNREAD);
+
+    /** A project of the build, with the exclusions on the way to it, and the modules that are reached first through it. */
+    private record Node(ProjectDescription own, Coordinates declaration, List<Node> children) {
+        Stream<Node> inClassPathOrder() {
+            return Stream.concat(Stream.of(this), children.stream().flatMap(Node::inClassPathOrder));
+        }
+    }
 
     private ProjectReader() {}
 
@@ -61,7 +70,7 @@ public final class ProjectReader {
     }
 
     static ProjectDescription build(Path root, PomRepository poms) throws IOException {
-        ProjectDescription all = withModules(root, new HashSet<>(Set.of(root)), poms);
+        ProjectDescription all = withModules(root, poms);
         all = Files.exists(root.resolve("pom.xml")) ? MavenPoms.manageIndirect(all, poms) : GradleVersions.resolve(all);
         var found = new ProjectDescription.Builder(root, "the build");
         all.all(Field.JARS).stream()
@@ -90,16 +99,46 @@ public final class ProjectReader {
                 .plus(found.build());
     }
 
-    private static ProjectDescription withModules(Path project, Set<Path> seen, PomRepository poms) throws IOException {
-        ProjectDescription own = declared(project, seen, poms);
-        ProjectDescription all = own.filter(entry -> !entry.field().equals(Unresolved.MODULES));
-        for (Path module : own.all(Unresolved.MODULES)) {
-            if (Files.isDirectory(module) && seen.add(module)) {
-                all = all.plus(
-                        exported(withModules(module, seen, poms), "module " + FileTree.relative(project, module)));
+    /** Visits the modules breadth-first, because the nearest declaration of a library wins. */
+    private static ProjectDescription withModules(Path root, PomRepository poms) throws IOException {
+        Set<Path> seen = new HashSet<>(Set.of(root));
+        var unnamed = new Coordinates("", "", "");
+        var top = new Node(declared(root, seen, poms), unnamed, new ArrayList<>());
+        var found = new ProjectDescription.Builder(root, "a module");
+        Deque<Node> next = new ArrayDeque<>(List.of(top));
+        while (!next.isEmpty()) {
+            Node user = next.remove();
+            for (Path folder : user.own().all(Unresolved.MODULES)) {
+                Coordinates stated = user.own().all(Unresolved.MODULE_USES).stream()
+                        .filter(use -> use.folder().equals(folder))
+                        .map(Unresolved.ModuleUse::declaration)
+                        .findFirst()
+                        .orElse(unnamed);
+                if (Files.isDirectory(folder) && !user.declaration().excludes(stated) && seen.add(folder)) {
+                    var module =
+                            new Node(declared(folder, seen, poms), stated.below(user.declaration()), new ArrayList<>());
+                    user.children().add(module);
+                    next.add(module);
+                    exportLibraries(module, "module " + FileTree.relative(root, folder), found);
+                }
             }
         }
-        return all;
+        return top.inClassPathOrder()
+                .skip(1)
+                .map(module -> exported(
+                        module.own(),
+                        "module " + FileTree.relative(root, module.own().root())))
+                .reduce(top.own().plus(found.build()), ProjectDescription::plus);
+    }
+
+    private static void exportLibraries(Node module, String origin, ProjectDescription.Builder to) {
+        Stream.concat(
+                        module.own().declarations(Unresolved.EXPORTED).stream(),
+                        module.own().declarations(Field.DEPENDENCIES).stream()
+                                .filter(entry -> entry.value().isForMain()))
+                .filter(entry -> !module.declaration().excludes(entry.value()))
+                .forEach(entry -> to.from(origin + ", " + entry.origin())
+                        .add(Field.DEPENDENCIES, entry.value().below(module.declaration())));
     }
 
     private static ProjectDescription declared(Path project, Set<Path> seen, PomRepository poms) throws IOException {
@@ -113,13 +152,12 @@ public final class ProjectReader {
 
     private static ProjectDescription exported(ProjectDescription module, String origin) {
         var found = new ProjectDescription.Builder(module.root(), origin);
-        found.addAll(Field.DEPENDENCIES, module.all(Unresolved.EXPORTED));
+        found.addAll(Field.IGNORED, module.all(Unresolved.EXPORTED_IGNORED));
         List<Path> main = module.all(Field.MAIN_SOURCES);
         found.addAll(Field.SHARED, main.isEmpty() ? PlainFolder.existing(module.root(), List.of("src")) : main);
         found.addAll(Field.SHARED, PlainFolder.existing(module.root(), List.of("src/testFixtures/java")));
         module.entries().stream()
                 .filter(entry -> INHERITED.contains(entry.field()))
-                .filter(entry -> !entry.field().equals(Field.DEPENDENCIES) || ((Coordinates) entry.value()).isForMain())
                 .forEach(entry -> copy(entry, found.from(origin + ", " + entry.origin())));
         return found.build();
     }

@@ -178,13 +178,15 @@ class GradleBuildTest {
     }
 
     @Test
-    void aReadmeAboveTheOnlyProjectIsItsHandout() throws IOException {
+    void onlyAReadmeInTheNamedFolderIsTheHandout() throws IOException {
         write("README.md", "Compare files.");
         write("app/build.gradle", "");
-        var files = new ProjectFiles(ProjectReader.build(folder.toRealPath().resolve("app")));
+        ProjectDescription app = ProjectReader.build(folder.toRealPath().resolve("app"));
+        assertEquals(Optional.empty(), new ProjectFiles(app).instructions());
+        var files = new ProjectFiles(new ProjectDescription(folder, app.root(), app.entries()));
         assertEquals("Compare files.", files.instructions().orElseThrow().text());
-        write("other/build.gradle", "");
-        assertEquals(Optional.empty(), files.instructions());
+        write("app/readme.md", "Sort files.");
+        assertEquals("Sort files.", files.instructions().orElseThrow().text());
     }
 
     private ProjectDescription understood(String script) throws IOException {

@@ -1,17 +1,19 @@
 package dev.assay.grader.importer.read;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.importer.description.Coordinates;
 import dev.assay.grader.importer.description.Field;
+import dev.assay.grader.importer.description.PomRepository;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.files.ProjectFiles;
+import dev.assay.grader.lab.InvalidLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -53,7 +55,8 @@ class MavenPomsTest {
                 : managed.formatted(uses(bom).replace("</version>", "</version><type>pom</type><scope>import</scope>"));
         pom("lab", stated + uses("c:core:1", "g:direct:3"));
         String published = "<project>" + id("far:published:1") + versions + "</project>";
-        ProjectDescription lab = ProjectReader.build(folder.resolve("lab"), (_, _) -> Optional.of(published));
+        ProjectDescription lab =
+                ProjectReader.build(folder.resolve("lab"), (_, _) -> new PomRepository.Found(published));
         assertEquals("[g:direct:3, g:a:2, g:b:1]", lab.all(Field.DEPENDENCIES).toString());
     }
 
@@ -75,11 +78,12 @@ class MavenPomsTest {
     void aPublishedParentIsInheritedOrReported() throws IOException {
         pom("lab", parent("c:course:1") + "<properties><v>2</v></properties>" + uses("g:own:1"));
         String published = "<project>" + id("c:course:1") + uses("g:a:${v}") + "</project>";
-        ProjectDescription online = ProjectReader.build(folder.resolve("lab"), (_, _) -> Optional.of(published));
+        ProjectDescription online =
+                ProjectReader.build(folder.resolve("lab"), (_, _) -> new PomRepository.Found(published));
         assertEquals("[g:own:1, g:a:2]", online.all(Field.DEPENDENCIES).toString());
         assertEquals("[g:own:1]", lab().all(Field.DEPENDENCIES).toString());
         assertEquals("[c:course:1]", lab().all(Field.PLATFORMS).toString());
-        assertTrue(lab().all(Field.UNREAD).getFirst().contains("parent c:course:1"));
+        assertTrue(lab().all(Field.UNREAD).getFirst().matches(".*parent c:course:1.*downloads are off"));
     }
 
     @Test
@@ -170,6 +174,84 @@ class MavenPomsTest {
                 files.resources(_ -> true).keySet().toString());
         assertEquals(1, lab().all(Field.UNREAD).size());
         assertTrue(lab().all(Field.UNREAD).getFirst().contains("<filtering> of src/main/resources/c"));
+    }
+
+    @Test
+    void theNearestModuleGivesTheVersionUnlessItIsExcluded() throws IOException {
+        pom(".", "<modules><module>first</module><module>second</module><module>deep</module></modules>");
+        pom("deep", id("c:deep:1") + uses("g:a:1", "g:b:1"));
+        pom("first", id("c:first:1") + uses("c:deep:1"));
+        pom("second", id("c:second:1") + uses("g:a:2"));
+        String both = uses("c:first:1", "c:second:1");
+        pom("lab", both);
+        assertEquals("[g:a:2, g:b:1]", lab().all(Field.DEPENDENCIES).toString());
+        pom("lab", excluding(both, "g:a:"));
+        assertEquals("[g:b:1]", lab().all(Field.DEPENDENCIES).toString());
+        assertEquals(
+                "[g:a:]", lab().all(Field.DEPENDENCIES).getFirst().exclusions().toString());
+        pom("lab", excluding(both, "c:*:"));
+        assertEquals("[g:a:2]", lab().all(Field.DEPENDENCIES).toString());
+    }
+
+    @Test
+    void managedExclusionsAreSaved() throws IOException {
+        pom("lab", "<dependencyManagement>" + excluding(uses("g:a:1"), "g:b:") + "</dependencyManagement>");
+        DescriptionFile.write(lab(), folder.resolve("saved.json"));
+        assertEquals(
+                lab().all(Field.MANAGED),
+                DescriptionFile.read(folder.resolve("saved.json")).all(Field.MANAGED));
+    }
+
+    @Test
+    void aMalformedPomStopsOnlyItsOwnProject() throws IOException {
+        pom(".", id("c:course:1") + "<modules><module>next</module></modules>");
+        pom("next", "<unclosed>");
+        pom("lab", parent("c:course:1") + uses("g:a:1"));
+        assertEquals("[g:a:1]", lab().all(Field.DEPENDENCIES).toString());
+        assertEquals(1, lab().all(Field.UNREAD).size());
+        assertThrows(InvalidLab.class, () -> ProjectReader.build(folder.resolve("next")));
+    }
+
+    @Test
+    void compilerSettingsAndExecutionsAreAppliedOrReported() throws IOException {
+        pom(".", "<modules><module>core</module></modules>");
+        pom(
+                "core",
+                id("c:core:1")
+                        + "<properties><maven.compiler.failOnWarning>true</maven.compiler.failOnWarning></properties>");
+        pom("lab", uses("c:core:1") + """
+                <build><plugins>
+                  <plugin><artifactId>maven-compiler-plugin</artifactId>
+                    <configuration><encoding>UTF-8</encoding><testExcludes><a>**/NextTest.java</a></testExcludes></configuration>
+                    <executions><execution><id>default-testCompile</id>
+                      <configuration><testIncludes><a>p/**</a></testIncludes></configuration></execution></executions></plugin>
+                  <plugin><artifactId>build-helper-maven-plugin</artifactId><executions>
+                    <execution><id>port</id><goals><goal>reserve-network-port</goal></goals></execution>
+                    <execution><goals><goal>add-test-resource</goal></goals><configuration><resources>
+                      <resource><directory>data</directory><targetPath>in</targetPath></resource>
+                    </resources></configuration></execution></executions></plugin>
+                </plugins></build>""");
+        Files.writeString(Files.createDirectories(folder.resolve("lab/data")).resolve("a.txt"), "");
+        ProjectDescription lab = lab();
+        assertTrue(new ProjectFiles(lab).resources(_ -> true).containsKey("in/a.txt"));
+        assertEquals(
+                List.of("p.ThisTest"),
+                Stream.of("p.ThisTest", "p.NextTest")
+                        .filter(lab.one(Field.SELECTION).orElseThrow()::selects)
+                        .toList());
+        assertEquals(
+                List.of(
+                        "the compiler setting testIncludes",
+                        "the execution port of build-helper-maven-plugin [reserve-network-port]",
+                        "the compiler setting failOnWarning"),
+                lab.all(Field.IGNORED));
+    }
+
+    private static String excluding(String dependencies, String library) {
+        return dependencies.replace(
+                "</dependency>",
+                "<exclusions><exclusion>" + id(library).replace("<version></version>", "")
+                        + "</exclusion></exclusions></dependency>");
     }
 
     private ProjectDescription lab() throws IOException {
