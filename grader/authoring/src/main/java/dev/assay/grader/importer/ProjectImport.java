@@ -26,6 +26,7 @@ import dev.assay.grader.importer.review.ImportReview;
 import dev.assay.grader.importer.review.KnownLimits;
 import dev.assay.grader.importer.trial.Candidate;
 import dev.assay.grader.importer.trial.Comparison;
+import dev.assay.grader.importer.trial.JdkAccess;
 import dev.assay.grader.importer.trial.ModelTests;
 import dev.assay.grader.importer.trial.PlainResults;
 import dev.assay.grader.importer.trial.ProjectCopy;
@@ -134,6 +135,7 @@ public final class ProjectImport {
 
     private Result into(Path pack, LabManifest start, Path scratch) throws IOException {
         KnownLimits.unread(description).ifPresent(notes::addCause);
+        JdkAccess.check(description, start);
         ProjectFiles project = new ProjectFiles(description);
         EarlierImport earlier = EarlierImport.in(pack, start);
         Found found = find(project, start, earlier);
@@ -242,13 +244,14 @@ public final class ProjectImport {
             Optional<CaseTests> cases, JUnitBuild build, Observed observed, LabManifest start, Path scratch)
             throws IOException {
         JUnitSources sources = observed.sources();
-        RuntimeChoice choice = new RuntimeChoice(program, compiler, examiner, progress, notes);
+        RuntimeChoice choice = new RuntimeChoice(program, compiler, examiner, description, progress, notes);
         // Neither option may take a lab's guarantees away unless the instructor asks for it.
-        boolean keepsRuntime =
-                description.is(Field.SKIP_FAILING) || !start.tests().isEmpty();
+        boolean keepsRuntime = (description.is(Field.SKIP_FAILING)
+                        && description.all(Field.ALLOW).isEmpty())
+                || !start.tests().isEmpty();
         List<JUnitRuntime> runtimes = description.one(Field.RUNTIME).isPresent() || keepsRuntime
                 ? List.of(description.one(Field.RUNTIME).orElse(start.setup().runtime()))
-                : choice.worthTrying(sources, build, observed.plain().isPresent());
+                : choice.worthTrying(sources, build, observed.plain());
         if (cases.isPresent()) {
             sources = cases.get().addTo(sources);
         } else if (start.has(Capability.CONSOLE_PROGRAM)) {

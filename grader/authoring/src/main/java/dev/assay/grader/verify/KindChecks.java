@@ -9,6 +9,7 @@ import dev.assay.grader.examine.DiscoveryFailed;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.importer.assemble.AssertingClasses;
 import dev.assay.grader.importer.assemble.TestList;
+import dev.assay.grader.importer.trial.JdkAccess;
 import dev.assay.grader.importer.trial.ManifestUpdate;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.junit.TestJar;
@@ -71,6 +72,7 @@ sealed interface KindChecks {
 
         @Override
         public List<String> checkManifest(VerifyFindings findings) {
+            JdkAccess.warning(lab.manifest().setup()).ifPresent(findings.warnings::add);
             String id = lab.manifest().id();
             return TestList.of(lab).isListedIn(lab.stated())
                     ? List.of()

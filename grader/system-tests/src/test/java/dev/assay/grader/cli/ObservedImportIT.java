@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.Scorecard;
 import java.io.IOException;
@@ -180,6 +183,75 @@ class ObservedImportIT {
                 "did not get past TillTest#exits")) {
             assertTrue(refused.err().contains(part), part + "\n" + refused.err());
         }
+    }
+
+    @Test
+    void codeThatNoTestRunsDoesNotChooseTheRuntime() throws Exception {
+        Program.Result imported = importProject("""
+                //// src/main/java/Till.java
+                import org.mockito.Mockito;
+                public class Till {
+                    int sum() { return 3; }
+                    Object copy() { return Mockito.spy(this); }
+                }
+                //// src/main/java/Benchmark.java
+                class Benchmark { long run() { return java.util.List.of(1).parallelStream().count(); } }
+                //// src/test/java/TillTest.java
+                class TillTest {
+                    @org.junit.jupiter.api.Test void sum() { assert new Till().sum() == 3; }
+                    Object unused() { return org.mockito.Mockito.mock(Runnable.class); }
+                }
+                """);
+
+        assertEquals(0, imported.exitCode(), imported.out() + imported.err());
+        assertEquals(JUnitRuntime.DETERMINISTIC, setup().runtime(), imported.out());
+        assertEquals(List.of(), setup().libraryClasses());
+    }
+
+    @Test
+    void theOptionsInARefusalLetStudentsWriteADynamicProxy() throws Exception {
+        String project = """
+                //// src/main/java/Audit.java
+                import java.lang.reflect.*;
+                public class Audit {
+                    static <T> T of(Class<T> type, T target, java.util.List<String> calls) {
+                        if (type.getMethods().length == 0) { throw new IllegalArgumentException(); }
+                        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                            if (!method.isAnnotationPresent(Deprecated.class)) { calls.add(method.getName()); }
+                            try { return method.invoke(target, arguments); } catch (InvocationTargetException e) { throw e.getCause(); }
+                        }));
+                    }
+                }
+                //// src/main/java/Server.java
+                class Server { Object open() { return new java.net.Socket(); } }
+                //// src/test/java/AuditTest.java
+                class AuditTest {
+                    interface Till { int sum(); }
+                    @org.junit.jupiter.api.Test void records() {
+                        var calls = new java.util.ArrayList<String>();
+                        assert Audit.of(Till.class, () -> 3, calls).sum() == 3 && calls.contains("sum");
+                    }
+                }
+                """;
+        String refusal = importProject(project).err();
+        String options =
+                refusal.lines().filter(line -> line.startsWith("--runtime")).collect(Collectors.joining());
+        assertTrue(options.contains("java.lang.reflect.Proxy") && !options.matches(".*(Socket|List).*"), refusal);
+        assertTrue(importProject(project, "--allow", "Proxy").err().contains("full name"));
+        assertTrue(importProject(project, options.replace("standard", "threads").split(" "))
+                .err()
+                .contains("needs --runtime standard"));
+
+        for (String given : List.of(options, "--update")) {
+            Program.Result imported = importProject(project, given.split(" "));
+            assertEquals(0, imported.exitCode(), imported.out() + imported.err());
+            assertTrue(imported.out().contains("might forge a result"), imported.out());
+            assertEquals(options, "--runtime standard --allow " + String.join(",", setup().libraryClasses()));
+        }
+    }
+
+    private JUnitSetup setup() throws IOException {
+        return LabManifest.read(folder.resolve("pack/labs/till/lab.json")).setup();
     }
 
     private Program.Result importProject(String files, String... options) throws Exception {

@@ -43,7 +43,9 @@ public record PlainEvent(Kind kind, String subject) {
         /** The current test has used too much CPU time, so the process ends. */
         TOO_SLOW,
         /** All classes have run. */
-        DONE
+        DONE,
+        /** The run has loaded the class with this internal name. These events come just before {@link #DONE}. */
+        LOADED
     }
 
     /** Writes and flushes the event. */

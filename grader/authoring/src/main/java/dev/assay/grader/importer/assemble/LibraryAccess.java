@@ -3,6 +3,8 @@ package dev.assay.grader.importer.assemble;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.pack.JUnitBuild;
 import java.io.IOException;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +40,8 @@ public final class LibraryAccess {
     private static final Pattern ASSERTIONS = Pattern.compile(
             "org/junit/(\\w+|function/\\w+|jupiter/api/(function/)?\\w+)|junit/framework/\\w+|org/opentest4j/\\w+");
 
+    private static final int MAX_LINE_CHARACTERS = 2_000;
+
     private final Function<String, byte[]> library;
 
     /** The classes of the main code's jars, by file name, without the jars that build on a test library. */
@@ -49,22 +54,34 @@ public final class LibraryAccess {
     private final Set<String> missing = new TreeSet<>();
 
     /**
+     * What an import asks for.
+     *
+     * @param jdkClasses those that the instructor has allowed
+     * @param isNeeded tells whether the tests may load a class
+     */
+    public record Demand(JUnitRuntime runtime, List<String> jdkClasses, Predicate<String> isNeeded) {}
+
+    /**
      * Decides what a lab allows.
      *
      * @param mainLibraries the jars of the main code that the solution does not use
      * @param earlier the setup of a lab that is updated, whose access stays as it is
      */
-    public LibraryAccess(JUnitBuild build, List<String> mainLibraries, Optional<JUnitSetup> earlier)
+    public LibraryAccess(JUnitBuild build, List<String> mainLibraries, Optional<JUnitSetup> earlier, Demand demand)
             throws IOException {
         library = name -> build.libraries().get(name + ".class");
-        List<String> used =
+        List<String> mentioned =
                 named(tested(build)).filter(name -> library.apply(name) != null).toList();
-        Set<String> reached = ClassReferences.closure(used, library).keySet();
+        Set<String> reached = ClassReferences.closure(mentioned, library).keySet();
+        Set<String> idle = new TreeSet<>();
         for (Path jar : build.usedLibraries()) {
             String file = jar.getFileName().toString();
             List<String> classes = ProjectLibraries.classes(jar).stream()
                     .filter(name -> !name.startsWith("META-INF/") && library.apply(name) != null)
                     .toList();
+            if (classes.stream().noneMatch(demand.isNeeded())) {
+                idle.addAll(classes);
+            }
             if ((mainLibraries.contains(file) || !Collections.disjoint(reached, classes))
                     && named(classes.stream().map(library).toList())
                             .noneMatch(TestLibraries.FRAMEWORK_CLASS.asMatchPredicate())) {
@@ -72,8 +89,17 @@ public final class LibraryAccess {
             }
         }
         declared.addAll(mainLibraries);
-        jarsWith(used).forEach(declared::add);
-        List<String> ofTests = testLibrariesOf(build);
+        jarsWith(mentioned).forEach(declared::add);
+        // A library that no test runs is not worth the risk of its reflection.
+        List<String> used = mentioned.stream()
+                .filter(name -> !idle.contains(name)
+                        || earlier.filter(old -> old.allows(name)).isPresent()
+                        || !leadsToReflection(List.of(name)))
+                .toList();
+        allowed.addAll(demand.jdkClasses());
+        List<String> ofTests = Capability.UNMODIFIED_LIBRARIES.isOf(Optional.of(demand.runtime()))
+                ? testLibrariesOf(build)
+                : List.of();
         Stream.concat(
                         ofTests.stream().filter(ASSERTIONS.asMatchPredicate().negate()),
                         used.stream().filter(name -> leadsToReflection(List.of(name))))
@@ -146,9 +172,18 @@ public final class LibraryAccess {
                 .filter(jar -> declared.contains(jar) && !packages(List.of(jar)).allMatch(allowed::contains))
                 .toList();
         if (!restricted.isEmpty()) {
+            String line = lineWith(packages(restricted));
             notes.add(
-                    "Submissions compile against all of %s, but a test fails if it reaches a class that is not allowed. To allow all classes, including any that use reflection, put this line into lab.json:\n%s"
-                            .formatted(Notes.list(restricted), lineWith(packages(restricted))));
+                    "Submissions compile against all of %s, but a test fails if it reaches a class that is not allowed. To allow all classes, including any that use reflection, %s"
+                            .formatted(
+                                    Notes.list(restricted),
+                                    line.length() <= MAX_LINE_CHARACTERS
+                                            ? "put this line into lab.json:\n" + line
+                                            : "add their packages to `libraryClasses` in lab.json: "
+                                                    + Notes.list(packages(restricted)
+                                                            .distinct()
+                                                            .sorted()
+                                                            .toList())));
         }
     }
 
@@ -194,7 +229,7 @@ public final class LibraryAccess {
     }
 
     /** The top-level classes of JUnit, Mockito and the like that the tested part of the solution uses. */
-    public static List<String> testLibrariesOf(JUnitBuild build) {
+    private static List<String> testLibrariesOf(JUnitBuild build) {
         return named(tested(build))
                 .filter(TestLibraries.FRAMEWORK_CLASS.asMatchPredicate())
                 .map(name -> name.replaceFirst("\\$.*", ""))

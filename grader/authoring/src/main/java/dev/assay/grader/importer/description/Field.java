@@ -43,6 +43,7 @@ public record Field<T>(String name, Class<T> type, Function<T, ?> key, Merge mer
     public static final Field<String> HIDDEN = list("hidden", String.class);
     public static final Field<String> PUBLIC = list("public", String.class);
     public static final Field<String> SUPPLIED = list("supplied", String.class);
+    public static final Field<String> ALLOW = list("allow", String.class);
     public static final Field<Surefire> SELECTION = single("selection", Surefire.class);
     public static final Field<CaseOptions> CASES = single("cases", CaseOptions.class);
 

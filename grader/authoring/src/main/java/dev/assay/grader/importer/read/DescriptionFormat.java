@@ -60,6 +60,7 @@ record DescriptionFormat(Path root) {
                 texts(Field.HIDDEN),
                 texts(Field.PUBLIC),
                 texts(Field.SUPPLIED),
+                texts(Field.ALLOW),
                 one(Field.SELECTION, DescriptionFormat::selection, selection -> selection),
                 one(Field.CASES, this::cases, this::casesJson),
                 settings(Field.VALIDATOR_FLAGS, _ -> true),

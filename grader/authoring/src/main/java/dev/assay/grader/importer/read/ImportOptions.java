@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param shared folders with the sources of other modules
  * @param supplied globs for the sources that belong to the course
  * @param published globs for test files that students get although they would be hidden by default
+ * @param allowed further classes of the JDK that student code may use
  * @param runtime empty to let the import choose
  * @param cases empty if the project has only JUnit tests
  */
@@ -38,6 +39,7 @@ public record ImportOptions(
         List<Path> shared,
         List<String> supplied,
         List<String> published,
+        List<String> allowed,
         Optional<JUnitRuntime> runtime,
         Optional<CaseOptions> cases) {
     /** What the options say about the project in {@code root}, apart from its cases. */
@@ -51,6 +53,7 @@ public record ImportOptions(
         found.addAll(Field.SHARED, shared);
         found.addAll(Field.SUPPLIED, supplied);
         found.addAll(Field.PUBLIC, published);
+        found.addAll(Field.ALLOW, allowed);
         libraries.forEach(path -> found.add(Field.JARS, new Jar(path, false)));
         dependencies.stream()
                 .map(text -> text.split(":", 3))

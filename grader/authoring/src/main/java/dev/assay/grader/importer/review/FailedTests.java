@@ -8,7 +8,6 @@ import dev.assay.grader.importer.trial.ReferenceRun;
 import dev.assay.grader.importer.trial.RuntimeChoice;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
-import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
@@ -55,14 +54,9 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
         return all.stream().map(Test::method).toList();
     }
 
-    /** Whether a build would not fail because of this test. */
     private boolean isOptional(Test test) {
         return tried.plain()
-                .filter(plain -> plain.skips(test)
-                        || (plain.fails(test)
-                                && tried.candidate().tests.methods().stream()
-                                        .filter(TestMethod::isDisabled)
-                                        .anyMatch(one -> one.method().equals(test.method()))))
+                .filter(plain -> plain.isOptional(test, tried.candidate().tests))
                 .isPresent();
     }
 

@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,15 +67,16 @@ public final class Candidate {
     /** Builds the lab. Throws {@link InvalidLab} if it does not compile or has no tests. */
     Candidate(
             JUnitSources project,
-            JUnitRuntime runtime,
+            LibraryAccess.Demand demand,
             LabManifest start,
             Path scratch,
             Installation program,
             Compiler compiler)
             throws IOException {
+        JUnitRuntime runtime = demand.runtime();
         build = JUnitBuild.of(project.with(project.libraries(), project.setup().in(runtime)), program, compiler);
         Optional<JUnitSetup> earlier = start.tests().isEmpty() ? Optional.empty() : Optional.of(start.setup());
-        access = new LibraryAccess(build, project.setup().project().mainLibraries(), earlier);
+        access = new LibraryAccess(build, project.setup().project().mainLibraries(), earlier, demand);
         JUnitSetup setup = new JUnitSetup(
                 runtime,
                 project.setup().release(),
@@ -89,18 +91,7 @@ public final class Candidate {
                     List.of("JUnit would run none of the project's test methods; they must not be private or static,"
                             + " and their class must not be abstract"));
         }
-        JUnitSettings old = start.junit().orElseThrow();
-        lab = new Lab(
-                tests.updated(
-                        start.with(new JUnitSettings(
-                                old.classes(),
-                                old.fuel(),
-                                old.runWithClass(),
-                                old.timeoutFactors(),
-                                old.skipped(),
-                                setup)),
-                        sources.testedClasses()),
-                scratch.resolve(runtime.word()));
+        lab = new Lab(tests.updated(withSetup(start, setup), sources.testedClasses()), scratch.resolve(runtime.word()));
         // The test process may run as another user, and reads the libraries. No other user may read the tests.
         var jars = build.write(lab.folder());
         if (scratch.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -115,6 +106,22 @@ public final class Candidate {
         }
     }
 
+    private static LabManifest withSetup(LabManifest lab, JUnitSetup setup) {
+        JUnitSettings old = lab.junit().orElseThrow();
+        return lab.with(new JUnitSettings(
+                old.classes(), old.fuel(), old.runWithClass(), old.timeoutFactors(), old.skipped(), setup));
+    }
+
+    /** The lab's manifest with further {@code libraryClasses}. */
+    LabManifest allowing(Collection<String> further) {
+        JUnitSetup old = sources.setup();
+        List<String> all =
+                Stream.concat(old.libraryClasses().stream(), further.stream()).toList();
+        return withSetup(
+                lab.manifest(),
+                new JUnitSetup(old.runtime(), old.release(), old.supplied(), all, old.threads(), old.project()));
+    }
+
     public JUnitRuntime runtime() {
         return sources.setup().runtime();
     }
@@ -125,17 +132,9 @@ public final class Candidate {
             Compiler compiler,
             Examiner examiner,
             PlainResults plain,
+            boolean skipsFailing,
             ExaminationProgress progress) {
-        Compiled compiled = compiler.compile(
-                SubmittedSources.of(
-                        sources.reference().stream().map(Source::file).toList(), List.of()),
-                Compiler.Contract.of(lab, program));
-        if (compiled instanceof Compiled.Diagnostics errors) {
-            throw new InvalidLab(errors.diagnostics().stream()
-                    .map(error -> place(error.file(), error.line()) + error.message())
-                    .toList());
-        }
-        Compiled.Classes classes = (Compiled.Classes) compiled;
+        Compiled.Classes classes = compile(program, compiler);
         JUnitLinker linker = JUnitLinker.of(lab, program, compiler);
         Admission admission = AdmissionCheck.of(linker).admit(classes);
         List<Refusal> refusals = admission instanceof Admission.Admitted admitted
@@ -174,8 +173,24 @@ public final class Candidate {
                 new Lab(manifest, lab.folder()),
                 manifest.tests(),
                 reference,
-                new Repeats(request -> examiner.examine(request, progress), plain::fails));
+                new Repeats(
+                        request -> examiner.examine(request, progress),
+                        plain::fails,
+                        test -> !skipsFailing && !plain.isOptional(test, tests)));
         return Optional.of(ReferenceRaces.tolerate(lab.manifest(), grade, raceNotes));
+    }
+
+    Compiled.Classes compile(Installation program, Compiler compiler) {
+        Compiled compiled = compiler.compile(
+                SubmittedSources.of(
+                        sources.reference().stream().map(Source::file).toList(), List.of()),
+                Compiler.Contract.of(lab, program));
+        if (compiled instanceof Compiled.Diagnostics errors) {
+            throw new InvalidLab(errors.diagnostics().stream()
+                    .map(error -> place(error.file(), error.line()) + error.message())
+                    .toList());
+        }
+        return (Compiled.Classes) compiled;
     }
 
     private String place(String path, int line) {

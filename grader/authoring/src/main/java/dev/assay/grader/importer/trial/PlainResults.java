@@ -5,6 +5,7 @@ import dev.assay.grader.importer.assemble.TestList;
 import dev.assay.grader.importer.assemble.UnselectedTests;
 import dev.assay.grader.importer.cases.CaseTests;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.lab.LabManifest;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,6 +36,7 @@ public final class PlainResults {
     final Map<String, FileUse> files = new TreeMap<>();
 
     private final Set<String> reloading = new HashSet<>();
+    private final Set<String> loaded = new HashSet<>();
     private String thrown = "";
 
     /** The class of the order that is running, and its method or else the class again. */
@@ -78,6 +80,7 @@ public final class PlainResults {
             case SKIPPED -> skipped.add(subject);
             case UNSELECTED -> unselected.add(subject);
             case TOO_SLOW -> slow.add(running);
+            case LOADED -> loaded.add(subject);
             case RELOADED -> reloading.add(running);
             case INSPECTED, READ, UPDATED, REPLACED -> {
                 FileUse use = files.computeIfAbsent(subject, _ -> new FileUse(type));
@@ -97,6 +100,11 @@ public final class PlainResults {
         }
     }
 
+    /** False only if a complete run did without this class, which has a binary or an internal name. */
+    public boolean mayNeed(String name) {
+        return loaded.isEmpty() || !unfinished.isEmpty() || loaded.contains(name.replace('.', '/'));
+    }
+
     public boolean fails(LabManifest.Test test) {
         return failed.containsKey(key(test.method()));
     }
@@ -104,6 +112,15 @@ public final class PlainResults {
     /** Whether JUnit ignored the test, or gave it up because of an assumption. */
     public boolean skips(LabManifest.Test test) {
         return skipped.contains(key(test.method())) && !fails(test);
+    }
+
+    /** Whether a build would not fail because of this test. */
+    public boolean isOptional(LabManifest.Test test, TestList tests) {
+        return skips(test)
+                || (fails(test)
+                        && tests.methods().stream()
+                                .filter(TestMethod::isDisabled)
+                                .anyMatch(one -> one.method().equals(test.method())));
     }
 
     public boolean passes(String method) {

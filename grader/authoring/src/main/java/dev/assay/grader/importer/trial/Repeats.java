@@ -6,8 +6,10 @@ import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.LabManifest.Test;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -18,13 +20,22 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
 
     private final Function<ExaminationRequest, ExaminationResult> examine;
     private final Predicate<Test> failsPlainly;
+    private final Predicate<Test> isRequired;
+
+    /** The ids of the required tests whose last run failed. They stop the import, so passing tests are not repeated. */
+    private final Set<String> blocking = new HashSet<>();
+
     private final Map<String, History> histories = new HashMap<>();
     private ExaminationResult.Facts facts;
 
     private record History(Outcome last, int passes, long elapsedNanos) {}
 
     /** A test that fails in plain JUnit has had the earlier tests of its class there, so a retry with them cannot help. */
-    Repeats(Function<ExaminationRequest, ExaminationResult> examine, Predicate<Test> failsPlainly) {
+    Repeats(
+            Function<ExaminationRequest, ExaminationResult> examine,
+            Predicate<Test> failsPlainly,
+            Predicate<Test> isRequired) {
+        this.isRequired = isRequired;
         this.examine = examine;
         this.failsPlainly = failsPlainly;
     }
@@ -50,6 +61,13 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
                                 new History(outcome, old.passes + now.passes, old.elapsedNanos + now.elapsedNanos));
             }
         }
+        for (Test test : open) {
+            if (histories.get(test.id()).last().hasPassed()) {
+                blocking.remove(test.id());
+            } else if (isRequired.test(test)) {
+                blocking.add(test.id());
+            }
+        }
         return new ExaminationResult.Outcomes(
                 request.tests().stream()
                         .map(test -> histories.get(test.id()).last())
@@ -63,7 +81,7 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
         History history = histories.get(test.id());
         return history != null
                 && (history.last().hasPassed()
-                        ? history.passes() >= 2 && history.elapsedNanos() >= ENOUGH.toNanos()
+                        ? !blocking.isEmpty() || (history.passes() >= 2 && history.elapsedNanos() >= ENOUGH.toNanos())
                         : failsPlainly.test(test));
     }
 }

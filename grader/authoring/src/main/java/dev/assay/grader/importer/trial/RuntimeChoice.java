@@ -8,6 +8,9 @@ import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.importer.assemble.LibraryAccess;
+import dev.assay.grader.importer.description.Field;
+import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Capability;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,6 +47,7 @@ public final class RuntimeChoice {
     private final Installation program;
     private final Compiler compiler;
     private final Examiner examiner;
+    private final ProjectDescription description;
     private final Consumer<String> progress;
     private final Notes notes;
 
@@ -83,6 +88,13 @@ public final class RuntimeChoice {
             return plain.filter(results -> results.fails(test)).isPresent();
         }
 
+        boolean isStoppedByAllowList() {
+            return candidate.sources.setup().has(Capability.UNMODIFIED_LIBRARIES)
+                    && run.stream()
+                            .flatMap(done -> done.failures().values().stream())
+                            .anyMatch(failure -> failure.rule().equals("FORBIDDEN"));
+        }
+
         /** The first of the mismatches. */
         String reason() {
             return run.flatMap(done -> done.failures().entrySet().stream()
@@ -110,32 +122,44 @@ public final class RuntimeChoice {
     }
 
     public RuntimeChoice(
-            Installation program, Compiler compiler, Examiner examiner, Consumer<String> progress, Notes notes) {
+            Installation program,
+            Compiler compiler,
+            Examiner examiner,
+            ProjectDescription description,
+            Consumer<String> progress,
+            Notes notes) {
         this.progress = progress;
         this.program = program;
         this.compiler = compiler;
         this.examiner = examiner;
+        this.description = description;
         this.notes = notes;
     }
 
     /** The runtimes for a new lab, in the order of preference. */
-    public List<JUnitRuntime> worthTrying(JUnitSources sources, JUnitBuild build, boolean areFilesObserved) {
-        Optional<String> need = Stream.of(
-                        Stream.of("its tests use Mockito").filter(_ -> LibraryAccess.testsUseMockito(build)),
+    public List<JUnitRuntime> worthTrying(JUnitSources sources, JUnitBuild build, Optional<PlainResults> plain) {
+        if (!description.all(Field.ALLOW).isEmpty()) {
+            return List.of(JUnitRuntime.STANDARD);
+        }
+        Predicate<String> isNeeded = needed(plain);
+        Optional<String> need = Stream.concat(
+                        Stream.of("its tests use Mockito")
+                                .filter(_ ->
+                                        LibraryAccess.testsUseMockito(build) && isNeeded.test("org.mockito.Mockito")),
                         Stream.of(sources.publicTests(), sources.hiddenTests())
                                 .flatMap(tests -> tests.resources().keySet().stream())
-                                .filter(path -> areFilesObserved && path.startsWith(ExaminationOrder.WORKING_FILE))
-                                .map(_ -> "its tests use files"),
-                        LibraryAccess.testLibrariesOf(build).stream()
-                                .map(name -> "the solution uses " + name.replace('/', '.')))
-                .flatMap(reasons -> reasons)
+                                .filter(path -> plain.isPresent() && path.startsWith(ExaminationOrder.WORKING_FILE))
+                                .map(_ -> "its tests use files"))
                 .findFirst();
         if (need.isPresent()) {
             notes.addCause("The project needs the standard runtime, because %s.".formatted(need.get()));
             return List.of(JUnitRuntime.STANDARD);
         }
         String code = Stream.of(
-                        sources.reference(),
+                        JavaFile.of(sources.reference()).stream()
+                                .filter(file -> file.types().stream().anyMatch(isNeeded))
+                                .map(JavaFile::source)
+                                .toList(),
                         sources.publicTests().sources(),
                         sources.hiddenTests().sources())
                 .flatMap(List::stream)
@@ -151,6 +175,11 @@ public final class RuntimeChoice {
                         ? List.of(JUnitRuntime.values())
                         : List.of(JUnitRuntime.DETERMINISTIC, JUnitRuntime.STANDARD),
                 build);
+    }
+
+    /** Tells which classes the tests may need. Cases are not part of the plain run. */
+    private Predicate<String> needed(Optional<PlainResults> plain) {
+        return plain.filter(_ -> description.one(Field.CASES).isEmpty()).orElseGet(PlainResults::new)::mayNeed;
     }
 
     private static List<JUnitRuntime> possible(List<JUnitRuntime> runtimes, JUnitBuild build) {
@@ -173,7 +202,13 @@ public final class RuntimeChoice {
         for (JUnitRuntime runtime : runtimes) {
             if (tried.isEmpty() || tried.getLast().mismatches() > 0) {
                 progress.accept("building the lab for the %s runtime".formatted(runtime.word()));
-                Candidate candidate = new Candidate(sources, runtime, start, scratch, program, compiler);
+                Candidate candidate = new Candidate(
+                        sources,
+                        new LibraryAccess.Demand(runtime, description.all(Field.ALLOW), needed(plain)),
+                        start,
+                        scratch,
+                        program,
+                        compiler);
                 if (!canMeasure(runtime, candidate.build)) {
                     throw new InvalidLab(List.of(NOT_MEASURED));
                 }
@@ -187,6 +222,12 @@ public final class RuntimeChoice {
                 .ifPresent(run -> run.failures()
                         .forEach((test, outcome) ->
                                 best.candidate().explanations.put(test.method(), last.explanation(outcome))));
+        if (best.run().filter(run -> run.failures().isEmpty()).isEmpty() && last.isStoppedByAllowList()) {
+            progress.accept("looking for the JDK classes that the solution needs");
+            new JdkAccess(last.candidate(), needed(plain), program, compiler)
+                    .advice()
+                    .ifPresent(notes::addCause);
+        }
         if (best.run().isEmpty()) {
             return tried.getLast();
         }
@@ -225,7 +266,13 @@ public final class RuntimeChoice {
             }
         };
         try {
-            return candidate.run(program, compiler, examiner, plain.orElseGet(PlainResults::new), watcher);
+            return candidate.run(
+                    program,
+                    compiler,
+                    examiner,
+                    plain.orElseGet(PlainResults::new),
+                    description.is(Field.SKIP_FAILING),
+                    watcher);
         } catch (TooSlow e) {
             candidate.obstacles.addFirst(e.getMessage());
             return Optional.empty();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.pack.JUnitBuild;
 import java.lang.classfile.ClassFile;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +27,13 @@ class LibraryAccessTest {
     private static final String ARRAYS = "org.apache.commons.lang3.ArrayUtils";
 
     private final Notes notes = new Notes();
+    private Predicate<String> isNeeded = _ -> true;
+
+    @Test
+    void aReflectiveLibraryThatNoTestRunsStaysClosed() throws Exception {
+        isNeeded = STRINGS.replace('.', '/')::equals;
+        assertEquals(List.of(ARRAYS, STRINGS), allowed(Optional.empty(), GSON, STRINGS, ARRAYS));
+    }
 
     @Test
     void onlyAClassThatReflectsForItsCallerOpensItsLibrary() throws Exception {
@@ -60,7 +69,8 @@ class LibraryAccessTest {
                         type -> Stream.of(used).forEach(name -> type.withField("field", ClassDesc.of(name), 0)));
         var none = new TestJar(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         var build = new JUnitBuild(none, none, none, jars, entries, Map.of("Solution", solution));
-        var access = new LibraryAccess(build, List.of(), earlier);
+        var access = new LibraryAccess(
+                build, List.of(), earlier, new LibraryAccess.Demand(JUnitRuntime.STANDARD, List.of(), isNeeded));
         access.report(notes);
         return access.allowed();
     }

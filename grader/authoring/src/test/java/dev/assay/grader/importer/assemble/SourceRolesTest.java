@@ -104,6 +104,7 @@ class SourceRolesTest {
                         List.of(),
                         List.of(),
                         List.of(),
+                        List.of(),
                         Optional.empty(),
                         Optional.empty()),
                 PomRepository.NONE);

@@ -246,6 +246,7 @@ class CaseFilesTest {
                         List.of(),
                         List.of(),
                         List.of(),
+                        List.of(),
                         Optional.empty(),
                         Optional.of(cases)),
                 PomRepository.NONE);

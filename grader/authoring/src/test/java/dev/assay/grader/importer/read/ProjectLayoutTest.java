@@ -198,6 +198,7 @@ class ProjectLayoutTest {
                         List.of(),
                         List.of(),
                         List.of(),
+                        List.of(),
                         Optional.empty(),
                         Optional.empty()),
                 PomRepository.NONE);

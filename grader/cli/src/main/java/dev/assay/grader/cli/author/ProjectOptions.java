@@ -93,6 +93,14 @@ final class ProjectOptions {
     private List<String> published = List.of();
 
     @Option(
+            names = "--allow",
+            paramLabel = "CLASS",
+            split = ",",
+            description =
+                    "Further JDK classes that student code may use, such as java.lang.reflect.Proxy. Needs the standard runtime, and may let students forge results.")
+    private List<String> allowed = List.of();
+
+    @Option(
             names = "--runtime",
             paramLabel = "NAME",
             description = "`deterministic`, `threads` or `standard` (default: the first in which the solution passes).")
@@ -178,6 +186,7 @@ final class ProjectOptions {
                     "--shared",
                     "--supplied",
                     "--public",
+                    "--allow",
                     "--runtime",
                     "--cases")) {
                 if (spec.commandLine().getParseResult().hasMatchedOption(name)) {
@@ -233,6 +242,7 @@ final class ProjectOptions {
                 modules,
                 supplied,
                 published,
+                allowed,
                 chosen,
                 cases == null ? Optional.empty() : Optional.of(caseOptions())));
     }

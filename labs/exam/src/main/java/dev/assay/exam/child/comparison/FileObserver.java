@@ -81,6 +81,15 @@ public final class FileObserver implements ClassFileTransformer {
                 Class.forName(NIO));
     }
 
+    /** Reports the classes outside the JDK's core that have been loaded so far. */
+    static void reportLoadedClasses(Consumer<String> internalNames) {
+        for (Class<?> type : instrumentation.getAllLoadedClasses()) {
+            if (type.getClassLoader() != null && !type.isHidden() && !type.isArray()) {
+                internalNames.accept(type.getName().replace('.', '/'));
+            }
+        }
+    }
+
     private static void observe(String method, Object[] arguments, BiConsumer<Kind, Object> report) {
         int flags = arguments[1] instanceof Integer number ? number : 0;
         Kind kind = switch (method) {

@@ -146,6 +146,7 @@ public final class PlainRun implements TestExecutionListener {
                         this);
             }
         }
+        FileObserver.reportLoadedClasses(name -> send(Kind.LOADED, name));
         send(Kind.DONE, "");
     }
 
