@@ -34,7 +34,7 @@ public final class AllowedPage {
                 """
                 # What you may use
                 Write ordinary Java. In a simulation lab, your code may not use the real clock, threads or files. For other labs, run `./assay allowed`.
-                The report lists each forbidden use with its file, line, reason and replacement. Only the tests that reach a forbidden use
+                `./assay check --all` lists each forbidden use with its file, line, reason and replacement. Only the tests that reach a forbidden use
                 fail. However, no test can run if a class has a native method.
 
                 ## Differences from a normal JVM
@@ -110,7 +110,7 @@ public final class AllowedPage {
         return """
                 # What you may use in a JUnit lab
                 Write ordinary Java. Your code may not use %sthe network,
-                windows, reflection, `System.exit` (unless the lab has input and output cases) or libraries that the lab does not supply. The report lists each forbidden use with its file, line, reason
+                windows, reflection, `System.exit` (unless the lab has input and output cases) or libraries that the lab does not supply. `./assay check --all` lists each forbidden use with its file, line, reason
                 and replacement. Only the tests that reach a forbidden use fail. A class that extends a forbidden class, such as `JFrame`,
                 fails only the tests that create an instance of it.
 
