@@ -22,16 +22,13 @@ record Activity(Kind kind, Recording.Action action, List<Caller> callers, int me
         OTHER
     }
 
-    /** Such as {@code " [raft/Server.java:150 < follow:141]"}; empty if no student code is involved. */
-    String position() {
-        if (action.place().isEmpty()) {
-            return "";
-        }
+    /** Such as {@code " < follow:141"}; empty if the student's line has no caller. */
+    String calledFrom() {
         // The outermost frame usually only dispatches the event, so it is never the second caller.
         return callers.stream()
                 .skip(1)
                 .limit(callers.size() > 3 ? 2 : 1)
                 .map(caller -> " < " + caller.seenFrom(callers.getFirst()))
-                .collect(Collectors.joining("", " [" + action.place(), "]"));
+                .collect(Collectors.joining());
     }
 }

@@ -12,6 +12,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.regex.Pattern;
@@ -70,6 +71,18 @@ final class NodeFields {
             Fuel.resume(counters);
         }
         return reader.values;
+    }
+
+    /** A scalar or a record in the words of a field; empty for anything else. */
+    static Optional<String> text(Object value) {
+        long[] counters = Fuel.pause();
+        try {
+            return value instanceof Record || LAYOUTS.get(value.getClass()).isScalar()
+                    ? Optional.of(new NodeFields().text(value, 0))
+                    : Optional.empty();
+        } finally {
+            Fuel.resume(counters);
+        }
     }
 
     private void add(String path, Object value, int depth) {

@@ -148,6 +148,7 @@ final class Nodes<M, N extends Node<M, C>, C extends Context<M>> {
         } catch (Throwable thrown) {
             caught(machine, thrown, depth);
         }
+        observation.answered(answer);
         end(machine);
         return answer;
     }

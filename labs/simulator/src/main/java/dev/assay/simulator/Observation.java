@@ -168,6 +168,12 @@ final class Observation<M> {
         }
     }
 
+    void answered(Object answer) {
+        if (recorder != null) {
+            recorder.answered(answer);
+        }
+    }
+
     void compareFields(int id, Object node) {
         if (recorder != null) {
             recorder.compareFields(id, node);

@@ -7,11 +7,13 @@ import dev.assay.simulator.Recording.Fate;
 import dev.assay.simulator.Recording.Field;
 import dev.assay.simulator.Recording.Kind;
 import dev.assay.simulator.Recording.Message;
+import dev.assay.simulator.fuel.CallLog;
 import dev.assay.simulator.fuel.Caller;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.text.EventOutput;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -23,6 +25,7 @@ record Recorder(Recording recording) {
     private static final String ASKED = "asked by the tests";
     private static final int MAX_REMARK_CHARS = 200;
     private static final int MAX_DETAILS = 24;
+    private static final int MAX_METHODS = 4;
     private static final int MAX_JOURNAL_LINES = 100;
     private static final int MAX_ROWS = 1_000;
     private static final Activity MORE =
@@ -300,9 +303,29 @@ record Recorder(Recording recording) {
         return new Activity(kind, new Action(text, place), place.isEmpty() ? List.of() : Caller.ofThisCall(), message);
     }
 
+    void entered(String method) {
+        Event event = recording.current;
+        if (event != null && !event.hasHandlerEnded && event.methods.size() < MAX_METHODS && !method.equals("new")) {
+            event.methods.add(method);
+        }
+    }
+
+    /** Notes what a node's request has returned, unless the testbed has made that value up. */
+    void answered(Object answer) {
+        if (recording.current != null
+                && !recording.current.methods.isEmpty()
+                && answer != null
+                && CallLog.lastResult() != null) {
+            NodeFields.text(CallLog.lastResult())
+                    .filter(text -> NodeFields.text(answer).equals(Optional.of(text)))
+                    .ifPresent(text -> recording.current.result = text);
+        }
+    }
+
     /** Notes which of the student's fields the current handler has changed. */
     void compareFields(int id, Object node) {
         if (recording.readsFields && node != null && recording.current != null && recording.current.node() == id) {
+            recording.current.hasHandlerEnded = true;
             Map<String, String> after = NodeFields.of(node);
             Change.between(recording.fields.getOrDefault(id, Map.of()), after).stream()
                     .limit(MAX_DETAILS)

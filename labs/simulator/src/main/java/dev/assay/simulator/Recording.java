@@ -201,6 +201,10 @@ public final class Recording {
         /** The entries of a log that it has read. */
         final List<String> delivered = new ArrayList<>();
 
+        /** The first of the student's methods that a node's handler ran. */
+        final Set<String> methods = new LinkedHashSet<>();
+
+        boolean hasHandlerEnded;
         boolean foundNothing;
         List<Field> changes = List.of();
         List<Field> shownChanges = List.of();
@@ -436,6 +440,17 @@ public final class Recording {
     Message lastSentBy(Event event) {
         return event.activities.reversed().stream().filter(one -> one.message() >= 0).findFirst()
                 .map(one -> messages.get(one.message())).orElse(null);
+    }
+
+    /** The call whose answer an unanswered event has waited for, or null. A slow service puts a sleep between the two. */
+    Message awaitedBy(Event event) {
+        for (Event at = event; event.unanswered && at.continued >= 0; at = events.get(at.continued)) {
+            Message call = lastSentBy(events.get(at.continued));
+            if (call != null) {
+                return call;
+            }
+        }
+        return null;
     }
 
     /** All messages, in the order in which they were sent. */

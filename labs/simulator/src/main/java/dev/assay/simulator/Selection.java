@@ -6,6 +6,7 @@ import dev.assay.simulator.Recording.Message;
 import dev.assay.simulator.fuel.MethodCall;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -20,6 +21,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Selects the events that a trace shows. It folds repeats and ranks nothing, so no event has to compete for room. The
@@ -27,6 +29,9 @@ import java.util.stream.IntStream;
  */
 final class Selection {
     private static final Pattern NUMBER = Pattern.compile("\\d+");
+
+    /** A trace that must be cut keeps this many times more entries at an end than beside a fault. */
+    private static final int FAULT_DISTANCE_FACTOR = 5;
 
     final Recording recording;
     final Violation violation;
@@ -41,7 +46,12 @@ final class Selection {
     /** The reads of a race: another request wrote the row before the reader's own next write. */
     final Set<Integer> overtaken = new HashSet<>();
 
-    private final int failing;
+    /** The event in which the violation was found, or -1. */
+    final int failing;
+
+    /** Whether the recording tells the student's code from the lab's, which it cannot do in an IDE. */
+    private final boolean knowsStudentCode;
+
     private final List<Event> events;
     private final Map<List<?>, List<Event>> alike = new HashMap<>();
 
@@ -54,6 +64,8 @@ final class Selection {
                 .filter(event -> failing < 0 || event.id() <= failing)
                 .filter(event -> violation.hadHappened(recording.events.get(requests.of(event))))
                 .toList();
+        knowsStudentCode =
+                !recording.methodCalls.isEmpty() || events.stream().anyMatch(event -> !event.methods.isEmpty());
         subject = recording.isOfServices ? widened(violation.subject()) : Subject.NONE;
         if (recording.isOfServices) {
             selectInServices();
@@ -63,13 +75,40 @@ final class Selection {
         add(failing < 0 && selected.isEmpty() ? recording.eventCount() - 1 : failing);
     }
 
-    /** The selected events. If there are too many, the middle is left out. */
+    /** The selected events. If there are too many, those farthest from both ends and from any fault are left out. */
     Trace trace(int maxEvents) {
         List<Integer> ids = new ArrayList<>(selected.keySet());
-        if (ids.size() > maxEvents) {
-            ids.subList(maxEvents / 4, maxEvents / 4 + ids.size() - maxEvents).clear();
-        }
-        return Trace.of(recording, new TreeSet<>(ids));
+        NavigableSet<Integer> faults = IntStream.range(0, ids.size())
+                .filter(i -> isFault(recording.events.get(ids.get(i))))
+                .boxed()
+                .collect(Collectors.toCollection(TreeSet::new));
+        return Trace.of(
+                recording,
+                IntStream.range(0, ids.size())
+                        .boxed()
+                        .sorted(Comparator.comparingInt(i -> Stream.of(faults.floor(i), faults.ceiling(i))
+                                .filter(Objects::nonNull)
+                                .mapToInt(fault -> FAULT_DISTANCE_FACTOR * (1 + Math.abs(fault - i)))
+                                .reduce(Math.min(i + 1, ids.size() - 1 - i), Math::min)))
+                        .limit(maxEvents)
+                        .map(ids::get)
+                        .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    /** Whether the lab's own code did it, such as the Raft under a student's state machine. */
+    boolean isProvided(Activity activity) {
+        return knowsStudentCode && activity.action().place().isEmpty();
+    }
+
+    /** Whether only the lab's own code ran in an event of a cluster, and changed nothing. */
+    private boolean isBackground(Event event) {
+        return knowsStudentCode
+                && event.kind() != Kind.REQUEST
+                && event.methods.isEmpty()
+                && event.changes.isEmpty()
+                && event.changed.isEmpty()
+                && event.effects.isEmpty()
+                && event.activities.stream().allMatch(this::isProvided);
     }
 
     private void add(int id) {
@@ -101,7 +140,7 @@ final class Selection {
                 add(event.id());
             } else if (event.isStruck() || (event.kind() == Kind.BOOT && crashed.contains(event.node()))) {
                 add(event.id());
-            } else if (nodes.contains(event.node())) {
+            } else if (nodes.contains(event.node()) && !isBackground(event)) {
                 fold(event, shape(recording, event), event.message() >= 0 && !delivered.add(event.message()));
             }
         }
@@ -109,8 +148,11 @@ final class Selection {
         // A node may only have acted on another node's mistake.
         for (int id : List.copyOf(selected.keySet())) {
             Event event = recording.events.get(id);
-            if (id == failing || !event.changes.isEmpty() || !event.effects.isEmpty()) {
-                add(recording.before(event));
+            int sender = recording.before(event);
+            if ((id == failing || !event.changes.isEmpty() || !event.effects.isEmpty())
+                    && sender >= 0
+                    && !isBackground(recording.events.get(sender))) {
+                add(sender);
             }
         }
     }
@@ -231,9 +273,7 @@ final class Selection {
     /** What two steps must share to be repeats. */
     private List<?> content(Event event) {
         Event before = event.continued < 0 ? null : recording.events.get(event.continued);
-        Message call = event.message() >= 0
-                ? recording.messages.get(event.message())
-                : event.isUnanswered() && before != null ? recording.lastSentBy(before) : null;
+        Message call = event.message() >= 0 ? recording.messages.get(event.message()) : recording.awaitedBy(event);
         return Arrays.asList(
                 event.what(),
                 call == null ? null : List.of(call.to(), call.type(), call.shown(), call.fate()),
@@ -284,7 +324,9 @@ final class Selection {
             } else {
                 isStep = whole.contains(request)
                         && (event.kind() == Kind.REQUEST
-                                || (event.continued >= 0 && recording.events.get(event.continued).sleep != null)
+                                || (event.continued >= 0
+                                        && recording.events.get(event.continued).sleep != null
+                                        && !isProvided(recording.events.get(event.continued).sleep))
                                 || !event.activities(Activity.Kind.OTHER).isEmpty());
             }
             if (isStep || isFault(event)) {

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,8 +33,10 @@ public final class TraceEntries {
     private static final int MIN_LONG_ID_CHARS = 32;
     private static final int MAX_ALIASES = 100;
     private static final int MAX_CHANGES = 8;
+    private static final int MAX_ROWS_OF_BATCH = 3;
     private static final int MAX_DETAIL_CHARS = 300;
     private static final Pattern ID = Pattern.compile("[\\w.-]{" + MIN_LONG_ID_CHARS + ",}");
+    private static final Pattern HASH = Pattern.compile("\\b([0-9a-f]{12})[0-9a-f]{52}\\b");
     private static final Pattern PADDING = Pattern.compile("\\b0{8,}(?=\\d)");
 
     /**
@@ -54,6 +57,7 @@ public final class TraceEntries {
     private final Map<String, List<String>> lastInputs = new HashMap<>();
     private final boolean showsTimers;
     private CallText text = new CallText(List.of());
+    private Positions positions = new Positions();
     private int maxChars = MAX_DETAIL_CHARS;
 
     /** The violation of a run that passed has an empty rule. */
@@ -81,7 +85,7 @@ public final class TraceEntries {
                         .allMatch(id -> recording.events.get(id).kind() == Kind.TIMER);
     }
 
-    /** The selected events, without those in the middle if there are more than {@code maxEvents}. */
+    /** The selected events, or {@code maxEvents} of them if there are more. */
     public Trace trace(int maxEvents) {
         return selection.trace(maxEvents);
     }
@@ -121,13 +125,20 @@ public final class TraceEntries {
     public Map<Integer, Entry> of(Trace trace, TraceNotes notes, int maxValueChars) {
         maxChars = maxValueChars;
         text = new CallText(List.of());
+        positions = new Positions();
         usedAliases.clear();
         lastInputs.clear();
         Map<Integer, Entry> entries = new LinkedHashMap<>();
         Entry last = null;
+        Event previous = null;
         for (Event event : trace.events()) {
+            if (event.id() == selection.failing) {
+                // Students read this entry first, so it depends on no other.
+                positions = new Positions();
+            }
             int defined = usedAliases.size();
-            last = recording.isOfServices ? inServices(event) : inCluster(event);
+            last = recording.isOfServices ? inServices(event) : inCluster(event, previous);
+            previous = trace.omitted() > 0 ? event : null;
             List<String> journal = last.journal();
             journal.addAll(0, notes.lines().getOrDefault(event.id(), "").lines().toList());
             usedAliases.stream().skip(defined).forEach(id -> journal.add(aliases.get(id) + " is " + id));
@@ -140,13 +151,21 @@ public final class TraceEntries {
         return entries;
     }
 
-    private Entry inCluster(Event event) {
+    private Entry inCluster(Event event, Event previous) {
         List<String> journal = new ArrayList<>();
         List<Change> view = Change.between(asMap(event.stateBefore), asMap(event.changes)).stream()
                 .filter(change -> !change.after().isEmpty())
                 .toList();
-        List<Change> own =
-                event.changed.stream().filter(change -> !view.contains(change)).toList();
+        String what = shortened(event.what()) + (event.result == null ? "" : " → " + shortened(event.result));
+        if (previous != null && event.id() != selection.failing && isAlike(previous, event)) {
+            journal.add("(same effects as " + recording.name(previous.node()) + ")");
+            return new Entry(what, journal, fields(view));
+        }
+        List<Change> own = event.changed.stream()
+                .filter(change -> view.stream()
+                        .noneMatch(one ->
+                                one.name().equals(change.name()) && one.after().equals(change.after())))
+                .toList();
         if (event.kind() == Kind.BOOT) {
             // Fields at their default values would crowd out what the node has recovered.
             own = own.stream()
@@ -156,18 +175,77 @@ public final class TraceEntries {
         journal.add(fields(own).stream()
                 .map(field -> field.name() + " " + field.value())
                 .collect(Collectors.joining(", ")));
-        for (Activity activity : event.activities) {
-            if (activity.kind() == Activity.Kind.SET_TIMER ? showsTimers : activity.kind() != Activity.Kind.QUERY) {
-                journal.add(line(activity));
-            }
-        }
-        if (event.kind() == Kind.RECEIVE
+        journal.addAll(actions(event));
+        if (event.kind() != Kind.BOOT
                 && view.isEmpty()
                 && event.changed.isEmpty()
-                && event.activities.equals(event.activities(Activity.Kind.QUERY))) {
-            journal.add("(no visible effect)");
+                && shown(event).isEmpty()) {
+            event.activities(Activity.Kind.SET_TIMER).forEach(timer -> journal.add(line(timer)));
+            if (!event.methods.isEmpty()
+                    && event.activities(Activity.Kind.SET_TIMER).isEmpty()) {
+                journal.add("(only runs " + String.join(", ", event.methods) + ")");
+            }
         }
-        return new Entry(shortened(event.what()), journal, fields(view));
+        return new Entry(what, journal, fields(view));
+    }
+
+    /** Whether two nodes did the same, as the receivers of a broadcast often do. */
+    private boolean isAlike(Event one, Event other) {
+        Function<Event, List<?>> effects = event -> shown(event).stream()
+                .map(activity -> List.of(activity.action(), activity.callers()))
+                .toList();
+        return one.node() != other.node()
+                && !shown(one).isEmpty()
+                && one.changed.equals(other.changed)
+                && effects.apply(one).equals(effects.apply(other));
+    }
+
+    /** What the lab's own code sends is shown where it arrives. */
+    private List<Activity> shown(Event event) {
+        return event.activities.stream()
+                .filter(activity -> switch (activity.kind()) {
+                    case QUERY -> false;
+                    case SET_TIMER -> showsTimers && !selection.isProvided(activity);
+                    case SEND -> !selection.isProvided(activity);
+                    default -> true;
+                })
+                .toList();
+    }
+
+    /** A broadcast takes one line. The last action has its position, and the others have one if it is new. */
+    private List<String> actions(Event event) {
+        List<Activity> all = shown(event);
+        List<String> lines = new ArrayList<>();
+        List<String> receivers = new ArrayList<>();
+        for (int i = 0; i < all.size(); i++) {
+            Activity activity = all.get(i);
+            List<Activity> later = all.subList(i + 1, all.size());
+            String words = activity.action().text();
+            if (activity.message() >= 0) {
+                Message sent = recording.messages.get(activity.message());
+                receivers.add(recording.name(sent.to()));
+                if (!later.isEmpty()
+                        && later.getFirst().message() >= 0
+                        && later.getFirst().callers().equals(activity.callers())
+                        && recording
+                                .messages
+                                .get(later.getFirst().message())
+                                .operation()
+                                .equals(sent.operation())) {
+                    continue;
+                }
+                boolean isReply = receivers.size() == 1
+                        && event.message() >= 0
+                        && recording.messages.get(event.message()).from() == sent.to();
+                words = (isReply ? "reply: " : "send to " + String.join(", ", receivers) + ": ")
+                        + (sent.type() + " " + joined(sent.shown())).strip();
+                receivers.clear();
+            }
+            boolean isLast = later.stream().allMatch(one -> one.action().place().isEmpty());
+            lines.add(CallText.cut(aliased(words), 2 * maxChars)
+                    + (isLast || !positions.isKnown(activity) ? positions.of(activity) : ""));
+        }
+        return lines;
     }
 
     private Entry inServices(Event event) {
@@ -205,7 +283,7 @@ public final class TraceEntries {
                             journal.add((arrivals.containsKey(call.id()) ? "during " : "before ") + located(call)));
         } else if (event.continued >= 0) {
             Event before = recording.events.get(event.continued);
-            Message call = recording.lastSentBy(before);
+            Message call = recording.awaitedBy(event);
             if (event.isUnanswered() && call != null) {
                 String fate =
                         call.isLate() ? "delayed: " : call.fate() == Fate.ARRIVED ? "answer lost: " : "never arrived: ";
@@ -221,7 +299,7 @@ public final class TraceEntries {
                         .distinct()
                         .limit(MAX_CHANGES)
                         .collect(Collectors.joining(", ", "slept ", ""));
-                journal.addFirst(before.sleep.position().strip());
+                journal.addFirst(positions.of(before.sleep).strip());
             }
         }
         if (event.equals(requests.end(requests.of(event))) && event.result == null) {
@@ -266,7 +344,7 @@ public final class TraceEntries {
         }
         Event main = mainStatement(call);
         origin(main.message())
-                .ifPresent(origin -> journal.addFirst(origin.position().strip()));
+                .ifPresent(origin -> journal.addFirst(positions.of(origin).strip()));
         call.statements().stream()
                 .filter(one -> !one.equals(event))
                 .filter(one -> one.attempts.containsValue(false)
@@ -286,7 +364,9 @@ public final class TraceEntries {
                 ? "nothing"
                 : Objects.requireNonNullElse(event.result, "");
         boolean repeatsRow = event.changed.stream()
-                .anyMatch(change -> change.values().size() > 1 && answer.contains(change.after()));
+                .anyMatch(change -> (change.values().size() > 1 || answer.length() > maxChars)
+                        && !change.after().isEmpty()
+                        && answer.contains(change.after()));
         return new Entry(repeatsRow ? "" : shortened(answer), journal, changes);
     }
 
@@ -310,16 +390,24 @@ public final class TraceEntries {
 
     private String located(Message call) {
         return shortened(recording.name(call.to()) + "." + call.operation())
-                + origin(call.id()).map(Activity::position).orElse("");
+                + origin(call.id()).map(positions::of).orElse("");
     }
 
     private String line(Activity activity) {
-        return CallText.cut(aliased(activity.action().text()), 2 * maxChars) + activity.position();
+        return CallText.cut(aliased(activity.action().text()), 2 * maxChars) + positions.of(activity);
     }
 
     private List<Field> fields(List<Change> changes) {
         List<Field> fields = new ArrayList<>();
-        for (Change change : changes.subList(0, Math.min(changes.size(), MAX_CHANGES))) {
+        int created = 0;
+        for (Change change : changes) {
+            // A batch of new rows must not crowd out the rows that it modifies.
+            boolean isInBatch = changes.size() > MAX_CHANGES
+                    && change.before().isEmpty()
+                    && change.values().size() > 1;
+            if (fields.size() == MAX_CHANGES || (isInBatch && ++created > MAX_ROWS_OF_BATCH)) {
+                continue;
+            }
             String before = aliased(change.before());
             String after = aliased(change.after());
             String value;
@@ -335,8 +423,8 @@ public final class TraceEntries {
             }
             fields.add(new Field(shortened(change.name()), value));
         }
-        if (changes.size() > MAX_CHANGES) {
-            fields.add(new Field("and", (changes.size() - MAX_CHANGES) + " more"));
+        if (changes.size() > fields.size()) {
+            fields.add(new Field("and", (changes.size() - fields.size()) + " more"));
         }
         return fields;
     }
@@ -367,7 +455,7 @@ public final class TraceEntries {
                 result = result.replace(alias.getKey(), alias.getValue());
             }
         }
-        return PADDING.matcher(result).replaceAll("0…");
+        return HASH.matcher(PADDING.matcher(result).replaceAll("0…")).replaceAll("$1...");
     }
 
     /**

@@ -221,10 +221,13 @@ public final class Trial {
 
     /** A new cluster begins: its recording, or null if nobody wants one. */
     Recording newRecording(int size) {
-        CallLog.stop(); // the trace of a cluster already has each handler's input and output
         Recording next = records ? new Recording(size) : null;
-        if (next != null) {
-            next.readsFields = isExplained;
+        // The trace of a cluster already has each handler's input and output.
+        if (next != null && isExplained) {
+            next.readsFields = true;
+            CallLog.reportNames(new Recorder(next)::entered);
+        } else {
+            CallLog.stop();
         }
         return begin(next);
     }

@@ -13,6 +13,7 @@ import dev.assay.grader.trace.TraceFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,7 +36,6 @@ public final class TraceText {
     /** So far stand the further lines of an event to the right of its first. */
     private static final int HANG = 2;
     private static final String QUESTION = "asked by the tests";
-    private static final String SEND = "send to ";
 
     private final FailedRun run;
     private final boolean isPlain;
@@ -96,7 +96,7 @@ public final class TraceText {
             steps.aside(omitted == 1 ? "1 other step omitted" : omitted + " other steps omitted");
         }
         if (run.verdict().event().isEmpty() && !run.verdict().rule().isEmpty()) {
-            steps.text.append("The test found the problem after these steps, when it checked their result.\n");
+            steps.text.append("The test failed after these steps.\n");
         }
         return WorkflowCommands.inert(steps.text.toString());
     }
@@ -151,25 +151,38 @@ public final class TraceText {
     private List<String> lines(List<String> parts, int most) {
         List<String> lines = new ArrayList<>();
         for (String part : parts) {
-            boolean isAside = !lines.isEmpty() && (part.startsWith("[") || part.startsWith("("));
-            if (isAside && Cells.width(lines.getLast()) + Cells.width(styled(part)) < most) {
-                lines.add(lines.removeLast() + " " + styled(part));
-            } else {
-                lines.addAll(Cells.wrap(styled(part), most));
+            // Brackets at the end move to the next line as a whole.
+            int bracket = part.endsWith("]") ? part.lastIndexOf(" [") : -1;
+            for (String piece : bracket < 0 ? List.of(part) : List.of(part.substring(0, bracket), part.substring(bracket + 1))) {
+                if (!lines.isEmpty() && isAside(piece) && Cells.width(lines.getLast()) + Cells.width(styled(piece)) < most) {
+                    lines.add(lines.removeLast() + " " + styled(piece));
+                } else {
+                    lines.addAll(Cells.wrap(styled(piece), most));
+                }
             }
         }
         return lines;
+    }
+
+    private static boolean isAside(String part) {
+        return part.startsWith("[") || part.startsWith("(");
     }
 
     /** What came, what it did, what changed. */
     private List<String> parts(Event event) {
         List<String> parts = new ArrayList<>();
         parts.add(ServiceEvents.call(run, event).map(call -> called(call, event)).orElseGet(() -> came(event)));
+        // Traces of older releases list the tests' own questions.
+        List<String> journal = event.journal().stream().filter(line -> !line.equals(QUESTION)).map(TraceText::safe).toList();
+        journal.stream().takeWhile(TraceText::isAside).forEach(parts::add);
         List<String> changes = event.changes().stream().map(one -> safe(one.name()) + " " + safe(one.value())).toList();
         parts.addAll(changes.isEmpty() || ServiceEvents.isOfServices(run) ? changes : List.of(String.join(", ", changes)));
         event.remarks().forEach(remark -> parts.add("prints \"" + safe(remark) + '"'));
-        parts.addAll(did(event.journal()));
-        parts.addAll(inVain(event));
+        journal.stream().dropWhile(TraceText::isAside).forEach(parts::add);
+        // A lost port call is reported where its caller gives up.
+        if (!ServiceEvents.callsServices(run) || ServiceEvents.call(run, event).isPresent() || event.equals(run.events().getLast())) {
+            parts.addAll(inVain(event));
+        }
         if (event.isStruck()) {
             parts.add("crash inside the handler");
         }
@@ -206,25 +219,6 @@ public final class TraceText {
                 safe(message.type()), names.getOrDefault(message.from(), "?"), again, body.isEmpty() ? "" : ":" + body);
     }
 
-    /** The journal without the tests' own questions; the same message to several is said once. */
-    private static List<String> did(List<String> journal) {
-        List<String> did = new ArrayList<>();
-        String lastSent = "";
-        for (String line : journal) {
-            int colon = line.startsWith(SEND) ? line.indexOf(": ") : -1;
-            String sent = colon < 0 ? "" : line.substring(colon);
-            if (!sent.isEmpty() && sent.equals(lastSent)) {
-                String before = did.removeLast();
-                did.add(before.substring(0, before.length() - safe(sent).length())
-                        + ", " + safe(line.substring(SEND.length(), colon)) + safe(sent));
-            } else if (!line.equals(QUESTION)) {
-                did.add(safe(line));
-            }
-            lastSent = sent;
-        }
-        return did;
-    }
-
     /** Which messages of this event nobody has heard, and why. */
     private List<String> inVain(Event event) {
         Map<Fate, List<String>> receivers = new TreeMap<>();
@@ -237,7 +231,7 @@ public final class TraceText {
         }
         List<String> words = new ArrayList<>();
         receivers.forEach((fate, to) -> words.add("%s to %s %s".formatted(
-                to.size() == 1 ? "message" : "messages", String.join(", ", to), inWords(fate))));
+                to.size() == 1 ? "message" : "messages", String.join(", ", new LinkedHashSet<>(to)), inWords(fate))));
         return words;
     }
 

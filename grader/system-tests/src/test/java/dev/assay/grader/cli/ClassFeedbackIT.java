@@ -54,7 +54,7 @@ class ClassFeedbackIT {
                         file.toString());
             }
             Path trace = all.stream().filter(file -> file.toString().contains("traces")).findFirst().orElseThrow();
-            assertTrue(run("replay", trace.toString(), "--steps").out().contains("send to S"));
+            assertTrue(run("replay", trace.toString(), "--steps").out().matches("(?s).*(send to S|reply: ).*"));
         }
     }
 

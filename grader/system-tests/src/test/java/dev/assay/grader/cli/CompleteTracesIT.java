@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares traces with what {@code --all-steps} adds: an omitted step that matters must repeat one that is shown. */
@@ -78,6 +79,21 @@ class CompleteTracesIT {
             String events =
                     trace(runs, "NoPersistOnGrant").orElseThrow().events().toString();
             assertTrue(events.contains("votedFor -1 → ") && events.contains(" < adopt:"), events);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            raft-election   | IgnoresHigherTermInVoteReply | (only runs receive, countVote)
+            raft-election   | IgnoresHigherTermInVoteReply | send to S1, S2: RequestVote term=1
+            rate-limiter    | EdgeTimerMissing             | acquire k → true
+            payment-gateway | KeyWithAttempt               | answer lost: psp.create
+            file-storage    | DeniedCountsAsSynced         | Denied
+            """)
+    void anEntrySaysWhatHappened(String labId, String name, String expected) throws Exception {
+        try (LabRuns runs = new LabRuns(PROGRAM, labId, COMPILER, EXAMINER)) {
+            String events = trace(runs, name).orElseThrow().events().toString();
+            assertTrue(events.contains(expected), events);
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -35,6 +36,11 @@ public final class CallLog {
     /** By thread, because each simulated request has one. The outermost call comes first. */
     private final Map<Long, Deque<MethodCall>> stacks = new HashMap<>();
 
+    /** Null unless only the names of methods are wanted. */
+    private Consumer<String> names;
+
+    private Object lastResult;
+
     private int outermostCalls;
     private int allCalls;
 
@@ -46,6 +52,17 @@ public final class CallLog {
     public static void start(Supplier<?> event) {
         log = new CallLog(event);
         isOn = true;
+    }
+
+    /** From now on, only reports the name of each method that begins, which is much cheaper. Forgets the earlier calls. */
+    public static void reportNames(Consumer<String> names) {
+        log = new CallLog(() -> null);
+        log.names = names;
+    }
+
+    /** While names are reported, what the submission's latest method has returned; null if it has no result. */
+    public static Object lastResult() {
+        return log.lastResult;
     }
 
     /** Ends the log, and returns the calls that the test made, oldest first; none if the log is off. */
@@ -62,7 +79,11 @@ public final class CallLog {
     /** Called by rewritten code when a method begins. The receiver is null in a static method or a constructor. */
     public static void enter(Class<?> owner, String name, Object receiver, Object[] arguments, boolean mayWrite) {
         log.values.requireIdle();
-        if (++log.allCalls + log.values.count() > MAX_WORK) {
+        if (log.names != null) {
+            if (isSubmitted(owner)) {
+                log.names.accept(name);
+            }
+        } else if (++log.allCalls + log.values.count() > MAX_WORK) {
             stop();
         } else if (isSubmitted(owner)) {
             log.push(owner, name, receiver, arguments, mayWrite);
@@ -120,6 +141,12 @@ public final class CallLog {
     }
 
     private static void pop(Class<?> owner, MethodCall.Ending ending, Object result) {
+        if (log.names != null) {
+            if (isSubmitted(owner)) {
+                log.lastResult = result;
+            }
+            return;
+        }
         Deque<MethodCall> stack = log.stacks.get(Thread.currentThread().threadId());
         if (isSubmitted(owner) && stack != null && !stack.isEmpty()) {
             MethodCall call = stack.removeLast();

@@ -79,9 +79,11 @@ final class Answers<M> implements Monitor<M> {
         if (latest != null && !fits) {
             String mistake = latest.check.mistakeIn(message).orElseThrow();
             throw Violation.of(
-                    isVote ? "vote" : "answer",
-                    mistake,
-                    "S" + from + " answered S" + to + "'s " + latest.request + " with " + message + ". " + mistake);
+                            isVote ? "vote" : "answer",
+                            mistake,
+                            "S" + from + " answered S" + to + "'s " + latest.request + " with " + message + ". "
+                                    + mistake)
+                    .about("S" + from);
         }
     }
 
@@ -104,10 +106,11 @@ final class Answers<M> implements Monitor<M> {
             Recent<M> old = requests.removeFirst();
             if (old.needsAnswer) {
                 throw Violation.of(
-                        "answer",
-                        "A server did not send the required answer to a request within 20 ms.",
-                        "S" + id + " did not send the required answer to S" + old.sender + "'s " + old.request
-                                + " within 20 ms.");
+                                "answer",
+                                "A server did not send the required answer to a request within 20 ms.",
+                                "S" + id + " did not send the required answer to S" + old.sender + "'s " + old.request
+                                        + " within 20 ms.")
+                        .about("S" + id);
             }
         }
     }

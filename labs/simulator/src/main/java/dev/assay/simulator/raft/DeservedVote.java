@@ -46,13 +46,15 @@ final class DeservedVote<M> implements Monitor<M> {
                                     + " sent it no request with that term. A request with an older term must be"
                                     + " denied.")
                             .withHint("Send the reply to the sender of the request. Grant a vote only if the"
-                                    + " request's term equals your own, after you have adopted a higher term.");
+                                    + " request's term equals your own, after you have adopted a higher term.")
+                            .about("S" + from);
                 case OLDER_LOG ->
                     throw Violation.of(
                             "M8",
                             "A server granted its vote to a candidate whose log is older than its own.",
                             "S" + from + " granted its vote in term " + view.term(message) + " to S" + to
-                                    + ", whose log is less up to date than its own. It must deny that request.");
+                                    + ", whose log is less up to date than its own. It must deny that request.")
+                            .about("S" + from);
                 default -> {}
             }
         }

@@ -67,9 +67,10 @@ final class Heartbeats<M> implements Monitor<M> {
         for (int follower = 0; leads[id] && follower < cluster.size(); follower++) {
             if (follower != id && now - contactNanos[id][follower] > MAX_SILENCE_NANOS) {
                 throw Violation.of(
-                        "heartbeat",
-                        "A leader sent a follower no heartbeat for longer than the longest election timeout.",
-                        "S" + id + " leads and has sent S" + follower + " no heartbeat for more than a second.");
+                                "heartbeat",
+                                "A leader sent a follower no heartbeat for longer than the longest election timeout.",
+                                "S" + id + " leads and has sent S" + follower + " no heartbeat for more than a second.")
+                        .about("S" + id);
             }
         }
     }

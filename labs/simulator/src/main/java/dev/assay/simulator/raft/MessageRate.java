@@ -36,7 +36,8 @@ final class MessageRate<M> implements Monitor<M> {
                     "M10",
                     "A server sent one other server more messages within a second than the contract allows.",
                     "S" + from + " sent more than " + perSecond + " messages to S" + to + " within one second; "
-                            + perSecond + " is the limit.");
+                            + perSecond + " is the limit.")
+                    .about("S" + from);
         }
         times[pair][next[pair]] = now;
         next[pair] = (next[pair] + 1) % perSecond;

@@ -67,7 +67,8 @@ final class OneVote<M> implements Monitor<M> {
                     ? "S%d voted for %s and, after its restart, for %s in term %d. A server has one vote per term."
                     : "S%d voted for %s and for %s in term %d. A server has one vote per term.";
             throw Violation.of(
-                    "M2", statement, sentence.formatted(voter, name(earlier, voter), name(candidate, voter), term));
+                    "M2", statement, sentence.formatted(voter, name(earlier, voter), name(candidate, voter), term))
+                    .about("S" + voter);
         }
         votes[voter].put(term, candidate);
         votedInBoot[voter].put(term, boots[voter]);

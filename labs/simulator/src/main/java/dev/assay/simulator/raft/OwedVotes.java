@@ -129,10 +129,12 @@ final class OwedVotes<M> implements Monitor<M> {
                 throw wrongGrant(id);
             }
             throw Violation.of(
-                    "disk",
-                    "A server saved a term together with a vote that does not belong to that term.",
-                    "S" + id + " saved term " + term + " with a vote for S" + vote + ", which cannot have its vote in"
-                            + " that term. The saved vote must be one that was cast in the saved term, or none.");
+                            "disk",
+                            "A server saved a term together with a vote that does not belong to that term.",
+                            "S" + id + " saved term " + term + " with a vote for S" + vote
+                                    + ", which cannot have its vote in"
+                                    + " that term. The saved vote must be one that was cast in the saved term, or none.")
+                    .about("S" + id);
         }
     }
 
@@ -150,7 +152,8 @@ final class OwedVotes<M> implements Monitor<M> {
                         FixedText.of("A server saved a vote for a candidate that it must deny, because ", reason, "."),
                         "S" + id + " saved a vote for S" + handling.candidate() + " in term " + handling.term()
                                 + ". It must deny that request, because " + reason + ".")
-                .withHint(hint);
+                .withHint(hint)
+                .about("S" + id);
     }
 
     @Override

@@ -36,10 +36,11 @@ final class SavedBeforeSent<M> implements Monitor<M> {
         int holder = kind == Kind.GRANT ? to : from;
         if (view.savedVote(from) != holder) {
             throw Violation.of(
-                    "disk",
-                    "A server granted a vote or asked for votes before its own vote was on its disk.",
-                    "S" + from + " sent " + message + " before it had saved its vote for S" + holder
-                            + ". It must save the vote first.");
+                            "disk",
+                            "A server granted a vote or asked for votes before its own vote was on its disk.",
+                            "S" + from + " sent " + message + " before it had saved its vote for S" + holder
+                                    + ". It must save the vote first.")
+                    .about("S" + from);
         }
         // A request that waited in an outbox may be older than entries that the term's leader has sent since.
         boolean isCampaigning = view.term(from) < term || view.isCandidate(from);

@@ -192,4 +192,19 @@ class TraceEntriesTest {
         IntStream.range(0, 110).forEach(i -> setAll("S" + i));
         assertTrue(entries(violation.about("o1")).toString().contains("the next 20 entries do not fit"));
     }
+
+    @Test
+    void aTraceThatIsCutKeepsItsFaultsAndBothEnds() {
+        for (int i = 0; i < 60; i++) {
+            request("request " + i, () -> null);
+            if (i == 30) {
+                world.instance("b").crash();
+            }
+        }
+        List<Recording.Event> kept = Trace.of(trial.recording(), violation, 20).events();
+        assertEquals(20, kept.size());
+        assertEquals("request 0", kept.getFirst().what());
+        assertEquals("request 59", kept.getLast().what());
+        assertTrue(kept.stream().anyMatch(event -> event.kind() == Recording.Kind.CRASH));
+    }
 }

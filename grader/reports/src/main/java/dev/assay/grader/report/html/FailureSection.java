@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** How a failure came about: a diagram, the same steps in words, and how to let it happen again. */
 final class FailureSection {
@@ -221,17 +223,19 @@ final class FailureSection {
         Element list = Element.of("ul", "journal");
         event.remarks().forEach(remark ->
                 list.add(Element.of("li", "remark").text("prints: ").text("bdi", "", remark)));
-        List<EventEffects.Deed> deeds = EventEffects.of(event, words);
-        for (EventEffects.Deed deed : deeds.subList(0, Math.min(deeds.size(), MOST_DEEDS))) {
-            Element item = Element.of("li", EventWords.isWrongWrite(deed.text()) ? "wrong" : "").text(deed.text());
-            list.add(deed.fate().isEmpty()
-                    ? item
-                    : item.text("span", "fate " + deed.style(), " (%s)".formatted(deed.fate())));
-        }
+        List<String> deeds = words.deeds(event);
+        deeds.stream().limit(MOST_DEEDS).forEach(deed -> list.text("li", EventWords.isWrongWrite(deed) ? "wrong" : "", deed));
         if (deeds.size() > MOST_DEEDS) {
             list.text("li", "", "and %d more".formatted(deeds.size() - MOST_DEEDS));
         }
-        if (!deeds.isEmpty() || !event.remarks().isEmpty()) {
+        List<FailedRun.Message> inVain = words.sentInVain(event);
+        inVain.stream()
+                .collect(Collectors.groupingBy(FailedRun.Message::fate, TreeMap::new, Collectors.toList()))
+                .forEach((fate, messages) -> list.add(Element.of("li", "")
+                        .text(messages.stream().map(message -> words.lane(message.to())).distinct()
+                                .collect(Collectors.joining(", ", messages.size() == 1 ? "message to " : "messages to ", "")))
+                        .text("span", "fate " + fate.word(), " (%s)".formatted(EventWords.fate(messages.getFirst())))));
+        if (!deeds.isEmpty() || !inVain.isEmpty() || !event.remarks().isEmpty()) {
             step.add(list);
         }
     }

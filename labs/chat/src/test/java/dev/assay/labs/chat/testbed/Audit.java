@@ -104,13 +104,13 @@ public final class Audit {
         if (request instanceof Request.Send send && reply instanceof Reply.Accepted now) {
             Accepted note = new Accepted(phone.name(), send, now, messenger.world().nowMillis());
             Accepted before = accepted.putIfAbsent(phone.name() + " " + send.clientMessageId(), note);
-            if (before != null && before.send().equals(send)) {
-                that(
+            if (before != null && before.send().equals(send) && !before.reply().equals(now)) {
+                throw Violation.of(
                         "I2",
-                        before.reply().equals(now),
                         "A repeated send was accepted with another seq or time than the first.",
-                        () -> "send must give a repeated request the same reply. It answered " + send + " of "
-                                + phone.name() + " with " + before.reply() + ", and then with " + now + ".");
+                        "send must give a repeated request the same reply. It answered " + send + " of "
+                                + phone.name() + " with " + before.reply() + ", and then with " + now + ".")
+                        .about(send.clientMessageId());
             }
         }
         if (reply instanceof Reply.Done && request instanceof Request.Ack ack) {

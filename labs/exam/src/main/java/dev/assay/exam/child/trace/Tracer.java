@@ -46,8 +46,8 @@ public final class Tracer {
     private record Size(int events, int valueChars) {}
 
     /** The first that fits a frame is used, so values are shortened before an entry is left out. */
-    private static final List<Size> SIZES = List.of(new Size(200, 160), new Size(200, 60), new Size(150, 60),
-            new Size(100, 60), new Size(40, 60), new Size(10, 60), new Size(1, 60));
+    private static final List<Size> SIZES = List.of(new Size(200, 160), new Size(200, 60), new Size(100, 160),
+            new Size(70, 160), new Size(40, 60), new Size(10, 60), new Size(1, 60));
 
     private final long fuel;
     private final Optional<Shrinker.Limits> workload;

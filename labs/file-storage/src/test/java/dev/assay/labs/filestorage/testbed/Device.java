@@ -48,7 +48,7 @@ public final class Device {
         this.folder = new Folder(cloud.world());
         this.line = new Line(cloud, service, new Caller(Cloud.OWNER, name), latency);
         this.build = build;
-        this.disk = new Disk(cloud.world());
+        this.disk = new Disk(cloud.world(), name);
         this.uploader = uploader;
         start();
         instance.whenDead(() -> {

@@ -13,27 +13,29 @@ public final class Disk implements DeviceDisk {
     public static final String NAME = "disk";
 
     private final World world;
+    private final String device;
     private final Service port = new Service(NAME, Latency.NONE).reliable();
     private Record kept;
 
-    /** An empty disk. */
-    public Disk(World world) {
+    /** An empty disk of the device with this name. */
+    public Disk(World world, String device) {
+        this.device = device;
         this.world = world;
     }
 
     @Override
     public <S extends Record> Optional<S> load(Class<S> type) {
-        return world.call(
-                port,
-                "load",
-                Long.MAX_VALUE / 1_000_000_000,
-                () -> Optional.ofNullable(type.cast(PlainData.copy(kept))));
+        return world.call(port, "load", Long.MAX_VALUE / 1_000_000_000, () -> {
+            world.reads(NAME, device);
+            return Optional.ofNullable(type.cast(PlainData.copy(kept)));
+        });
     }
 
     @Override
     public void save(Record state) {
         Record copy = PlainData.copy(state);
         world.call(port, "save", Long.MAX_VALUE / 1_000_000_000, () -> {
+            world.writes(NAME, device, kept, copy);
             kept = copy;
             return null;
         });

@@ -5,6 +5,7 @@ import dev.assay.labs.filestorage.Caller;
 import dev.assay.labs.filestorage.Change;
 import dev.assay.labs.filestorage.CommitRequest;
 import dev.assay.labs.filestorage.CommitResult;
+import dev.assay.labs.filestorage.Committed;
 import dev.assay.labs.filestorage.FileService;
 import dev.assay.labs.filestorage.RemoteFiles;
 import dev.assay.labs.filestorage.Schema;
@@ -93,7 +94,11 @@ public final class Line implements RemoteFiles {
 
     @Override
     public boolean openUpload(String ns, String uploadId) {
-        return call("openUpload " + uploadId, () -> service.openUpload(who, ns, uploadId));
+        return call("openUpload " + uploadId, () -> {
+            boolean isOpen = service.openUpload(who, ns, uploadId);
+            world.attemptsWrite("uploads", uploadId, isOpen);
+            return isOpen;
+        });
     }
 
     @Override
@@ -130,8 +135,11 @@ public final class Line implements RemoteFiles {
     @Override
     public CommitResult commit(CommitRequest request) {
         CommitRequest copy = PlainData.copy(request);
-        CommitResult result =
-                call("commit " + copy.path() + " on version " + copy.baseVersion(), () -> service.commit(who, copy));
+        CommitResult result = call("commit " + copy.path() + " on version " + copy.baseVersion(), () -> {
+            CommitResult answer = service.commit(who, copy);
+            world.attemptsWrite("files", copy.ns() + "/" + copy.path(), answer instanceof Committed);
+            return answer;
+        });
         Situation.EXPIRED.reachedIf(result instanceof CommitResult.UploadExpired);
         Situation.OVER_QUOTA.reachedIf(result instanceof CommitResult.QuotaExceeded);
         Situation.DENIED.reachedIf(result instanceof CommitResult.Denied);

@@ -21,8 +21,8 @@ final class RunLimits {
     }
 
     /** The same for a statement whose details have values. */
-    Violation broken(String rule, String statement, String details) {
-        Violation violation = Violation.of(rule, statement, details);
+    Violation broken(String rule, String statement, String details, String... subject) {
+        Violation violation = Violation.of(rule, statement, details).about(subject);
         world.after(0, () -> {
             throw violation;
         });

@@ -61,7 +61,7 @@ final class SimulatedFiles implements SharedFiles {
                         "A worker appended to an input, a reported file or an existing output. These must never "
                                 + "change.",
                         "A worker called append on " + file + ", but inputs, reported files and existing outputs "
-                                + "must never change.");
+                                + "must never change.", file);
             }
             List<Pair> content = contents.computeIfAbsent(file, _ -> new ArrayList<>());
             Integer before = existed ? content.size() : null;
@@ -84,7 +84,7 @@ final class SimulatedFiles implements SharedFiles {
                         "A worker renamed an input, a reported file or an existing output. These must keep their "
                                 + "names.",
                         "A worker called rename on " + file + ", but inputs, reported files and outputs must keep "
-                                + "their names.");
+                                + "their names.", file);
             }
             contents.put(name, contents.remove(file));
             world.writes("pairs", file, content.size(), null);
