@@ -17,8 +17,13 @@ public final class Disk implements DeviceDisk {
     private final Service port = new Service(NAME, Latency.NONE).reliable();
     private Record kept;
 
+    /** An empty disk. */
+    public Disk(World world) {
+        this(world, "device");
+    }
+
     /** An empty disk of the device with this name. */
-    public Disk(World world, String device) {
+    Disk(World world, String device) {
         this.device = device;
         this.world = world;
     }
