@@ -282,11 +282,12 @@ final class ClassScan {
 
     private void code(MethodModel method, CodeAttribute code) {
         int index = 0;
-        for (CodeElement element : code) {
+        List<CodeElement> elements = code.elementList();
+        for (CodeElement element : elements) {
             isForbidden = false;
             if (element instanceof ExceptionCatch handler) {
                 handler(handler, code);
-            } else {
+            } else if (!LogFormatSetting.isAt(elements, index)) {
                 element(element);
             }
             if (isForbidden) {

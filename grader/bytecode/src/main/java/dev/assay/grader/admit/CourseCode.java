@@ -93,6 +93,7 @@ final class CourseCode {
     /** An import lists the packages of a library by itself. Such an entry must not open the JDK's package of that name. */
     private boolean allowsOfJdk(String name) {
         return setup.allows(name)
+                && JUnitSetup.canAllow(ClassNameForms.binary(name))
                 && Hierarchy.jdkBytes(name) != null
                 && library.keySet().stream().map(Relocation::packageOf).noneMatch(Relocation.packageOf(name)::equals);
     }

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * what is in them, a submission is the same without them.
  */
 final class SpareSources {
-    private static final Pattern TEST_LIBRARY = Pattern.compile(
+    static final Pattern TEST_LIBRARY = Pattern.compile(
             "(org\\.junit|junit\\.framework|org\\.assertj|org\\.hamcrest|org\\.mockito|org\\.testng|net\\.jqwik)\\..*");
 
     private SpareSources() {}

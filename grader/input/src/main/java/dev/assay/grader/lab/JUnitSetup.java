@@ -51,6 +51,11 @@ public record JUnitSetup(
                 && (capability != Capability.CONSOLE_PROGRAM || project.allowsExit());
     }
 
+    /** Whether a lab can allow this JDK class. With {@code FileDescriptor}, honest printing would corrupt the results. */
+    public static boolean canAllow(String binaryName) {
+        return !binaryName.equals("java.io.FileDescriptor");
+    }
+
     /** Whether student code may use the library class with this internal name. */
     public boolean allows(String name) {
         String outermost = name.replace('/', '.').replaceFirst("\\$.*", "");

@@ -1,6 +1,7 @@
 package dev.assay.grader.report;
 
 import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.Refusal;
 import dev.assay.grader.score.Scorecard.TestScore;
@@ -51,14 +52,16 @@ public final class ForbiddenUses {
         List<String> classes = uses.stream()
                 .flatMap(use -> REFUSED_CLASS.matcher(use.message()).results())
                 .map(match -> match.group(1))
+                .filter(JUnitSetup::canAllow)
                 .filter(name ->
                         ClassLoader.getPlatformClassLoader().getResource(name.replace('.', '/') + ".class") != null)
                 .distinct()
                 .toList();
         return classes.isEmpty() || !card.lab().has(Capability.UNMODIFIED_LIBRARIES)
                 ? Optional.empty()
-                : Optional.of("to allow this, add to lab.json: \"libraryClasses\": [\"%s\"]"
-                        .formatted(String.join("\", \"", classes)));
+                : Optional.of(
+                        "to allow this, add to lab.json or extend its list: \"libraryClasses\": [\"%s\"] (whole classes, which may let students forge results)"
+                                .formatted(String.join("\", \"", classes)));
     }
 
     private static boolean mayHaveReached(TestScore test, Refusal use, Scorecard card) {

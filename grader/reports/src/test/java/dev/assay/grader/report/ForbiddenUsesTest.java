@@ -64,7 +64,8 @@ class ForbiddenUsesTest {
         Scorecard card = card("standard", AT_PROXY);
 
         assertEquals(
-                Optional.of("to allow this, add to lab.json: \"libraryClasses\": [\"java.lang.reflect.Proxy\"]"),
+                Optional.of(
+                        "to allow this, add to lab.json or extend its list: \"libraryClasses\": [\"java.lang.reflect.Proxy\"] (whole classes, which may let students forge results)"),
                 ForbiddenUses.howToAllow(card, card.refusals()));
         assertEquals(Optional.empty(), ForbiddenUses.howToAllow(card("threads", AT_PROXY), card.refusals()));
     }

@@ -104,12 +104,13 @@ final class RuleCheck {
                 .ifPresent(what -> add(user, line.getAsInt(), "uses " + what + reason));
     }
 
-    /** An allowed object may be used through its supertypes, and {@code System.out} and {@code System.err} may print. */
+    /** An allowed object may be used through its supertypes, and debugging may print and log. */
     private boolean isAllowed(OnlyLibraries allowed, Use use) {
         String owner = use.owner();
         boolean isOfInstance = use.member().map(Use.Member::isVirtual).orElse(true);
         return index.isInProgram(owner)
                 || JAVA_LANG.isExactly(owner)
+                || owner.startsWith("java/util/logging/")
                 || includes(allowed.classes(), owner)
                 || includes(allowed.classes(), owner.replaceFirst("\\$.*", ""))
                 || allowed.methods().stream()

@@ -171,7 +171,7 @@ class CodeReviewTest {
                     Random d; //!
                     public int size() { return a.size() + Math.abs("".length()); }
                     void e(int[] all, Map.Entry<String, String> entry) {
-                        for (String word : a) { System.out.println(word + entry.getKey() + new Shelf.Printer()); }
+                        for (String word : a) { System.out.println(word + entry.getKey() + new Shelf.Printer()); java.util.logging.Logger.getGlobal().fine(word); }
                         Arrays.fill(all, 0);
                         Arrays.sort(all); //!
                         java.util.function.IntSupplier f = () -> switch (Side.LEFT) { case LEFT -> 1; };

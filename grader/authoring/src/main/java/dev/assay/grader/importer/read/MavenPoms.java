@@ -225,7 +225,7 @@ final class MavenPoms {
                 .forEach(one -> found.add(Field.PROCESSORS, one.toString()));
         Stream.concat(below(settings, "compilerArgs", "*"), below(settings, "compilerArgument"))
                 .map(one -> text(one.getValue()))
-                .filter(option -> option.matches("-(?!parameters$|g$|Xlint|-enable-preview).*"))
+                .filter(option -> option.matches("-(?!parameters$|g$|-enable-preview).*"))
                 .forEach(option -> ignoreForUsersToo("the compiler option " + option));
     }
 

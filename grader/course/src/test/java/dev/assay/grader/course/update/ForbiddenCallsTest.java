@@ -31,8 +31,9 @@ class ForbiddenCallsTest {
         calls.add("bo", stoppedAt(3, "FORBIDDEN"));
 
         assertEquals(
-                List.of("1 student reached a forbidden call (bo): java.net.URL may not be used; to allow this, add to"
-                        + " lab.json: \"libraryClasses\": [\"java.net.URL\"]"),
+                List.of(
+                        "1 student reached a forbidden call (bo): java.net.URL may not be used; to allow this, add to"
+                                + " lab.json or extend its list: \"libraryClasses\": [\"java.net.URL\"] (whole classes, which may let students forge results)"),
                 calls.lines());
     }
 

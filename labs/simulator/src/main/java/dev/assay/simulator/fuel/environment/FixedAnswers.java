@@ -47,6 +47,11 @@ public final class FixedAnswers {
         };
     }
 
+    /** Only the format of log records may be set. It is ignored, because the whole JVM would share it. */
+    public static String setProperty(String key, String value) {
+        return null;
+    }
+
     public static boolean getBoolean(String key) {
         return false;
     }

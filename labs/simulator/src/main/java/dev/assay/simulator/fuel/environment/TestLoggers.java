@@ -17,6 +17,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import java.util.stream.Stream;
 
 /**
@@ -113,7 +114,7 @@ public final class TestLoggers {
             logger.setFilter(TestLoggers::stamp);
         }
         keep(handler);
-        if (handler instanceof ConsoleHandler && handler.getFilter() == null) {
+        if (handler instanceof StreamHandler && handler.getFilter() == null) {
             // A simulated process has no time of day, and its budgets cannot afford the JDK's format.
             if (ofTest == null && handler.getFormatter().getClass() == SimpleFormatter.class) {
                 handler.setFormatter(ONE_LINE);

@@ -1,0 +1,22 @@
+package dev.assay.grader.admit;
+
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.util.List;
+
+/** Recognizes the usual way to format log records, which is the only call of {@code System.setProperty} that is allowed. */
+final class LogFormatSetting {
+    private LogFormatSetting() {}
+
+    /** Whether the element at an index is that call with two constants. A jump between them would show as a label. */
+    static boolean isAt(List<CodeElement> code, int index) {
+        return index >= 2
+                && code.get(index) instanceof InvokeInstruction call
+                && call.name().equalsString("setProperty")
+                && call.owner().name().equalsString("java/lang/System")
+                && code.get(index - 1) instanceof ConstantInstruction
+                && code.get(index - 2) instanceof ConstantInstruction key
+                && key.constantValue().equals("java.util.logging.SimpleFormatter.format");
+    }
+}

@@ -1,0 +1,39 @@
+package dev.assay.grader.compile;
+
+import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.intake.SourceFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Imports of test libraries that an IDE has left in main code. They compile there, where tests and code share a class path. */
+final class StrayImports {
+    private static final Pattern IMPORT = Pattern.compile("\\s*import\\s+(?:static\\s+)?([\\w.*]+)\\s*;\\s*(?://.*)?");
+
+    private StrayImports() {}
+
+    /** The sources with an empty line for each such import that has an error. They compile only if it was unused. */
+    static List<SourceFile> hide(List<SourceFile> files, List<Diagnostic> diagnostics) {
+        return files.stream().map(file -> hide(file, diagnostics)).toList();
+    }
+
+    private static SourceFile hide(SourceFile file, List<Diagnostic> diagnostics) {
+        List<String> lines = new ArrayList<>(file.text().lines().toList());
+        for (Diagnostic one : diagnostics) {
+            if (one.file().equals(file.path())
+                    && one.line() > 0
+                    && one.line() <= lines.size()
+                    && isOfTestLibrary(lines.get(one.line() - 1))) {
+                lines.set(one.line() - 1, "");
+            }
+        }
+        return lines.equals(file.text().lines().toList()) ? file : SourceFile.of(file.path(), String.join("\n", lines));
+    }
+
+    private static boolean isOfTestLibrary(String line) {
+        Matcher imported = IMPORT.matcher(line);
+        return imported.matches()
+                && SpareSources.TEST_LIBRARY.matcher(imported.group(1)).matches();
+    }
+}
