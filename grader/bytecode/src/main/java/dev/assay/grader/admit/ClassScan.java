@@ -151,7 +151,7 @@ final class ClassScan {
                 .filter(_ -> !allowed.admits(PRINT_STREAM, "setError") && !allowed.admits("org.junit.jupiter.api.Test"))
                 .map(_ -> new Refusal("", 0, Refusal.Rule.UNLISTED,
                         "a subclass of java.io.PrintStream may not be used: Assay cannot count its instructions",
-                        "a subclass of PrintWriter or OutputStream"));
+                        "a plain PrintStream around your own subclass of OutputStream"));
     }
 
     private static Stream<ClassDesc> typesOf(MethodTypeDesc method) {
