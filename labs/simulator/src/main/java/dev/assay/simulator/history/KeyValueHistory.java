@@ -4,11 +4,12 @@ import dev.assay.kit.port.PutResult;
 import dev.assay.kit.port.Versioned;
 import dev.assay.simulator.ClientOperation;
 import dev.assay.simulator.Violation;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -16,7 +17,8 @@ import java.util.stream.Collectors;
  * whether it can be true. Keys do not depend on each other, so each has a history of its own.
  */
 public final class KeyValueHistory {
-    private final SortedMap<String, List<Operation<Request, Answer>>> byKey = new TreeMap<>();
+    private final SortedMap<String, History<Request, Answer>> byKey = new TreeMap<>();
+    private final LongSupplier clock;
 
     private sealed interface Request {}
 
@@ -31,6 +33,40 @@ public final class KeyValueHistory {
     private record Written() implements Answer {}
 
     private record Refused() implements Answer {}
+
+    /** A history for the methods that take times. {@link Operation} says how equal times are ordered. */
+    public KeyValueHistory() {
+        this(() -> {
+            throw new IllegalStateException("beginGet and beginPut need the constructor that takes a clock");
+        });
+    }
+
+    /**
+     * A history for {@link #beginGet} and {@link #beginPut}, which order events as a {@link History} does.
+     *
+     * @param clock virtual nanoseconds
+     */
+    public KeyValueHistory(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    /** Records the call of a read. Pass its answer to the result, at most once. */
+    public Consumer<Versioned<String>> beginGet(String client, String key) {
+        int id = of(key).begin(client, new Get());
+        return answer -> of(key).answer(id, new Found(answer));
+    }
+
+    /** Records the call of a write. Pass its answer to the result, at most once; {@link PutResult#MAYBE} counts as none. */
+    public Consumer<PutResult> beginPut(String client, String key, String value, long version) {
+        int id = of(key).begin(client, new Put(value, version));
+        return result -> {
+            switch (result) {
+                case DONE -> of(key).answer(id, new Written());
+                case REFUSED -> of(key).answer(id, new Refused());
+                case MAYBE -> {}
+            }
+        };
+    }
 
     /**
      * Adds a read that was answered.
@@ -58,7 +94,11 @@ public final class KeyValueHistory {
     }
 
     private void add(String key, Operation<Request, Answer> operation) {
-        byKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(operation);
+        of(key).add(operation);
+    }
+
+    private History<Request, Answer> of(String key) {
+        return byKey.computeIfAbsent(key, _ -> new History<>(VALUE, clock));
     }
 
     /**
@@ -69,7 +109,8 @@ public final class KeyValueHistory {
      *     history these operations among their neighbours
      */
     public void requireLinearizable(String rule) {
-        byKey.forEach((key, history) -> {
+        byKey.forEach((key, recorded) -> {
+            List<Operation<Request, Answer>> history = recorded.operations();
             if (!Linearizability.holds(VALUE, history)) {
                 List<Operation<Request, Answer>> contradiction = Linearizability.contradiction(VALUE, history);
                 throw Violation.of(

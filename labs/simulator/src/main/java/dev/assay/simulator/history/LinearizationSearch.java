@@ -12,6 +12,8 @@ import java.util.Optional;
  * order away; so only writes are choices.
  */
 final class LinearizationSearch<S, I, O> {
+    private static final int NONE = -1;
+
     private final SequentialModel<S, I, O> model;
     private final List<Operation<I, O>> operations;
 
@@ -22,6 +24,8 @@ final class LinearizationSearch<S, I, O> {
     private final int[] next;
     private final int[] previous;
     private final int head;
+    /** For each operation, the one that must be placed first although their times touch, or {@link #NONE}. */
+    private final int[] predecessors;
 
     private final List<S> states = new ArrayList<>();
     private final Map<S, Integer> numbers = new HashMap<>();
@@ -49,8 +53,29 @@ final class LinearizationSearch<S, I, O> {
         order = new int[count];
         statesBefore = new int[count];
         isChoice = new boolean[count];
+        predecessors = findPredecessors();
         linkInOrderOfTime();
         state = number(model.initialState());
+    }
+
+    /** Sorting cannot express this order, because other clients at the same instant stay concurrent with both. */
+    private int[] findPredecessors() {
+        record Moment(String client, long time) {}
+        Map<Moment, Integer> answers = new HashMap<>();
+        for (int one = 0; one < operations.size(); one++) {
+            Operation<I, O> operation = operations.get(one);
+            if (operation.output().isPresent() && operation.calledAt() < operation.answeredAt()) {
+                answers.merge(new Moment(operation.client(), operation.answeredAt()), one, (_, _) -> NONE);
+            }
+        }
+        return operations.stream()
+                .mapToInt(operation -> answers.getOrDefault(new Moment(operation.client(), operation.calledAt()), NONE))
+                .toArray();
+    }
+
+    private boolean isReady(int one) {
+        int first = predecessors[one];
+        return first == NONE || (placed[first / Long.SIZE] & 1L << first) != 0;
     }
 
     private void linkInOrderOfTime() {
@@ -98,7 +123,7 @@ final class LinearizationSearch<S, I, O> {
                 return Optional.empty();
             }
             boolean isCall = entry < operations.size();
-            if (isCall && place(entry)) {
+            if (isCall && isReady(entry) && place(entry)) {
                 entry = next[head];
                 continue;
             }
@@ -145,7 +170,7 @@ final class LinearizationSearch<S, I, O> {
                     ? model.isOutdated(now, operation.input())
                     : !model.canWrite(operation.input(), operation.output())
                             && model.after(now, operation.input(), operation.output()).isPresent();
-            if (fits) {
+            if (fits && isReady(entry)) {
                 int before = previous[entry];
                 push(entry, false);
                 // Its answer may have stood right behind it, and what comes then can be placed, too.

@@ -3,7 +3,11 @@ package dev.assay.simulator.history;
 import java.util.Optional;
 
 /**
- * What one client has seen of one operation on a shared object.
+ * What one client has seen of one operation on a shared object. Prefer a {@link History}, which needs no times.
+ *
+ * <p>A call at the instant of an answer follows that answer if both belong to one client. They are concurrent if the
+ * clients differ, or if the times leave the order open: both calls began at that instant, or several earlier calls of
+ * the client were answered at it.
  *
  * @param client who has called
  * @param calledAt when it was called, in any unit of virtual time, the same in a whole history

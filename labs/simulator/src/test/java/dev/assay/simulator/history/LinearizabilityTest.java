@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -100,7 +101,7 @@ class LinearizabilityTest {
             int client = random.nextInt(free.length);
             long called = free[client] + random.nextInt(4);
             long answered = called + random.nextInt(6);
-            free[client] = answered + 1;
+            free[client] = answered;
             Request request = random.nextInt(5) < 2 ? new Read() : new Write(random.nextInt(1, 3), random.nextInt(3));
             if (random.nextInt(6) == 0) {
                 history.add(Operation.unanswered("C" + client, called, request));
@@ -147,7 +148,7 @@ class LinearizabilityTest {
         }
         for (int one = 0; one < isPlaced.length; one++) {
             Operation<Request, Answer> operation = history.get(one);
-            if (isPlaced[one] || operation.calledAt() > firstAnswer) {
+            if (isPlaced[one] || operation.calledAt() > firstAnswer || awaitsOwnAnswer(operation, history, isPlaced)) {
                 continue;
             }
             boolean fits = operation.output()
@@ -163,6 +164,13 @@ class LinearizabilityTest {
             }
         }
         return false;
+    }
+
+    private static boolean awaitsOwnAnswer(
+            Operation<Request, Answer> call, List<Operation<Request, Answer>> history, boolean[] isPlaced) {
+        return IntStream.range(0, isPlaced.length).filter(one -> !isPlaced[one]).mapToObj(history::get)
+                .anyMatch(earlier -> earlier.client().equals(call.client())
+                        && earlier.calledAt() < call.calledAt() && earlier.answeredAt() == call.calledAt());
     }
 
     /** What clients see of a correct object: each operation takes effect at a moment between its call and its answer. */

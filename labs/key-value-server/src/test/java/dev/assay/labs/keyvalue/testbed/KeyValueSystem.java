@@ -30,7 +30,7 @@ public final class KeyValueSystem {
     private final KeyValueServer server;
     private final Service wire = new Service("server");
     private final Ids ids;
-    private final KeyValueHistory history = new KeyValueHistory();
+    private final KeyValueHistory history;
     private final List<Request<?>> running = new ArrayList<>();
     private boolean checksRetries;
 
@@ -42,6 +42,7 @@ public final class KeyValueSystem {
      */
     public KeyValueSystem(World world, Schedule schedule, KeyValueSolution servers, KeyValueSolution clerks) {
         this.world = world;
+        history = new KeyValueHistory(world::nowNanos);
         this.clerks = clerks;
         this.server = servers.server();
         this.ids = new SimulatedIds(schedule);
@@ -73,7 +74,7 @@ public final class KeyValueSystem {
             machine = world.instance(name);
             RetryMonitor retries = new RetryMonitor(machine, checksRetries);
             StoreCalls calls = new StoreCalls(world, wire, server, retries);
-            store = new ObservedStore(world, machine, calls, retries, clerks.clerk(calls, retries), history);
+            store = new ObservedStore(machine, calls, retries, clerks.clerk(calls, retries), history);
         }
 
         /** Its clerk. */

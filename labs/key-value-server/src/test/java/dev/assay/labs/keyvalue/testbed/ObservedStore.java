@@ -6,20 +6,17 @@ import dev.assay.kit.port.Versioned;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.history.KeyValueHistory;
 import dev.assay.simulator.service.Instance;
-import dev.assay.simulator.service.World;
 
 /** A client's clerk, whose answers are written down and compared with what the server has done. */
 final class ObservedStore implements KeyValues {
-    private final World world;
     private final Instance client;
     private final StoreCalls calls;
     private final RetryMonitor retries;
     private final KeyValues clerk;
     private final KeyValueHistory history;
 
-    ObservedStore(World world, Instance client, StoreCalls calls, RetryMonitor retries, KeyValues clerk,
+    ObservedStore(Instance client, StoreCalls calls, RetryMonitor retries, KeyValues clerk,
             KeyValueHistory history) {
-        this.world = world;
         this.client = client;
         this.calls = calls;
         this.retries = retries;
@@ -30,26 +27,26 @@ final class ObservedStore implements KeyValues {
     @Override
     public Versioned<String> get(String key) {
         client.lease().require();
-        long calledAt = world.nowNanos();
+        var recorded = history.beginGet(client.name(), key);
         Versioned<String> answer = retries.operation("get", () -> clerk.get(key));
         if (answer == null) {
             throw Violation.of("API", "The clerk's get returned null.");
         }
-        history.get(client.name(), key, calledAt, world.nowNanos(), answer);
+        recorded.accept(answer);
         return answer;
     }
 
     @Override
     public PutResult put(String key, String value, long version) {
         client.lease().require();
-        long calledAt = world.nowNanos();
+        var recorded = history.beginPut(client.name(), key, value, version);
         StoreCalls.Operation operation = calls.begin();
         PutResult result = retries.operation("put", () -> clerk.put(key, value, version));
         if (result == null) {
             throw Violation.of("API", "The clerk's put returned null.");
         }
         requireTrue(key, version, operation, result);
-        history.put(client.name(), key, value, version, calledAt, world.nowNanos(), result);
+        recorded.accept(result);
         return result;
     }
 

@@ -16,7 +16,6 @@ public final class ClientRequest<C, A> {
     A answer;
     /** Null as long as there is none. */
     ServerReply<A> reply;
-    long repliedNanos;
     /** Runs inside the server's handler. */
     Runnable whenReplied = () -> {};
 

@@ -1,6 +1,7 @@
 package dev.assay.labs.raftkv.testbed;
 
 import dev.assay.simulator.Mix;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -17,7 +18,11 @@ final class ClientRequests<C, A> {
     /** Equal commands are told apart by identity: a record of texts and numbers is its own copy in the simulator. */
     private final IdentityHashMap<C, ClientRequest<C, A>> byCommand = new IdentityHashMap<>();
     private final Map<Integer, Long> lastNumbers = new HashMap<>();
+    private final List<Event<C, A>> events = new ArrayList<>();
     private boolean scramblesIds;
+
+    /** The arrival of a request, or its reply. */
+    record Event<C, A>(ClientRequest<C, A> request, boolean isReply, long nanos) {}
 
     void scrambleIds() {
         scramblesIds = true;
@@ -36,6 +41,11 @@ final class ClientRequests<C, A> {
             throw new IllegalArgumentException("each request needs a command object of its own");
         }
         byId.put(request.id, request);
+        events.add(new Event<>(request, false, request.askedNanos));
+    }
+
+    void replied(ClientRequest<C, A> request, long nowNanos) {
+        events.add(new Event<>(request, true, nowNanos));
     }
 
     /** Null if there is none. */
@@ -48,8 +58,8 @@ final class ClientRequests<C, A> {
         return byCommand.get(command);
     }
 
-    /** In the order in which they were made. */
-    Iterable<ClientRequest<C, A>> all() {
-        return byId.values();
+    /** In the order in which they happened. */
+    List<Event<C, A>> events() {
+        return events;
     }
 }

@@ -15,6 +15,7 @@ import dev.assay.simulator.history.KeyValueHistory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A group with the solution's key/value machine, and clients of the test's own that read and write all the time. */
 public final class KeyValueWorkload {
@@ -64,28 +65,35 @@ public final class KeyValueWorkload {
         isOver = true;
         int leader = group.settle(new Get(KEYS.getFirst()));
         KEYS.forEach(key -> group.execute(leader, new Get(key)));
-        KeyValueHistory history = new KeyValueHistory();
-        group.requests.all().forEach(request -> add(request, history));
-        history.requireLinearizable("linearizable");
+        history().requireLinearizable("linearizable");
     }
 
-    private static void add(ClientRequest<KeyCommand, KeyAnswer> request, KeyValueHistory history) {
-        if (request.answer == null) {
-            return; // never executed, and the monitors have seen to it that nobody was told otherwise
-        }
-        String client = "c" + request.id.client();
-        boolean isDone = request.is(ReplyStatus.DONE);
-        if (request.command instanceof Put(String key, String value, long version)) {
-            if (isDone) {
-                PutResult result = request.answer.written() ? PutResult.DONE : PutResult.REFUSED;
-                history.put(client, key, value, version, request.askedNanos, request.repliedNanos, result);
-            } else {
-                history.unansweredPut(client, key, value, version, request.askedNanos);
+    /** Built at the end, to leave out requests that were never executed. The monitors have checked their replies. */
+    private KeyValueHistory history() {
+        AtomicLong nanos = new AtomicLong();
+        KeyValueHistory history = new KeyValueHistory(nanos::get);
+        Map<RequestId, Runnable> answers = new HashMap<>();
+        for (var event : group.requests.events()) {
+            var request = event.request();
+            nanos.set(event.nanos());
+            if (!event.isReply() && request.answer != null) {
+                answers.put(request.id, begin(request, history));
+            } else if (request.is(ReplyStatus.DONE) && answers.containsKey(request.id)) {
+                answers.remove(request.id).run();
             }
-        } else if (isDone) {
-            history.get(
-                    client, request.command.key(), request.askedNanos, request.repliedNanos, request.answer.current());
         }
+        return history;
+    }
+
+    /** Records the call, and returns the action that records its answer. */
+    private static Runnable begin(ClientRequest<KeyCommand, KeyAnswer> request, KeyValueHistory history) {
+        String client = "c" + request.id.client();
+        if (request.command instanceof Put(String key, String value, long version)) {
+            var put = history.beginPut(client, key, value, version);
+            return () -> put.accept(request.answer.written() ? PutResult.DONE : PutResult.REFUSED);
+        }
+        var get = history.beginGet(client, request.command.key());
+        return () -> get.accept(request.answer.current());
     }
 
     /** Stays with a server as long as that replies DONE, and writes over the version that it has seen last. */

@@ -176,7 +176,7 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
             }
             server.perform(new ServerEffect.Replied(request.id, reply.status()), () -> {
                 request.reply = reply;
-                request.repliedNanos = group.world().nowNanos();
+                group.requests.replied(request, group.world().nowNanos());
             });
             lastReplied = request;
             request.whenReplied.run();

@@ -26,20 +26,20 @@ final class ObservedClerk implements KeyValues {
 
     @Override
     public Versioned<String> get(String key) {
-        long began = system.world().nowNanos();
+        var recorded = system.history().beginGet(name, key);
         Versioned<String> read = PlainData.copy(new Found(clerk.get(key))).value();
         Require.that("API", read != null, "The clerk's get returned null.");
-        system.history().get(name, key, began, system.world().nowNanos(), read);
+        recorded.accept(read);
         return read;
     }
 
     @Override
     public PutResult put(String key, String value, long version) {
-        long began = system.world().nowNanos();
+        var recorded = system.history().beginPut(name, key, value, version);
         PutTries tries = groups.beginWrite();
         PutResult told = clerk.put(key, value, version);
         tries.requireTrue(told);
-        system.history().put(name, key, value, version, began, system.world().nowNanos(), told);
+        recorded.accept(told);
         return told;
     }
 }

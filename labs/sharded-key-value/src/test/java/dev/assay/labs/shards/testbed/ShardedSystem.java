@@ -73,7 +73,7 @@ public final class ShardedSystem {
     private final ObservedGroups groups;
     private final ConfigurationStore store;
     private final ConfigurationHistory configurations = new ConfigurationHistory();
-    private final KeyValueHistory history = new KeyValueHistory();
+    private final KeyValueHistory history = new KeyValueHistory(() -> world().nowNanos());
     private final Map<String, Participant<?>> participants = new HashMap<>();
     private final Deque<Request<?>> begun = new ArrayDeque<>();
     private final List<String> struck = new ArrayList<>();

@@ -3,11 +3,11 @@ package dev.assay.labs.transactions.testbed;
 import dev.assay.labs.transactions.Transaction;
 import dev.assay.simulator.ClientOperation;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.history.History;
 import dev.assay.simulator.history.Linearizability;
 import dev.assay.simulator.history.Operation;
 import dev.assay.simulator.history.SequentialModel;
 import dev.assay.simulator.service.World;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,23 +26,21 @@ import java.util.stream.Stream;
 final class TransactionHistory {
     private static final int MAX_TRANSACTIONS_SHOWN = 6;
 
-    private final World world;
-    private final List<Operation<Transaction, Map<String, String>>> operations = new ArrayList<>();
-    private long lastNanos;
+    private final History<Transaction, Map<String, String>> history;
+    private final List<Operation<Transaction, Map<String, String>>> operations;
 
     TransactionHistory(World world) {
-        this.world = world;
+        history = new History<>(new Database(), world::nowNanos);
+        operations = history.operations();
     }
 
     /** Adds a transaction without an answer, and returns its index. */
     int begin(Transaction transaction) {
-        operations.add(Operation.unanswered(transaction.client(), nextNanos(), transaction));
-        return operations.size() - 1;
+        return history.begin(transaction.client(), transaction);
     }
 
     void answer(int index, Map<String, String> read) {
-        var begun = operations.get(index);
-        operations.set(index, Operation.answered(begun.client(), begun.calledAt(), nextNanos(), begun.input(), read));
+        history.answer(index, read);
     }
 
     Transaction transaction(int index) {
@@ -51,12 +49,6 @@ final class TransactionHistory {
 
     boolean isAnswered(int index) {
         return operations.get(index).output().isPresent();
-    }
-
-    /** Never the same time twice: the checker would treat a call right after an answer as concurrent with it. */
-    private long nextNanos() {
-        lastNanos = Math.max(lastNanos + 1, world.nowNanos());
-        return lastNanos;
     }
 
     /** All keys that a transaction has used. */
@@ -73,9 +65,8 @@ final class TransactionHistory {
     void checkSeparately(Runnable work) {
         int start = operations.size();
         work.run();
-        var added = operations.subList(start, operations.size());
-        requireSerializable(added);
-        added.clear();
+        requireSerializable(operations.subList(start, operations.size()));
+        history.forgetFrom(start);
     }
 
     void requireSerializable() {
