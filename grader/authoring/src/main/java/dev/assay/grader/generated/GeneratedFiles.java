@@ -26,18 +26,22 @@ public final class GeneratedFiles {
     private final String labId;
     private final Grader grader;
     private final Consumer<String> updated;
+    private final Consumer<String> warned;
 
     /**
      * Creates the view of a lab that has sources.
      *
      * @param grader runs the buggy solutions that the handout shows
      * @param updated receives the path, from the pack's folder, of each file or folder that is rewritten
+     * @param warned receives the warnings about the handout
      */
-    public GeneratedFiles(Installation program, String labId, Grader grader, Consumer<String> updated) {
+    public GeneratedFiles(
+            Installation program, String labId, Grader grader, Consumer<String> updated, Consumer<String> warned) {
         this.program = program;
         this.labId = labId;
         this.grader = grader;
         this.updated = updated;
+        this.warned = warned;
     }
 
     /**
@@ -72,10 +76,14 @@ public final class GeneratedFiles {
             return List.of();
         }
         try {
-            for (Handout handout : handouts()) {
+            List<String> warnings = new ArrayList<>();
+            for (Handout handout : handouts(warnings::add)) {
                 handout.write().forEach(updated);
             }
-            stamp.save();
+            warnings.forEach(warned);
+            if (warnings.isEmpty()) {
+                stamp.save(); // otherwise, the next run must warn again
+            }
             return List.of();
         } catch (MalformedHandout e) {
             return List.of(e.getMessage());
@@ -95,7 +103,7 @@ public final class GeneratedFiles {
     public List<String> checkHandout() throws IOException {
         List<String> problems = new ArrayList<>();
         try {
-            for (Handout handout : handouts()) {
+            for (Handout handout : handouts(warned)) {
                 problems.addAll(handout.check());
             }
         } catch (MalformedHandout e) {
@@ -121,9 +129,9 @@ public final class GeneratedFiles {
         return new Stamp(project, labId + "-handout", inputs);
     }
 
-    private List<Handout> handouts() {
+    private List<Handout> handouts(Consumer<String> warnings) {
         Path project = program.checkout(labId);
-        return Handout.all(program, labId, HandoutRuns.by(grader, program)).stream()
+        return Handout.all(program, labId, HandoutRuns.by(grader, program), warnings).stream()
                 .filter(handout -> Files.exists(project.resolve(handout.place())))
                 .toList();
     }

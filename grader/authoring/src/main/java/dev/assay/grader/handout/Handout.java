@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -26,31 +27,33 @@ public final class Handout {
     private final String place;
     private final String labId;
     private final HandoutRuns trials;
+    private final Consumer<String> warned;
 
-    private Handout(Path checkout, Path assayCheckout, String place, String labId, HandoutRuns trials) {
+    private Handout(Path checkout, Path assayCheckout, String place, String labId, HandoutRuns trials, Consumer<String> warned) {
         this.checkout = checkout;
         this.assayCheckout = assayCheckout;
         this.folder = checkout.resolve(place).getParent();
         this.place = place;
         this.labId = labId;
         this.trials = trials;
+        this.warned = warned;
     }
 
-    /** The handout of a lab in a checkout. */
-    public Handout(Path checkout, String labId, HandoutRuns trials) {
-        this(checkout, checkout, "handouts/%s.md".formatted(labId), labId, trials);
+    /** The handout of a lab in a checkout. Writing or checking it reports examples that do not fail to {@code warned}. */
+    public Handout(Path checkout, String labId, HandoutRuns trials, Consumer<String> warned) {
+        this(checkout, checkout, "handouts/%s.md".formatted(labId), labId, trials, warned);
     }
 
     /** All pages that show what happens in a lab: its handout, and the guide that may be about it. */
-    public static List<Handout> all(Installation program, String labId, HandoutRuns trials) {
+    public static List<Handout> all(Installation program, String labId, HandoutRuns trials, Consumer<String> warned) {
         Path checkout = program.checkout(labId);
         // A pack has no sources of the kit.
         Path assayCheckout = program.root().orElse(checkout);
         List<Handout> all = new ArrayList<>(
-                List.of(new Handout(checkout, assayCheckout, "handouts/%s.md".formatted(labId), labId, trials)));
+                List.of(new Handout(checkout, assayCheckout, "handouts/%s.md".formatted(labId), labId, trials, warned)));
         Optional.ofNullable(GUIDES.get(labId))
                 .filter(guide -> Files.exists(checkout.resolve(guide)))
-                .ifPresent(guide -> all.add(new Handout(checkout, assayCheckout, guide, labId, trials)));
+                .ifPresent(guide -> all.add(new Handout(checkout, assayCheckout, guide, labId, trials, warned)));
         return all;
     }
 
@@ -113,7 +116,9 @@ public final class Handout {
         if (!Files.exists(file)) {
             throw new MalformedHandout(place, 1, "the file does not exist; create it");
         }
-        return new HandoutText(checkout, assayCheckout, labId, place, read(file), trials);
+        HandoutText page = new HandoutText(checkout, assayCheckout, labId, place, read(file), trials);
+        page.warnings().forEach(warned);
+        return page;
     }
 
     private String name() {

@@ -47,6 +47,7 @@ final class HandoutText {
     private final HandoutRuns trials;
     private final List<String> made = new ArrayList<>();
     private final List<String> differences = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private final SortedMap<String, String> drawings = new TreeMap<>();
     private final List<String> listedSteps = new ArrayList<>();
     private StepLists stepLists;
@@ -99,6 +100,11 @@ final class HandoutText {
     /** One sentence for each block that does not say what a run now shows, with the first line that differs. */
     List<String> differences() {
         return differences;
+    }
+
+    /** One message for each example that shows no failure. */
+    List<String> warnings() {
+        return warnings;
     }
 
     /** The files of the drawings, by their paths from the handout. */
@@ -226,6 +232,10 @@ final class HandoutText {
             if (!trial.fails(test)) {
                 throw malformed(at, "%s does not fail in this solution".formatted(test));
             }
+        }
+        if (trial.card().tests().stream().noneMatch(test -> trial.fails(test.id()))) {
+            warnings.add(("%s:%d: this example shows no failure, because its solution passes every public test;"
+                    + " choose another buggy solution, or add a public test that catches it").formatted(place, at));
         }
         return tests;
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.assay.grader.score.SampleOutcomes;
 import dev.assay.grader.trace.SampleTraces;
@@ -11,6 +12,7 @@ import dev.assay.grader.trace.TraceFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,7 +36,7 @@ class HandoutTest {
         Files.writeString(checkout.resolve("handouts/sample.md"), String.join("\n", lines) + "\n");
         return new Handout(checkout, "sample", (labId, flawed) -> new HandoutRun(
                 SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.mixed(message)),
-                new TreeMap<>(Map.of("D2", TRACE))));
+                new TreeMap<>(Map.of("D2", TRACE))), warning -> fail(warning));
     }
 
     private String text() throws IOException {
@@ -129,5 +131,18 @@ class HandoutTest {
         Handout turned = handout("<!-- run: steps flawed/Wrong D2, 9 to 3 -->");
         told = assertThrows(MalformedHandout.class, turned::check).getMessage();
         assertEquals("handouts/sample.md:1: invalid step range; write N to M with 1 <= N <= M", told);
+    }
+
+    @Test
+    void an_example_that_does_not_fail_is_written_with_a_warning() throws Exception {
+        handout("# Story", CHECK);
+        List<String> warnings = new ArrayList<>();
+        HandoutRun passing = new HandoutRun(
+                SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.allPassed()), new TreeMap<>());
+        Handout handout = new Handout(checkout, "sample", (_, _) -> passing, warnings::add);
+        assertEquals(List.of("handouts/sample.md"), handout.write());
+        assertEquals(List.of(), handout.check());
+        assertEquals(2, warnings.size());
+        assertTrue(warnings.getLast().startsWith("handouts/sample.md:2: this example shows no failure"), warnings.getLast());
     }
 }

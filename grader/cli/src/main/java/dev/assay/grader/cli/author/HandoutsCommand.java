@@ -13,6 +13,7 @@ import dev.assay.grader.handout.MalformedHandout;
 import dev.assay.grader.lab.Installation;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -55,9 +56,13 @@ public final class HandoutsCommand extends LabCommand {
         Examiner examiner = Examiner.on(program, caches, line::announce).keepingChildren();
         try (Grader grader = new Grader(program, caches, compilers.compiler(caches), examiner)) {
             HandoutRuns trials = HandoutRuns.by(grader, program);
+            Consumer<String> warned = warning -> {
+                line.clear();
+                terminal.out().println("warning: " + warning);
+            };
             for (String id : meant) {
                 line.show(id);
-                for (Handout page : Handout.all(program, id, trials)) {
+                for (Handout page : Handout.all(program, id, trials, warned)) {
                     holds &= isRight(page, line);
                 }
             }
