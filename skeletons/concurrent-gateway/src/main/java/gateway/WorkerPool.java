@@ -7,7 +7,7 @@ import java.util.concurrent.ThreadFactory;
  * A thread-safe pool of workers with a bounded queue. Idle workers take tasks from the queue in the order in which the tasks were
  * accepted, and run them in parallel. Every accepted task runs exactly once, unless it is canceled.
  *
- * <p>A task that throws a {@code RuntimeException} does not cost the pool a worker.
+ * <p>A task that throws a {@code RuntimeException} does not cost the pool a worker. Nor does one that leaves its interrupt flag set.
  */
 public final class WorkerPool {
     /**

@@ -41,6 +41,13 @@ final class PoolChecks {
                 List.of("first", "last"),
                 done,
                 "Tasks that have run when close returns, in order, with a failing task among them");
+        Scenario.oneIn(
+                4,
+                () -> assertEquals(
+                        0,
+                        new PoolWaits(workers)
+                                .unusedWorkersAfter(() -> Thread.currentThread().interrupt()),
+                        "Workers that take no waiting task, after a task left its thread's interrupt flag set"));
     }
 
     @Test
@@ -58,6 +65,12 @@ final class PoolChecks {
         pool.close();
         assertEquals(4, done.size(), "Tasks that have run when close returns");
         Scenario.oneIn(4, () -> new PoolWaits(workers).longWaits());
+        Scenario.oneIn(
+                3,
+                () -> assertEquals(
+                        0,
+                        new PoolWaits(workers).unusedWorkersAfter(() -> {}),
+                        "Workers that take no waiting task, in a burst after the pool was used and became idle"));
     }
 
     @Test

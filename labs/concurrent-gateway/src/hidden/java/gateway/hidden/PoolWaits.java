@@ -1,6 +1,7 @@
 package gateway.hidden;
 
 import static gateway.open.Time.pause;
+import static gateway.open.Time.settle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -111,6 +112,27 @@ final class PoolWaits {
         pool.close();
         workers.assertAllEnded();
         assertEquals(2 * threads + 2, ran.size(), "Tasks that have run when close returns, with slow tasks among them");
+    }
+
+    /** Some workers run a task and become idle. Returns how many workers then stay unused in a burst with a task for each. */
+    int unusedWorkersAfter(Runnable earlier) throws Exception {
+        int threads = random.nextInt(2, 4);
+        WorkerPool pool = new WorkerPool(threads, threads, workers);
+        for (int left = random.nextInt(1, threads); left > 0; left--) {
+            pool.execute(earlier);
+        }
+        settle();
+        for (int id = 0; id < threads; id++) {
+            pool.execute(() -> {
+                Thread.interrupted(); // The contract lets a pool pass on the flag of an earlier task.
+                ran.add(-1);
+                workers.callbacks().pause(300);
+            });
+        }
+        settle();
+        int unused = threads - ran.size();
+        pool.close();
+        return unused;
     }
 
     /** One of two closing threads is interrupted. Whatever that call does, the tasks and the other call continue. */
