@@ -48,14 +48,14 @@ final class OutcomeCheck {
     }
 
     /**
-     * Whether it passes every test that is worth points, and if it is the reference every public one too. Stretch
+     * Whether it passes every test that the full score needs, and if it is the reference every public one too. Stretch
      * goals, hidden tests without points, are left to everybody.
      */
     private boolean passesAll(KnownSolution candidate, List<Outcome> outcomes) {
         List<Outcome> failed = outcomes.stream()
                 // A broken rule is reported once, not for each test that it deprives of points.
                 .filter(outcome -> !outcome.hasPassed() && manifest.rule(outcome.unmetNeed()).isEmpty())
-                .filter(outcome -> manifest.canCostPoints(test(outcome))
+                .filter(outcome -> manifest.canCostPoints(test(outcome)) || manifest.isRequired(test(outcome))
                         || candidate.role() == Role.REFERENCE && !test(outcome).isHidden())
                 .toList();
         if (!failed.isEmpty()) {

@@ -77,8 +77,10 @@ public final class Scorer {
         WorkOrder order = new WorkOrder(lab, unwritten);
         List<StepProgress> steps = order.steps(outcomes.outcomes());
         Optional<String> start = order.firstFailure(outcomes, steps);
+        Optional<Outcome> withheld = FullScore.withheld(lab, outcomes);
         List<TestScore> tests = lab.entries().stream()
-                .map(test -> outcomes.of(test.id())
+                .map(test -> withheld.filter(outcome -> outcome.testId().equals(test.id()))
+                        .or(() -> outcomes.of(test.id()))
                         .map(outcome -> tested(test, outcome, points(test, outcome, goals), start.equals(Optional.of(test.id())), order))
                         .orElseGet(() -> ungraded(test)))
                 .toList();

@@ -13,9 +13,15 @@ import java.util.Optional;
  * @param stress the tests of {@code assay stress}: public, without points, and never part of a grade
  * @param steps the order of work; empty if the lab declares none
  * @param omitted ids of the lab's other steps, which an instructor's overrides have left out
+ * @param requiresPublicTests whether the full score needs the public tests of the steps to pass
  */
 public record Guidance(
-        List<Rule> rules, List<String> closed, List<LabManifest.Test> stress, List<Step> steps, List<String> omitted) {
+        List<Rule> rules,
+        List<String> closed,
+        List<LabManifest.Test> stress,
+        List<Step> steps,
+        List<String> omitted,
+        boolean requiresPublicTests) {
     /** That of a lab which states none. */
     public static final Guidance NONE = new Guidance(List.of(), List.of(), List.of());
 
@@ -33,7 +39,7 @@ public record Guidance(
 
     /** Guidance with all steps of a lab. */
     public Guidance(List<Rule> rules, List<String> closed, List<LabManifest.Test> stress, List<Step> steps) {
-        this(rules, closed, stress, steps, List.of());
+        this(rules, closed, stress, steps, List.of(), false);
     }
 
     /** Guidance without steps. */
@@ -82,7 +88,7 @@ public record Guidance(
     }
 
     Guidance withStressTests(List<LabManifest.Test> others) {
-        return new Guidance(rules, closed, others, steps, omitted);
+        return new Guidance(rules, closed, others, steps, omitted, requiresPublicTests);
     }
 
     /** The same guidance for a lab in which these public tests are turned off. */
@@ -92,7 +98,8 @@ public record Guidance(
                 closed,
                 stress,
                 steps.stream().map(step -> step.withoutTests(ids)).toList(),
-                omitted);
+                omitted,
+                requiresPublicTests);
     }
 
     Guidance withoutStressTests() {
@@ -101,7 +108,8 @@ public record Guidance(
                 closed,
                 List.of(),
                 steps.stream().map(Step::withoutStressTests).toList(),
-                omitted);
+                omitted,
+                requiresPublicTests);
     }
 
     /**

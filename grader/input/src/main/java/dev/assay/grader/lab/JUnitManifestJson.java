@@ -55,6 +55,7 @@ final class JUnitManifestJson {
                 "racesAreAdvice",
                 "racyTests",
                 "fuelPerTest",
+                "requiresPublicTests",
                 "closed",
                 "skipped",
                 "codeRules",
@@ -238,6 +239,9 @@ final class JUnitManifestJson {
             addUnlessEmpty(json, "racyTests", setup.threads().racyTests());
         }
         json.addProperty("fuelPerTest", lab.fuelPerTest());
+        if (lab.guidance().requiresPublicTests()) {
+            json.addProperty("requiresPublicTests", true);
+        }
         addUnlessEmpty(json, "closed", lab.guidance().closed());
         addUnlessEmpty(json, "skipped", settings.skipped());
         addUnlessEmpty(json, "codeRules", lab.rules(), CodeRuleJson::write);

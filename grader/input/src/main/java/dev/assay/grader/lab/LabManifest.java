@@ -164,6 +164,12 @@ public record LabManifest(
         return entry.points() > 0 || rule(entry.id()).isPresent();
     }
 
+    /** Whether this is a public test that the full score needs. A test outside all steps is optional. */
+    public boolean isRequired(Test test) {
+        return guidance.requiresPublicTests() && test.visibility() == Visibility.PUBLIC
+                && guidance.steps().stream().anyMatch(step -> step.tests().contains(test.id()));
+    }
+
     /** The code rule of this id, if there is one. */
     public Optional<CodeRule> rule(String ruleId) {
         return rules.stream().filter(rule -> rule.id().equals(ruleId)).findFirst();
@@ -188,12 +194,12 @@ public record LabManifest(
 
     /** This manifest with other hints by rule and other steps, unchecked. */
     public LabManifest withRulesAndSteps(List<Guidance.Rule> hints, List<Step> steps) {
-        return copy(
-                parts, tests, design, new Guidance(hints, guidance.closed(), guidance.stress(), steps), junit, rules);
+        Guidance other = new Guidance(hints, guidance.closed(), guidance.stress(), steps, List.of(), guidance.requiresPublicTests());
+        return copy(parts, tests, design, other, junit, rules);
     }
 
-    LabManifest withOmittedSteps(List<String> ids) {
-        Guidance marked = new Guidance(guidance.rules(), guidance.closed(), guidance.stress(), guidance.steps(), ids);
+    LabManifest withStepSettings(List<String> omitted, boolean requiresPublicTests) {
+        Guidance marked = new Guidance(guidance.rules(), guidance.closed(), guidance.stress(), guidance.steps(), omitted, requiresPublicTests);
         return copy(parts, tests, design, marked, junit, rules);
     }
 

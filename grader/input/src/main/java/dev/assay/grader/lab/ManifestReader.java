@@ -27,7 +27,9 @@ final class ManifestReader {
         String place = placeOf(file);
         // The rules speak of values; with missing or mistyped values they would only repeat what has been said.
         LabManifest manifest = parse(place, text(file), lab -> manifest(lab, withTests)
-                .withOmittedSteps(optionalList(lab.get("omittedSteps"), JsonValue::string)));
+                .withStepSettings(
+                        optionalList(lab.get("omittedSteps"), JsonValue::string),
+                        lab.get("requiresPublicTests").ifPresent().map(JsonValue::bool).orElse(false)));
         ManifestRules rules = new ManifestRules(manifest, place);
         List<String> problems = withTests ? rules.problems() : rules.problemsOfHead();
         if (!problems.isEmpty()) {
@@ -87,7 +89,7 @@ final class ManifestReader {
         }
         lab.only(
                 "schema", "id", "title", "version", "contract", "studentPackage", "entry", "solution", "skeletonFloor",
-                "fuelPerTest", "design", "rules", "closed", "steps", "omittedSteps", "parts", "tests", "stress");
+                "fuelPerTest", "requiresPublicTests", "design", "rules", "closed", "steps", "omittedSteps", "parts", "tests", "stress");
         require(lab.get("schema"), LabManifest.SCHEMA);
         return new LabManifest(
                 lab.get("id").string(),

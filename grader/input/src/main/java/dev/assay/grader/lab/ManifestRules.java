@@ -38,6 +38,9 @@ final class ManifestRules {
         goals();
         points();
         needs();
+        if (lab.guidance().requiresPublicTests() && lab.guidance().steps().isEmpty()) {
+            say("\"requiresPublicTests\" applies to the tests of steps; declare \"steps\", or remove it");
+        }
         StepRules.problems(lab).forEach(problem -> say("%s", problem));
         return List.copyOf(problems);
     }

@@ -37,6 +37,9 @@ final class ManifestWriter {
         head.addProperty("solution", lab.solution());
         head.addProperty("skeletonFloor", lab.skeletonFloor());
         head.addProperty("fuelPerTest", lab.fuelPerTest());
+        if (lab.guidance().requiresPublicTests()) {
+            head.addProperty("requiresPublicTests", true);
+        }
         String text = PRETTY.toJson(head);
         Guidance guidance = lab.guidance();
         String closed = guidance.closed().stream().map(PRETTY::toJson).collect(Collectors.joining(", "));
