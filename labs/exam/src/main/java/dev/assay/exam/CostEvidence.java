@@ -21,7 +21,7 @@ final class CostEvidence {
 
     private record Instructions(Position position, Work work, Optional<Work> baseline) implements Subject {}
 
-    private record Memory(Object root) implements Subject {}
+    private record Memory(Object root, long slots) implements Subject {}
 
     private final IdentityHashMap<Work, Position> positions = new IdentityHashMap<>();
     private String workload = "";
@@ -73,8 +73,13 @@ final class CostEvidence {
         }
     }
 
-    void measuredMemory(Object root) {
-        consider(new Memory(root));
+    /** Of several objects that are measured together, such as the groups of a cluster, the largest is explained. */
+    void measuredMemory(Object root, long slots) {
+        if (!(subject.orElse(null) instanceof Memory other
+                && subjectAtSteps == Fuel.spentInAll()
+                && other.slots() > slots)) {
+            consider(new Memory(root, slots));
+        }
     }
 
     private void consider(Subject next) {

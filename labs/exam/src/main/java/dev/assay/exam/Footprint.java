@@ -92,7 +92,7 @@ public final class Footprint {
             return OptionalLong.empty();
         }
         long own = count(root);
-        Submission.testContext().costs().measuredMemory(root);
+        Submission.testContext().costs().measuredMemory(root, own);
         Statics process = ProcessProxy.processOf(given).orElse(null);
         Object[] ofLoggers = TestLoggers.heldBy(process == null ? Statics.current() : process);
         long logging = ofLoggers.length == 0 ? 0 : Math.max(0, count(new Object[] {root, ofLoggers}) - own - FREE_LOGGING_SLOTS);
@@ -103,7 +103,7 @@ public final class Footprint {
         long withStatics = count(new Object[] {root, process.fields().toArray()});
         long initial = count(new Object[] {null, process.initialFields().toArray()});
         if (withStatics - initial > 2 * own) {
-            Submission.testContext().costs().measuredMemory(process.fields().toArray());
+            Submission.testContext().costs().measuredMemory(process.fields().toArray(), withStatics);
         }
         return OptionalLong.of(Math.max(own, withStatics - initial) + logging);
     }

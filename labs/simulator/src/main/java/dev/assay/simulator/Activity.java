@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * One thing that happened inside an event. Runs are not compared by it.
+ * One thing that happened inside an event. Runs are not compared by it. Internal: not part of the supported API.
  *
  * @param callers the student's frames, innermost first
  * @param message the message that it sent, or -1
  */
-record Activity(Kind kind, Recording.Action action, List<Caller> callers, int message) {
-    enum Kind {
+public record Activity(Kind kind, Recording.Action action, List<Caller> callers, int message) {
+    /** What it was. */
+    public enum Kind {
         SEND,
         SET_TIMER,
         PORT_CALL,
@@ -20,6 +21,11 @@ record Activity(Kind kind, Recording.Action action, List<Caller> callers, int me
         /** The test looks at a node. */
         QUERY,
         OTHER
+    }
+
+    /** The type of an effect, such as {@code Apply}. */
+    String type() {
+        return action.text().split(" ", 2)[0];
     }
 
     /** Such as {@code " < follow:141"}; empty if the student's line has no caller. */

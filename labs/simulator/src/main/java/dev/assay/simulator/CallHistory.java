@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,8 +22,7 @@ import java.util.stream.Stream;
 public final class CallHistory {
     private static final int LINE_CHARS = 82;
     private static final int MAX_VALUE_CHARS = 200;
-    private static final int MAX_CANDIDATES = 60;
-    private static final int MAX_CALLS_PER_METHOD = 10;
+    private static final int MAX_CALLS_PER_SHAPE = 10;
 
     private final List<MethodCall> calls;
     private final int maxLines;
@@ -34,7 +34,7 @@ public final class CallHistory {
     }
 
     /**
-     * The last call and those most closely related to it, oldest first, each on an indented line.
+     * The latest calls of each shape, oldest first, each on an indented line.
      *
      * @param violation empty if the test failed with an exception
      * @param maxLines about how many lines of a terminal the text may take
@@ -45,48 +45,46 @@ public final class CallHistory {
         if (made.isEmpty()) {
             return List.of();
         }
-        CallHistory history = new CallHistory(made, maxLines);
-        history.add(made.getLast());
-        history.candidates(violation.map(Violation::subject).orElse(Subject.NONE))
-                .distinct()
-                .limit(MAX_CANDIDATES)
-                .forEach(history::addIfItFits);
-        return history.lines();
+        return new CallHistory(made, maxLines)
+                .folded(violation.map(Violation::subject).orElse(Subject.NONE));
     }
 
-    /** Without a declared subject, calls are related if they have a string of the last call. */
-    private Stream<MethodCall> candidates(Subject subject) {
+    /** Folds more and more until the text fits. Without a declared subject, the strings of the last call are the subject. */
+    private List<String> folded(Subject subject) {
         MethodCall last = calls.getLast();
-        Set<String> strings = strings(last).collect(Collectors.toSet());
-        Predicate<MethodCall> sameObject = call -> call.receiver().equals(last.receiver());
-        Predicate<MethodCall> related = subject.ids().isEmpty()
-                ? sameObject.and(call -> strings(call).anyMatch(strings::contains))
-                : call -> strings(call).anyMatch(subject::occursIn);
-        return Stream.of(
-                        latest(related, 1).limit(3),
-                        latest(related.and(MethodCall::mayWrite), 2),
-                        latest(sameObject.and(MethodCall::mayWrite), 2),
-                        withNewMethods().filter(sameObject).limit(2),
-                        latest(sameObject.and(MethodCall::mayWrite), MAX_CALLS_PER_METHOD),
-                        latest(sameObject, 1),
-                        latest(_ -> true, 1),
-                        withNewMethods(),
-                        latest(related, MAX_CALLS_PER_METHOD),
-                        latest(sameObject, 3),
-                        latest(call -> call.number() + 2 * MAX_CALLS_PER_METHOD > last.number(), 3))
-                .flatMap(some -> some);
+        Predicate<String> isSubject =
+                subject.ids().isEmpty() ? strings(last).collect(Collectors.toSet())::contains : subject::occursIn;
+        Map<MethodCall, List<?>> kinds = new HashMap<>();
+        calls.forEach(call -> kinds.put(
+                call,
+                List.of(
+                        call.method(),
+                        call.mayWrite(),
+                        call.receiver().equals(last.receiver()),
+                        strings(call).anyMatch(isSubject))));
+        Function<MethodCall, ?> shape = call -> List.of(
+                kinds.get(call), call.inner().stream().map(MethodCall::method).collect(Collectors.toSet()));
+        List<MethodCall> kept = calls;
+        for (int each = MAX_CALLS_PER_SHAPE; each > 0; each--) {
+            kept = latest(kept, shape, each);
+            if (pick(kept)) {
+                return lines();
+            }
+        }
+        kept = latest(kept, kinds::get, 1);
+        while (!pick(kept) && kept.size() > 1) {
+            kept = kept.subList(1, kept.size());
+        }
+        return lines();
     }
 
-    private Stream<MethodCall> latest(Predicate<MethodCall> filter, int perMethod) {
-        return Recency.byTurns(calls.stream().filter(filter).toList(), MethodCall::method, perMethod);
-    }
-
-    /** Calls that ran a method which no later call ran, such as a rare rebalancing. */
-    private Stream<MethodCall> withNewMethods() {
-        Set<String> seen = new HashSet<>();
+    /** The last {@code each} calls of each shape, oldest first. */
+    static List<MethodCall> latest(List<MethodCall> calls, Function<MethodCall, ?> shape, int each) {
+        Map<Object, Integer> counts = new HashMap<>();
         return calls.reversed().stream()
-                .filter(call -> seen.addAll(
-                        call.inner().stream().map(MethodCall::method).toList()));
+                .filter(call -> counts.merge(shape.apply(call), 1, Integer::sum) <= each)
+                .toList()
+                .reversed();
     }
 
     private static Stream<String> strings(MethodCall call) {
@@ -96,24 +94,18 @@ public final class CallHistory {
                 .map(String.class::cast);
     }
 
-    /** The call that created the object has its settings. */
-    private void add(MethodCall call) {
-        picked.add(call);
-        calls.stream()
-                .filter(one -> one.result().equals(call.receiver()))
-                .findFirst()
-                .ifPresent(picked::add);
-    }
-
-    private void addIfItFits(MethodCall call) {
-        List<MethodCall> before = List.copyOf(picked);
-        add(call);
-        if (lines().stream()
-                        .mapToInt(line -> Math.ceilDiv(line.length(), LINE_CHARS))
-                        .sum()
-                > maxLines) {
-            picked.retainAll(before);
-        }
+    /** Picks these calls and those that created their objects, which have the settings. Returns whether they fit. */
+    private boolean pick(List<MethodCall> kept) {
+        picked.clear();
+        picked.addAll(kept);
+        Set<LoggedValue> receivers =
+                kept.stream().map(MethodCall::receiver).collect(Collectors.toCollection(HashSet::new));
+        calls.stream().filter(call -> receivers.remove(call.result())).forEach(picked::add);
+        return picked.size() <= maxLines
+                && lines().stream()
+                                .mapToInt(line -> Math.max(line.length(), LINE_CHARS))
+                                .sum()
+                        <= maxLines * LINE_CHARS;
     }
 
     private List<String> lines() {

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 final class NodeFields {
     private static final int MAX_DEPTH = 5;
     private static final int MAX_ELEMENTS = 32;
+    private static final int MAX_ROW = 7;
     private static final int MAX_VALUES = 1_000;
     private static final int MAX_CHARS = 200;
     private static final Pattern CONTAINER =
@@ -91,7 +92,9 @@ final class NodeFields {
         }
         Layout layout = LAYOUTS.get(value.getClass());
         List<?> elements = elements(value);
-        if (elements != null && !(value instanceof Set)) {
+        boolean isShortRow = (value instanceof int[] || value instanceof long[] || value instanceof boolean[])
+                && size(value) <= MAX_ROW;
+        if (elements != null && !(value instanceof Set) && !isShortRow) {
             for (int i = 0; i < elements.size(); i++) {
                 if (value instanceof Map && elements.get(i) instanceof Map.Entry<?, ?> entry) {
                     add(path + "[" + text(entry.getKey(), depth) + "]", entry.getValue(), depth + 1);

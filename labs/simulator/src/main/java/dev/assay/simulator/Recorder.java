@@ -201,10 +201,12 @@ record Recorder(Recording recording) {
         if (recording.current != null && recording.current.activities.size() < MAX_JOURNAL_LINES) {
             recording.current.activities.add(located(
                     Activity.Kind.SET_TIMER, "set timer " + shortened(timer) + " to " + delayMillis + " ms", NOTHING));
+            recording.current.timers.put(shortened(timer), recording.current.activities.getLast());
         }
     }
 
     void asked(int node) {
+        recording.onUse.run();
         if (recording.current != null && recording.current.node() == node) {
             noted(Activity.Kind.QUERY, ASKED, ASKED, NOTHING);
         }
@@ -258,11 +260,18 @@ record Recorder(Recording recording) {
         recording.current.hasState = true;
     }
 
+    void mentioned(long timeNanos, String text, boolean concernsAll) {
+        if (recording.mentions.size() < MAX_ROWS) {
+            recording.mentions.add(new Recording.Mention(timeNanos, recording.eventCount(), text, concernsAll));
+        }
+    }
+
     void ended() {
         recording.current = null;
     }
 
     private void begin(long timeNanos, int node, Kind kind, int message, String what) {
+        recording.onUse.run();
         if (recording.events.size() == MOST) {
             recording.complete = false;
             recording.current = null;

@@ -204,6 +204,9 @@ public final class Recording {
         /** The first of the student's methods that a node's handler ran. */
         final Set<String> methods = new LinkedHashSet<>();
 
+        /** The last setting of each timer, by name. */
+        final Map<String, Activity> timers = new HashMap<>();
+
         boolean hasHandlerEnded;
         boolean foundNothing;
         List<Field> changes = List.of();
@@ -269,6 +272,11 @@ public final class Recording {
         /** The {@linkplain #shown shown journal} and the timers that were set, with places. Runs are not compared by it. */
         public List<Action> actions() {
             return activities.stream().map(Activity::action).toList();
+        }
+
+        /** The {@link #actions} with their kinds. For the grader only. */
+        public List<Activity> activities() {
+            return List.copyOf(activities);
         }
 
         List<Activity> activities(Activity.Kind wanted) {
@@ -347,6 +355,11 @@ public final class Recording {
     /** By the first event of each request, the student's lines that it waits in; none once it has ended. */
     final Map<Integer, Supplier<List<String>>> running = new LinkedHashMap<>();
 
+    final List<Mention> mentions = new ArrayList<>();
+
+    /** Tells the trial that the test has turned to this system. */
+    Runnable onUse = () -> {};
+
     Optional<String> settings = Optional.empty();
     boolean isSummarized;
     boolean isOfServices;
@@ -363,6 +376,13 @@ public final class Recording {
 
     /** How many messages had been sent at the last two counts of calls, and how many events there were at the last. */
     record Counted(int messagesBefore, int messages, int events) {}
+
+    /** Something that has no event. It comes after {@code eventsBefore} events, and after all events of an earlier time. */
+    record Mention(long timeNanos, int eventsBefore, String text, boolean concernsAll) {
+        boolean follows(Event event) {
+            return event.id < eventsBefore || event.timeNanos < timeNanos;
+        }
+    }
 
     /** Of a cluster: so many nodes. */
     Recording(int size) {

@@ -6,6 +6,7 @@ import dev.assay.simulator.Recording.Message;
 import dev.assay.simulator.fuel.MethodCall;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -30,8 +32,15 @@ import java.util.stream.Stream;
 final class Selection {
     private static final Pattern NUMBER = Pattern.compile("\\d+");
 
+    private static final Pattern CONSTANT = Pattern.compile("\\b([A-Z][A-Za-z_]{2,}|true|false)\\b");
+
     /** A trace that must be cut keeps this many times more entries at an end than beside a fault. */
     private static final int FAULT_DISTANCE_FACTOR = 5;
+
+    /** Beyond this many entries, a history without a subject folds steps that differ only in their values. */
+    private static final int MAX_UNFOLDED = 60;
+
+    private static final int MIN_SERIES = 6;
 
     final Recording recording;
     final Violation violation;
@@ -48,6 +57,14 @@ final class Selection {
 
     /** The event in which the violation was found, or -1. */
     final int failing;
+
+    /** What the test has mentioned about the subject, by the last event before it. */
+    final NavigableMap<Integer, List<Recording.Mention>> mentions = new TreeMap<>();
+
+    /** For the first and the last of many steps of one shape, all of them. */
+    final Map<Integer, List<Event>> series = new HashMap<>();
+
+    final Timing timing;
 
     /** Whether the recording tells the student's code from the lab's, which it cannot do in an IDE. */
     private final boolean knowsStudentCode;
@@ -67,8 +84,11 @@ final class Selection {
         knowsStudentCode =
                 !recording.methodCalls.isEmpty() || events.stream().anyMatch(event -> !event.methods.isEmpty());
         subject = recording.isOfServices ? widened(violation.subject()) : Subject.NONE;
+        timing = new Timing(recording, violation, events);
         if (recording.isOfServices) {
+            placeMentions();
             selectInServices();
+            foldSeries();
         } else {
             selectInCluster();
         }
@@ -100,15 +120,17 @@ final class Selection {
         return knowsStudentCode && activity.action().place().isEmpty();
     }
 
-    /** Whether only the lab's own code ran in an event of a cluster, and changed nothing. */
-    private boolean isBackground(Event event) {
+    /** Whether only the lab's own code ran in an event of a cluster. */
+    boolean isProvided(Event event) {
         return knowsStudentCode
                 && event.kind() != Kind.REQUEST
                 && event.methods.isEmpty()
-                && event.changes.isEmpty()
                 && event.changed.isEmpty()
-                && event.effects.isEmpty()
                 && event.activities.stream().allMatch(this::isProvided);
+    }
+
+    private boolean isBackground(Event event) {
+        return isProvided(event) && event.changes.isEmpty() && event.effects.isEmpty();
     }
 
     private void add(int id) {
@@ -144,20 +166,48 @@ final class Selection {
                 fold(event, shape(recording, event), event.message() >= 0 && !delivered.add(event.message()));
             }
         }
-        alike.values().forEach(group -> selected.put(group.getLast().id(), group));
+        alike.values().forEach(this::keepEnds);
         // A node may only have acted on another node's mistake.
         for (int id : List.copyOf(selected.keySet())) {
             Event event = recording.events.get(id);
             int sender = recording.before(event);
             if ((id == failing || !event.changes.isEmpty() || !event.effects.isEmpty())
+                    && (failing >= 0 || !isLastOfSeries(event))
                     && sender >= 0
                     && !isBackground(recording.events.get(sender))) {
                 add(sender);
             }
         }
+        timing.aroundLastTimeout(selected.keySet()).filter(events::contains).forEach(event -> add(event.id()));
+        // What a node still waits for at the end may have been lost.
+        Set<List<?>> lost = new HashSet<>();
+        for (Message message : recording.messages) {
+            if (failing < 0
+                    && (message.fate() == Recording.Fate.LOST || message.fate() == Recording.Fate.CUT)
+                    && nodes.contains(message.to())
+                    && message.sentBy() >= 0
+                    && !isProvided(recording.events.get(message.sentBy()))
+                    && lost.add(List.of(message.to(), message.type()))) {
+                add(message.sentBy());
+            }
+        }
     }
 
-    /** The subject's nodes, or else those that the lab's message names, or else all. */
+    private void keepEnds(List<Event> group) {
+        for (Event end : List.of(group.getFirst(), group.getLast())) {
+            add(end.id());
+            if (group.size() > 2) {
+                series.put(end.id(), group);
+            }
+        }
+    }
+
+    boolean isLastOfSeries(Event event) {
+        return series.containsKey(event.id())
+                && series.get(event.id()).getLast().equals(event);
+    }
+
+    /** The subject's nodes, or else those that the lab's message names, or else the busiest if messages are limited, or else all. */
     private Set<Integer> declaredNodes() {
         List<String> declared = violation.subject().ids();
         List<String> names = !declared.isEmpty()
@@ -167,6 +217,13 @@ final class Selection {
                         .filter(name -> Subjects.occursIn(name, violation.sentence()))
                         .toList();
         boolean namesNone = names.stream().noneMatch(recording::hasLane);
+        if (namesNone && failing < 0 && TraceNotes.isAboutCost(violation) && !recording.messages.isEmpty()) {
+            Map<Integer, Long> sent = recording.messages.stream()
+                    .collect(Collectors.groupingBy(
+                            Message::from, Collectors.summingLong(message -> message.sentBy() < 0 ? 0 : 1)));
+            return Set.of(Collections.max(sent.entrySet(), Map.Entry.comparingByValue())
+                    .getKey());
+        }
         return IntStream.range(0, recording.size())
                 .filter(node -> namesNone
                         || names.contains(recording.name(node))
@@ -244,6 +301,7 @@ final class Selection {
                 .filter(event -> !event.rowsWritten.isEmpty() || event.kind() == Kind.CRASH)
                 .map(Event::id)
                 .collect(Collectors.toCollection(TreeSet::new));
+        mentions.keySet().forEach(id -> writes.add(id + 1));
         steps.forEach((request, own) -> {
             Event start = recording.events.get(request);
             Event end = requests.end(request);
@@ -270,6 +328,54 @@ final class Selection {
         TraceNotes.waits(recording, violation).keySet().forEach(this::add);
     }
 
+    private void placeMentions() {
+        for (Recording.Mention mention : recording.mentions) {
+            int before =
+                    (int) recording.events.stream().takeWhile(mention::follows).count() - 1;
+            if ((failing < 0 || before <= failing)
+                    && (mention.concernsAll()
+                            ? before + 1 < recording.eventCount()
+                            : subject.ids().isEmpty() || subject.occursIn(mention.text()))) {
+                mentions.computeIfAbsent(before, _ -> new ArrayList<>()).add(mention);
+            }
+        }
+    }
+
+    /** No series spans a fault, or includes a read of a race or the steps just before the failing one. */
+    private void foldSeries() {
+        if (!subject.ids().isEmpty() || selected.size() <= MAX_UNFOLDED) {
+            return;
+        }
+        Map<List<?>, List<Event>> groups = new HashMap<>();
+        int faults = 0;
+        for (int id : List.copyOf(selected.keySet()).subList(0, selected.size() - (failing < 0 ? 0 : 2 * MIN_SERIES))) {
+            Event event = recording.events.get(id);
+            Event cause = recording.before(event) < 0 ? event : recording.events.get(recording.before(event));
+            faults += isFault(event) ? 1 : 0;
+            List<?> key = List.of(
+                    faults,
+                    overtaken.contains(id) ? id : -1,
+                    event.node(),
+                    shape(recording, cause),
+                    outline((event.kind() == Kind.REQUEST ? requests.end(id) : event).result),
+                    event.rowsWritten.stream().map(row -> row.split("/", 2)[0]).collect(Collectors.toSet()));
+            groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(event);
+        }
+        groups.values().stream().filter(group -> group.size() >= MIN_SERIES).forEach(group -> {
+            group.subList(1, group.size() - 1).forEach(event -> selected.remove(event.id()));
+            keepEnds(group);
+        });
+        List.copyOf(selected.keySet()).forEach(this::add);
+    }
+
+    /** The types, constants and truth values in a result. */
+    private static Set<String> outline(String result) {
+        return CONSTANT.matcher(String.valueOf(result))
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
+    }
+
     /** What two steps must share to be repeats. */
     private List<?> content(Event event) {
         Event before = event.continued < 0 ? null : recording.events.get(event.continued);
@@ -277,7 +383,7 @@ final class Selection {
         return Arrays.asList(
                 event.what(),
                 call == null ? null : List.of(call.to(), call.type(), call.shown(), call.fate()),
-                before == null || before.sleep == null ? null : before.sleep.callers(),
+                before == null || before.sleep == null ? null : List.of(before.sleep.callers(), event.sleep == null),
                 event.result,
                 event.detail,
                 event.activities(Activity.Kind.OTHER));

@@ -300,4 +300,9 @@ public final class ServiceRecording {
     public void configured(String settings) {
         recorder.recording().settings = Optional.of(settings);
     }
+
+    /** Notes something that has no event, and may concern every subject. Runs are not compared by it. */
+    public void mentioned(long timeNanos, String text, boolean concernsAll) {
+        recorder.mentioned(timeNanos, text, concernsAll);
+    }
 }

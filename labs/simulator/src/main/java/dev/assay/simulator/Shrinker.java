@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -296,7 +297,12 @@ public final class Shrinker {
         Trial trial = Trial.recorded(acts, edits);
         return run(failing.schedule().again(trial), limits.fuel())
                 .filter(isWanted)
-                .map(violation -> new Failure(failing.schedule().seed(), acts, violation, trial.recording(), edits));
+                .map(violation -> {
+                    if (!Objects.equals(trial.lastUsed(), trial.recording())) {
+                        acts.add(Trial.LAST_USED);
+                    }
+                    return new Failure(failing.schedule().seed(), acts, violation, trial.lastUsed(), edits);
+                });
     }
 
     // ------------------------------------------------------------------------------------------------ running it

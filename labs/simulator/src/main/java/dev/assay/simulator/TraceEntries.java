@@ -33,9 +33,12 @@ public final class TraceEntries {
     private static final int MIN_LONG_ID_CHARS = 32;
     private static final int MAX_ALIASES = 100;
     private static final int MAX_CHANGES = 8;
+    private static final int NEARBY_ENTRIES = 3;
+    private static final int MAX_ENTRIES_WITH_ALL_TIMERS = 6;
     private static final int MAX_ROWS_OF_BATCH = 3;
     private static final int MAX_DETAIL_CHARS = 300;
     private static final Pattern ID = Pattern.compile("[\\w.-]{" + MIN_LONG_ID_CHARS + ",}");
+    private static final Pattern DEFAULT_VALUE = Pattern.compile("\"\"|\\[?((0|false),?)*]?");
     private static final Pattern HASH = Pattern.compile("\\b([0-9a-f]{12})[0-9a-f]{52}\\b");
     private static final Pattern PADDING = Pattern.compile("\\b0{8,}(?=\\d)");
 
@@ -55,7 +58,6 @@ public final class TraceEntries {
     private final Set<String> usedAliases = new LinkedHashSet<>();
     private final Map<Integer, Event> arrivals = new HashMap<>();
     private final Map<String, List<String>> lastInputs = new HashMap<>();
-    private final boolean showsTimers;
     private CallText text = new CallText(List.of());
     private Positions positions = new Positions();
     private int maxChars = MAX_DETAIL_CHARS;
@@ -79,10 +81,6 @@ public final class TraceEntries {
                     String alias = id.substring(0, 3) + "…" + id.substring(id.length() - 5);
                     aliases.put(id, aliases.containsValue(alias) ? alias + "#" + aliases.size() : alias);
                 });
-        // A rule about timing fails when a timer fires, or when the test has waited.
-        showsTimers = violation.history().isEmpty()
-                && recording.eventOf(violation).stream()
-                        .allMatch(id -> recording.events.get(id).kind() == Kind.TIMER);
     }
 
     /** The selected events, or {@code maxEvents} of them if there are more. */
@@ -131,16 +129,30 @@ public final class TraceEntries {
         Map<Integer, Entry> entries = new LinkedHashMap<>();
         Entry last = null;
         Event previous = null;
-        for (Event event : trace.events()) {
-            if (event.id() == selection.failing) {
+        for (int i = 0; i < trace.events().size(); i++) {
+            Event event = trace.events().get(i);
+            List<Event> next =
+                    trace.events().stream().skip(i + 1L).limit(NEARBY_ENTRIES).toList();
+            if (event.id() == selection.failing
+                    || next.isEmpty()
+                    || wrongWrite.map(ServiceCall::last).equals(Optional.of(event))) {
                 // Students read this entry first, so it depends on no other.
                 positions = new Positions();
             }
             int defined = usedAliases.size();
-            last = recording.isOfServices ? inServices(event) : inCluster(event, previous);
+            last = recording.isOfServices ? inServices(event) : inCluster(event, previous, next);
             previous = trace.omitted() > 0 ? event : null;
             List<String> journal = last.journal();
             journal.addAll(0, notes.lines().getOrDefault(event.id(), "").lines().toList());
+            selection
+                    .mentions
+                    .subMap(
+                            i == 0 ? -1 : event.id(),
+                            next.isEmpty() ? Integer.MAX_VALUE : next.getFirst().id())
+                    .values()
+                    .stream()
+                    .flatMap(List::stream)
+                    .forEach(one -> journal.add("at " + one.timeNanos() / 1_000_000 + " ms, " + shortened(one.text())));
             usedAliases.stream().skip(defined).forEach(id -> journal.add(aliases.get(id) + " is " + id));
             journal.removeIf(String::isEmpty);
             entries.put(event.id(), last);
@@ -151,7 +163,7 @@ public final class TraceEntries {
         return entries;
     }
 
-    private Entry inCluster(Event event, Event previous) {
+    private Entry inCluster(Event event, Event previous, List<Event> next) {
         List<String> journal = new ArrayList<>();
         List<Change> view = Change.between(asMap(event.stateBefore), asMap(event.changes)).stream()
                 .filter(change -> !change.after().isEmpty())
@@ -169,14 +181,23 @@ public final class TraceEntries {
         if (event.kind() == Kind.BOOT) {
             // Fields at their default values would crowd out what the node has recovered.
             own = own.stream()
-                    .filter(change -> !Set.of("0", "false", "[]", "\"\"").contains(change.after()))
+                    .filter(change -> !DEFAULT_VALUE.matcher(change.after()).matches())
                     .toList();
         }
         journal.add(fields(own).stream()
                 .map(field -> field.name() + " " + field.value())
                 .collect(Collectors.joining(", ")));
-        journal.addAll(actions(event));
+        journal.addAll(actions(event, next));
+        if (selection.timing.matters && selection.timing.endsPeriod(event) && !selection.isProvided(event)) {
+            journal.add("sets no timer");
+        }
+        if (selection.timing.silences.containsKey(event)
+                && !selection.isLastOfSeries(event)
+                && event.changes.isEmpty()) {
+            journal.addFirst("(after none for " + selection.timing.silences.get(event) / 1_000_000 + " ms)");
+        }
         if (event.kind() != Kind.BOOT
+                && (!selection.isLastOfSeries(event) || event.id() == selection.failing)
                 && view.isEmpty()
                 && event.changed.isEmpty()
                 && shown(event).isEmpty()) {
@@ -205,18 +226,29 @@ public final class TraceEntries {
         return event.activities.stream()
                 .filter(activity -> switch (activity.kind()) {
                     case QUERY -> false;
-                    case SET_TIMER -> showsTimers && !selection.isProvided(activity);
+                    case SET_TIMER ->
+                        selection.timing.matters
+                                && (selection.timing.tookEffect(event, activity)
+                                        || selection.selected.size() <= MAX_ENTRIES_WITH_ALL_TIMERS
+                                        || (selection.series.containsKey(event.id())
+                                                && !selection.isLastOfSeries(event)))
+                                && !selection.isProvided(activity);
                     case SEND -> !selection.isProvided(activity);
-                    default -> true;
+                    default ->
+                        !selection.isProvided(event) || event.changes.isEmpty() || event.id() == selection.failing;
                 })
                 .toList();
     }
 
-    /** A broadcast takes one line. The last action has its position, and the others have one if it is new. */
-    private List<String> actions(Event event) {
+    /** A broadcast takes one line, and a loop two. A message that one of the next entries handles is spelled out there. */
+    private List<String> actions(Event event, List<Event> next) {
         List<Activity> all = shown(event);
         List<String> lines = new ArrayList<>();
         List<String> receivers = new ArrayList<>();
+        String trigger = event.message() < 0
+                ? event.kind().name()
+                : recording.messages.get(event.message()).type();
+        boolean arrivesNext = false;
         for (int i = 0; i < all.size(); i++) {
             Activity activity = all.get(i);
             List<Activity> later = all.subList(i + 1, all.size());
@@ -224,6 +256,7 @@ public final class TraceEntries {
             if (activity.message() >= 0) {
                 Message sent = recording.messages.get(activity.message());
                 receivers.add(recording.name(sent.to()));
+                arrivesNext |= next.stream().anyMatch(one -> one.message() == sent.id());
                 if (!later.isEmpty()
                         && later.getFirst().message() >= 0
                         && later.getFirst().callers().equals(activity.callers())
@@ -237,13 +270,31 @@ public final class TraceEntries {
                 boolean isReply = receivers.size() == 1
                         && event.message() >= 0
                         && recording.messages.get(event.message()).from() == sent.to();
-                words = (isReply ? "reply: " : "send to " + String.join(", ", receivers) + ": ")
-                        + (sent.type() + " " + joined(sent.shown())).strip();
+                Set<String> distinct = new LinkedHashSet<>(receivers);
+                words = (isReply ? "reply: " : "send to " + String.join(", ", distinct) + ": ")
+                        + (sent.type() + " " + (arrivesNext ? "" : shortened(joined(sent.shown()), maxChars))).strip()
+                        + (distinct.size() < receivers.size() ? " (" + receivers.size() + " messages)" : "");
                 receivers.clear();
+                arrivesNext = false;
             }
+            String type = activity.message() < 0
+                    ? activity.type()
+                    : recording.messages.get(activity.message()).type();
             boolean isLast = later.stream().allMatch(one -> one.action().place().isEmpty());
+            boolean isLocated = event.id() == selection.failing || next.isEmpty() || !selection.isLastOfSeries(event);
             lines.add(CallText.cut(aliased(words), 2 * maxChars)
-                    + (isLast || !positions.isKnown(activity) ? positions.of(activity) : ""));
+                    + (isLocated && (isLast || !positions.isKnown(activity))
+                            ? positions.ifChanged(activity, trigger, type)
+                            : ""));
+            int repeats = (int) later.stream()
+                    .takeWhile(one -> one.message() < 0
+                            && one.type().equals(type)
+                            && one.callers().equals(activity.callers()))
+                    .count();
+            if (repeats > MAX_ROWS_OF_BATCH) {
+                lines.add("and " + (repeats - 1) + " more, up to");
+                i += repeats - 1;
+            }
         }
         return lines;
     }
@@ -299,7 +350,8 @@ public final class TraceEntries {
                         .distinct()
                         .limit(MAX_CHANGES)
                         .collect(Collectors.joining(", ", "slept ", ""));
-                journal.addFirst(positions.of(before.sleep).strip());
+                journal.addFirst(positions.ifChanged(before.sleep).strip());
+                journal.add(event.sleep == null ? "" : "wakes, makes no calls, and sleeps again");
             }
         }
         if (event.equals(requests.end(requests.of(event))) && event.result == null) {
@@ -313,7 +365,9 @@ public final class TraceEntries {
     /** Adds the arguments that the request's name lacks, and returns its result. */
     private String request(Event event, List<String> journal) {
         List<MethodCall> methods = requests.methods(event.id());
-        String result = Objects.requireNonNullElse(requests.end(event.id()).result, "");
+        String result = Optional.ofNullable(requests.end(event.id()).result)
+                .filter(one -> !one.equals("\"\""))
+                .orElse("");
         if (!methods.isEmpty()) {
             MethodCall call = methods.getLast();
             List<String> input = requests.input(event.id());
@@ -321,8 +375,10 @@ public final class TraceEntries {
                 journal.addFirst(
                         input.equals(lastInputs.put(event.what(), input))
                                 ? "(same arguments)"
-                                : aliased((methods.size() > 1 ? "last call: " : "") + call.method() + "("
-                                        + text.values(call.arguments(), maxChars) + ")"));
+                                : aliased(
+                                        methods.size() > 1
+                                                ? "last call: " + text.of(call, maxChars)
+                                                : call.method() + "(" + text.values(call.arguments(), maxChars) + ")"));
             }
             // A testbed may catch the exception, or drop the result.
             if (call.ending() == MethodCall.Ending.THREW
@@ -344,7 +400,10 @@ public final class TraceEntries {
         }
         Event main = mainStatement(call);
         origin(main.message())
-                .ifPresent(origin -> journal.addFirst(positions.of(origin).strip()));
+                .ifPresent(origin -> journal.addFirst(positions
+                        .ifChanged(
+                                origin, recording.messages.get(event.message()).type())
+                        .strip()));
         call.statements().stream()
                 .filter(one -> !one.equals(event))
                 .filter(one -> one.attempts.containsValue(false)
@@ -468,14 +527,12 @@ public final class TraceEntries {
             List<String> parts = new ArrayList<>();
             recording.settings.filter(_ -> lines.isEmpty()).ifPresent(settings -> parts.add("settings: " + settings));
             event.activities(Activity.Kind.SET_TIMER).stream()
-                    .filter(_ -> !showsTimers)
+                    .filter(one -> !shown(event).contains(one))
                     .forEach(one -> parts.add(line(one)));
             requests.methods(event.id()).stream()
                     .limit(2)
                     .forEach(call -> text.inner(
-                                    Recency.byTurns(call.inner(), MethodCall::method, 1)
-                                            .toList()
-                                            .reversed(),
+                                    CallHistory.latest(call.inner(), MethodCall::method, 1),
                                     call.receiver().typeName())
                             .ifPresent(parts::add));
             if (!event.written.isEmpty()) {

@@ -48,8 +48,10 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
                                 + (group.getLast().timeNanos()
                                                 - group.getFirst().timeNanos())
                                         / 1_000_000 + " ms)");
-            } else if (group.size() > 2) {
-                add.accept(id, (group.getFirst().id() == id ? "(first of " : "(last of ") + group.size() + ")");
+            }
+            List<Recording.Event> series = selection.series.get(id);
+            if (series != null) {
+                add.accept(id, (series.getFirst().id() == id ? "(first of " : "(last of ") + series.size() + ")");
             }
             int cut = i + 1 == trace.events().size()
                     ? 0

@@ -45,9 +45,12 @@ public final class Trial {
      */
     static final long SCENE = Mix.of(0, "scene");
 
+    /** Makes a run's recording that of the system used last. Traces without it are compared by the system made last. */
+    static final long LAST_USED = Mix.of(0, "system used last");
+
     private static final Trial PLAIN = new Trial(null, null, false, false, Long.MAX_VALUE);
 
-    /** The recording of the system that was made last, or null. Static, because any code can create a violation. */
+    /** The recording of the system that was used last, or null. Static, because any code can create a violation. */
     private static Recording latest;
 
     /** The acts that happen; null: whatever the schedule decides happens. */
@@ -60,6 +63,7 @@ public final class Trial {
     private final long mostEvents;
     private final List<RunDigest<?>> runs = new ArrayList<>();
     private Recording recording;
+    private Recording lastUsed;
     private boolean isExplained;
     private Controls.Listener listener;
     private long events;
@@ -189,6 +193,7 @@ public final class Trial {
         List<MethodCall> calls = CallLog.stop();
         if (recording != null) {
             recording.methodCalls = calls;
+            lastUsed.methodCalls = calls;
         }
         return calls;
     }
@@ -200,7 +205,12 @@ public final class Trial {
 
     /** What happened in the cluster that was made last; null unless the trial is recorded and made a cluster. */
     public Recording recording() {
-        return recording;
+        return isGiven(LAST_USED) ? lastUsed : recording;
+    }
+
+    /** Differs from the {@link #recording} if the test has gone back to an earlier system. */
+    Recording lastUsed() {
+        return lastUsed;
     }
 
     /** Whether a rule was broken while time passed, by a monitor or a node, not by what the test itself looked at. */
@@ -225,7 +235,7 @@ public final class Trial {
         // The trace of a cluster already has each handler's input and output.
         if (next != null && isExplained) {
             next.readsFields = true;
-            CallLog.reportNames(new Recorder(next)::entered);
+            CallLog.reportNames(method -> new Recorder(lastUsed).entered(method));
         } else {
             CallLog.stop();
         }
@@ -247,8 +257,13 @@ public final class Trial {
         latest = next;
         if (next != null) {
             recording = next;
+            next.onUse = () -> {
+                latest = next;
+                lastUsed = next;
+            };
+            next.onUse.run();
         }
-        PrintLog.beginSystem(next == null ? PrintLog.NO_LISTENER : new Recorder(next)::printed);
+        PrintLog.beginSystem(next == null ? PrintLog.NO_LISTENER : text -> new Recorder(lastUsed).printed(text));
         return next;
     }
 

@@ -85,7 +85,11 @@ class CompleteTracesIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             raft-election   | IgnoresHigherTermInVoteReply | (only runs receive, countVote)
-            raft-election   | IgnoresHigherTermInVoteReply | send to S1, S2: RequestVote term=1
+            raft-election   | IgnoresHigherTermInVoteReply | send to S1, S2: RequestVote
+            raft-election   | NoRoomForLateHeartbeats      | set timer election to 310 ms
+            raft-log        | MatchWithoutPrevious         | success=true prevLogIndex=1 matchIndex=0
+            primary-backup  | ClientGivesUp                | sets no timer
+            primary-backup  | DeadServersStayDead          | (after none for
             rate-limiter    | EdgeTimerMissing             | acquire k → true
             payment-gateway | KeyWithAttempt               | answer lost: psp.create
             file-storage    | DeniedCountsAsSynced         | Denied

@@ -307,4 +307,10 @@ final class Chronicle {
             recording.injected(event, fault);
         }
     }
+
+    void mentions(long timeNanos, Supplier<String> text, boolean concernsAll) {
+        if (!isOff()) {
+            recording.mentioned(timeNanos, text.get(), concernsAll);
+        }
+    }
 }

@@ -201,10 +201,38 @@ class TraceEntriesTest {
                 world.instance("b").crash();
             }
         }
-        List<Recording.Event> kept = Trace.of(trial.recording(), violation, 20).events();
+        List<Recording.Event> kept =
+                Trace.of(trial.recording(), violation.about("request"), 20).events();
         assertEquals(20, kept.size());
         assertEquals("request 0", kept.getFirst().what());
         assertEquals("request 59", kept.getLast().what());
         assertTrue(kept.stream().anyMatch(event -> event.kind() == Recording.Kind.CRASH));
+    }
+
+    @Test
+    void aLongSeriesWithoutASubjectKeepsItsEndsAndItsExceptions() {
+        IntStream.range(0, 100).forEach(i -> request("take " + i, () -> i != 50));
+        List<TraceEntries.Entry> entries = entries(violation);
+        assertEquals(
+                List.of("take 0 → true", "take 50 → false", "take 99 → true"),
+                entries.stream().map(TraceEntries.Entry::what).toList());
+        assertEquals(List.of("(last of 99)"), entries.getLast().journal());
+    }
+
+    @Test
+    void whatTheTestMentionsSeparatesEqualRequestsWithoutAddingAnEvent() {
+        world.mentionAt(5, "the month ends");
+        world.mentionAt(500, "the year ends");
+        request("status o1", () -> "NEW");
+        world.runFor(10);
+        request("status o1", () -> "NEW");
+        world.mention(() -> "a rival writes o1");
+        world.mention(() -> "a rival writes o2");
+        assertEquals(
+                List.of(List.of("at 5 ms, the month ends"), List.of("at 10 ms, a rival writes o1")),
+                entries(violation.about("o1")).stream()
+                        .map(TraceEntries.Entry::journal)
+                        .toList());
+        assertEquals(2, trial.recording().eventCount());
     }
 }

@@ -124,7 +124,7 @@ final class Writers {
         site.runFor(40_000);
         expected.forEach((id, row) -> {
             var there = site.database().committed(Tables.ROWS, id);
-            Require.matches(
+            Require.about(id, id.substring(id.lastIndexOf('/') + 1)).matches(
                     "stored",
                     "The writer's run() did not store a row with its highest tier and that tier's count.",
                     "The stored row " + id,
@@ -303,7 +303,7 @@ final class Writers {
         site.runFor(1_000);
         expected.forEach((id, row) -> {
             var there = site.database().committed(Tables.ROWS, id);
-            Require.matches(
+            Require.about(id, id.substring(id.lastIndexOf('/') + 1)).matches(
                     "stored",
                     "The writer's run() did not store a row with its highest tier and that tier's count.",
                     "The stored row " + id,

@@ -49,7 +49,7 @@ final class Devices {
     }
 
     private static void complete(Phone phone, String conversation, int size, String rule, String what) {
-        Require.matches(
+        Require.about(phone.name()).matches(
                 rule,
                 FixedText.of(
                         what,

@@ -4,30 +4,24 @@ import dev.assay.exam.protocol.PlayRow.Action;
 import dev.assay.exam.protocol.PlayRow.Importance;
 import dev.assay.exam.protocol.PlayRow.Kind;
 import dev.assay.exam.protocol.PlayRow.Outcome;
+import dev.assay.simulator.Activity;
 import dev.assay.simulator.Recording;
 import dev.assay.simulator.Recording.Event;
 import dev.assay.simulator.Recording.Message;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Turns each event of a cluster into a row of explore's diagram, and rates how important it is. */
 final class ClusterRows {
-    private static final String SEND = "send to ";
-    private static final String QUESTION = "asked by the tests";
-
     private final List<Event> events;
     private final List<Message> messages;
-    private final Map<Integer, List<Message>> bySender;
 
     ClusterRows(Recording recording) {
         this.events = recording.events();
         this.messages = recording.messages();
-        this.bySender = messages.stream().collect(Collectors.groupingBy(Message::sentBy));
     }
 
     List<RowDraft> drafts() {
@@ -80,18 +74,16 @@ final class ClusterRows {
                 RowDraft.values(event.shownChanges()));
     }
 
-    /** The journal has a line for each message that was sent, in the same order. */
     private List<Action> actions(Event event) {
-        Iterator<Message> sent = bySender.getOrDefault(event.id(), List.of()).iterator();
         List<Action> actions = new ArrayList<>();
-        for (Recording.Action action : event.actions()) {
-            String line = action.text();
-            if (line.startsWith(SEND) && sent.hasNext()) {
-                Message message = sent.next();
+        for (Activity activity : event.activities()) {
+            Recording.Action action = activity.action();
+            if (activity.kind() == Activity.Kind.SEND) {
+                Message message = messages.get(activity.message());
                 actions.add(new Action(
                         action.locate((message.type() + " " + fields(message)).strip()), message.to(), fate(message)));
-            } else if (!line.equals(QUESTION) && !line.startsWith("set timer ")) {
-                actions.add(new Action(action.locate(line), -1, Outcome.OK));
+            } else if (activity.kind() == Activity.Kind.OTHER) {
+                actions.add(new Action(action.locate(action.text()), -1, Outcome.OK));
             }
         }
         return actions;

@@ -213,7 +213,8 @@ public final class Household {
                             "J4",
                             "A conflict copy was made although no two users edited at the same time.",
                             "syncOnce() made the conflict copy \"" + path + "\", although no two users edited that"
-                                    + " file concurrently.");
+                                    + " file concurrently.")
+                            .about(path.substring(0, path.indexOf(COPY)).strip(), path);
                 });
     }
 

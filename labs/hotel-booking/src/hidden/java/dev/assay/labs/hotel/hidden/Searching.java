@@ -226,9 +226,13 @@ final class Searching {
                 for (Change change : changes) {
                     if (change.table().equals(Schema.INVENTORY.name())) {
                         NightChanged told = changed(change.id(), change.after());
-                        world.after(lag.nextLong(1, 2_000), () -> view.apply(told));
+                        Runnable deliver = () -> {
+                            world.mention(() -> "the view gets " + told);
+                            view.apply(told);
+                        };
+                        world.after(lag.nextLong(1, 2_000), deliver);
                         if (lag.chance(100)) {
-                            world.after(lag.nextLong(1, 2_000), () -> view.apply(told));
+                            world.after(lag.nextLong(1, 2_000), deliver);
                         }
                     }
                 }

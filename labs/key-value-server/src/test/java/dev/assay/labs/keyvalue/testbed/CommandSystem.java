@@ -16,7 +16,9 @@ import dev.assay.simulator.service.SimulatedIds;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Sessions that append to one text, whose server executes commands at most once. */
@@ -35,6 +37,7 @@ public final class CommandSystem {
     private final List<String> appended = new ArrayList<>();
     private final List<String> wanted = new ArrayList<>();
     private final List<Request<?>> running = new ArrayList<>();
+    private final Map<String, String> senders = new HashMap<>();
     private boolean checksRetries;
 
     /**
@@ -63,9 +66,11 @@ public final class CommandSystem {
 
     /** One client's way to the server. */
     private final class Calls implements CommandServer {
+        private final String client;
         private final RetryMonitor retries;
 
-        Calls(RetryMonitor retries) {
+        Calls(String client, RetryMonitor retries) {
+            this.client = client;
             this.retries = retries;
         }
 
@@ -73,7 +78,12 @@ public final class CommandSystem {
         public String execute(Command command) {
             if (repetitions.chance(repeatedPermille)) {
                 long late = LEAST_LATE_MILLIS + repetitions.nextLong(0, MOST_LATE_MILLIS - LEAST_LATE_MILLIS);
-                world.after(late, () -> server.execute(command));
+                world.after(late, () -> {
+                    int before = appended.size();
+                    server.execute(command);
+                    world.mention(() -> "duplicate from " + client + ": " + command + " is "
+                            + (appended.size() > before ? "executed" : "not executed"));
+                });
             }
             return retries.call("execute",
                     () -> world.call(wire, "execute " + command, TIMEOUT_MILLIS, () -> server.execute(command)));
@@ -89,7 +99,7 @@ public final class CommandSystem {
         private Client(String name) {
             machine = world.instance(name);
             RetryMonitor retries = new RetryMonitor(machine, checksRetries);
-            session = solution.session(new Calls(retries), retries, ids);
+            session = solution.session(new Calls(name, retries), retries, ids);
         }
 
         /** Whether none of its commands is in flight. */
@@ -109,6 +119,7 @@ public final class CommandSystem {
 
         private void begin(List<String> texts) {
             wanted.addAll(texts);
+            texts.forEach(text -> senders.put(text, machine.name()));
             running.add(machine.begin("appends " + String.join(", ", texts), () -> {
                 texts.forEach(this::execute);
                 return "";
@@ -153,7 +164,9 @@ public final class CommandSystem {
                                 ? "A command was executed more than once."
                                 : "A session returned, but its command was never executed.",
                         "Session.execute(\"" + text + "\") was called " + asked
-                                + " time(s), but the application executed that text " + times + " time(s).");
+                                + " time(s), but the application executed that text " + times + " time(s).")
+                        // A skipped command may have been confused with that of another client.
+                        .about(times > asked ? senders.get(text) : null);
             }
         }
     }

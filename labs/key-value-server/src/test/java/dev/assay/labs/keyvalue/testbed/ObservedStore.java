@@ -54,23 +54,23 @@ final class ObservedStore implements KeyValues {
         String what = "Client " + client.name() + "'s put of \"" + key + "\" over version " + version;
         if (operation.writes() > 1) {
             throw Violation.of("one write", "A single put of a clerk made the server write more than one version.",
-                    what + " must write at most once, but its attempts wrote " + operation.writes() + " versions.");
+                    what + " must write at most once, but its attempts wrote " + operation.writes() + " versions.").about(key);
         }
         boolean isWritten = operation.writes() == 1;
         (isWritten ? Situation.REFUSED_BY_ITSELF : Situation.REFUSED_AFTER_LOSS).reachedIf(operation.isDoubtful());
         if (result == PutResult.DONE && !isWritten) {
             throw Violation.of("truth", "A clerk returned DONE, but the server had written nothing for that put.",
-                    what + " returned DONE, but none of its attempts wrote the value.");
+                    what + " returned DONE, but none of its attempts wrote the value.").about(key);
         }
         if (result == PutResult.REFUSED && isWritten) {
             throw Violation.of("truth", "A clerk returned REFUSED, but one of its attempts had written the value.",
-                    what + " returned REFUSED, but one of its attempts wrote the value.");
+                    what + " returned REFUSED, but one of its attempts wrote the value.").about(key);
         }
         if (result == PutResult.MAYBE && !operation.isDoubtful()) {
             throw Violation.of("truth",
                     "A clerk returned MAYBE although the outcome was known. MAYBE is correct only if one attempt"
                             + " timed out and a later one was refused.",
-                    what + " returned MAYBE, which is allowed only if an attempt was refused after a timeout.");
+                    what + " returned MAYBE, which is allowed only if an attempt was refused after a timeout.").about(key);
         }
     }
 }

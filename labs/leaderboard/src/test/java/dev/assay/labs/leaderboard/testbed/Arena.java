@@ -73,6 +73,7 @@ public final class Arena {
         this.config = config;
         world.showSettings(config);
         this.clock = clock;
+        world.mentionAt(Truth.endOfMonth(clock) - clock, "the month " + Truth.month(clock) + " is over");
         this.store = new SimulatedStore(world, "store");
         this.log = new SimulatedLog(world, "log");
         this.push = new SimulatedPush(world, schedule, Latency.NONE);
@@ -146,6 +147,7 @@ public final class Arena {
     /** Sets all clocks forward, without simulating the idle time. The rules for pushes do not allow for this. */
     public void skip(long millis) {
         skippedMillis += millis;
+        world.mentionAt(world.nowMillis(), "all clocks jump forward by " + millis + " ms, into " + Truth.month(now()));
     }
 
     /** The longest wait that a read of the log has asked for. It delays the timeout of a lost read. */

@@ -243,6 +243,7 @@ final class EdgeTraffic implements Origin, SegmentCache {
                         "The etag in the fetch of " + path,
                         fetch.etag(),
                         ifNoneMatch);
+        world.mention(() -> "the edge fetches " + path + " from the origin, until " + fetch.endMs() + " ms");
         neighbour.time().sleep(fetch.endMs() - world.nowMillis());
         inFlight.remove(path);
         Situation.STALE_FROM_SHIELD.reachedIf(

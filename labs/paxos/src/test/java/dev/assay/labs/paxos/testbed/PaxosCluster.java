@@ -244,13 +244,19 @@ public final class PaxosCluster {
     private void awaitLearning(String after, int[] group, IntPredicate hasLearned, long leftMillis, long limitMillis) {
         if (!world.runUntil(() -> firstExcept(group, hasLearned) < 0, Math.max(0, leftMillis))) {
             throw Violation.of(
-                    "learning",
-                    FixedText.of(
-                            "A connected server did not apply in time what another server had applied, after ",
-                            after,
-                            "."),
-                    "S%d must apply what another server has applied, but has not caught up within %,d ms after %s. %s"
-                            .formatted(firstExcept(group, hasLearned), limitMillis, after, describeStall(group)));
+                            "learning",
+                            FixedText.of(
+                                    "A connected server did not apply in time what another server had applied, after ",
+                                    after,
+                                    "."),
+                            "S%d must apply what another server has applied, but has not caught up within %,d ms after %s. %s"
+                                    .formatted(
+                                            firstExcept(group, hasLearned), limitMillis, after, describeStall(group)))
+                    .about(IntStream.of(group)
+                            .filter(id -> id == firstExcept(group, hasLearned)
+                                    || disks[id].promised().server() == id)
+                            .mapToObj(id -> "S" + id)
+                            .toArray(String[]::new));
         }
     }
 

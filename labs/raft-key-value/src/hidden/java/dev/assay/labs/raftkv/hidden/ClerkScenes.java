@@ -91,7 +91,7 @@ final class ClerkScenes {
             clerk.get("alone");
             clerk.put("alone", "refused", 0);
 
-            machine.apply(new Put("equal", "mine", 0));
+            bench.rivalPuts(new Put("equal", "mine", 0));
             bench.nextTries(one, two);
             clerk.put("equal", "mine", 0);
 
@@ -100,14 +100,14 @@ final class ClerkScenes {
                 if (!left.isEmpty()) {
                     return left.remove();
                 }
-                machine.apply(new Put("replaced", "theirs", 1));
+                bench.rivalPuts(new Put("replaced", "theirs", 1));
                 return TryOutcome.DONE;
             });
             clerk.put("replaced", "mine", 0);
 
             bench.nextTries(one, two);
             clerk.put("ahead", "mine", 1);
-            machine.apply(new Put("ahead", "theirs", 0));
+            bench.rivalPuts(new Put("ahead", "theirs", 0));
         });
         bench.finish();
     }

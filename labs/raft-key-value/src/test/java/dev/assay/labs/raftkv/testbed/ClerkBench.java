@@ -77,6 +77,13 @@ public final class ClerkBench {
         script(server -> left.isEmpty() ? TryOutcome.DONE : left.remove());
     }
 
+    /** Another client's put reaches the servers. */
+    public void rivalPuts(Put put) {
+        if (machine.apply(put).written()) {
+            world.mention(() -> "another client writes " + put);
+        }
+    }
+
     /** A client begins to work with a new clerk. */
     public void client(String name, Consumer<KeyValues> work) {
         Instance client = world.instance(name);

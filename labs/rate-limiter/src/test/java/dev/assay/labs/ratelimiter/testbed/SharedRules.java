@@ -70,14 +70,16 @@ public final class SharedRules {
                         sum += other.cost();
                     }
                 }
-                Require.that(
-                        "limit",
-                        sum <= rule.limit(),
-                        "check() allowed one caller more permits in one window than the limit.",
-                        "The rule that matches this request (" + rule.algorithm() + ") has a limit of " + rule.limit()
-                                + " in "
-                                + length + " ms, but check() allowed " + sum + " for the user \"" + one.caller()
-                                + "\" in the window from " + from + " ms.");
+                Require.about(one.caller())
+                        .that(
+                                "limit",
+                                sum <= rule.limit(),
+                                "check() allowed one caller more permits in one window than the limit.",
+                                "The rule that matches this request (" + rule.algorithm() + ") has a limit of "
+                                        + rule.limit()
+                                        + " in "
+                                        + length + " ms, but check() allowed " + sum + " for the user \"" + one.caller()
+                                        + "\" in the window from " + from + " ms.");
             }
             if (one.rejected()) {
                 long most = 0;

@@ -1,0 +1,87 @@
+package dev.assay.simulator;
+
+import dev.assay.simulator.Recording.Event;
+import dev.assay.simulator.Recording.Kind;
+import dev.assay.simulator.Recording.Message;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The timers and silences in a run of a cluster, which folding would otherwise hide. */
+final class Timing {
+    private static final int SILENT_INTERVALS = 3;
+
+    /** A rule about timing fails when a timer fires, or when the test has waited. */
+    final boolean matters;
+
+    /** By event, the nanoseconds for which its sender had interrupted a regular series of such messages. */
+    final Map<Event, Long> silences = new HashMap<>();
+
+    private final Recording recording;
+    private final Map<Event, Event> settersByTimeout = new LinkedHashMap<>();
+    private final Set<Activity> replaced = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    Timing(Recording recording, Violation violation, List<Event> events) {
+        this.recording = recording;
+        matters = violation.history().isEmpty()
+                && recording.eventOf(violation).stream()
+                        .allMatch(id -> recording.events.get(id).kind() == Kind.TIMER);
+        Map<List<?>, Event> pending = new HashMap<>();
+        Map<List<?>, List<Long>> arrivals = new HashMap<>();
+        for (Event event : recording.isOfServices ? List.<Event>of() : events) {
+            if (event.kind() == Kind.TIMER) {
+                settersByTimeout.computeIfAbsent(event, _ -> pending.remove(List.of(event.node(), event.what())));
+            } else if (event.message() >= 0) {
+                List<Long> times = arrivals.computeIfAbsent(channel(event), _ -> new ArrayList<>());
+                long usual = times.size() <= SILENT_INTERVALS ? 0 : times.getLast() - times.get(times.size() - 2);
+                if (usual > 0 && event.timeNanos() - times.getLast() > SILENT_INTERVALS * usual) {
+                    silences.put(event, event.timeNanos() - times.getLast());
+                }
+                times.add(event.timeNanos());
+            }
+            for (String name : event.timers.keySet()) {
+                Optional.ofNullable(pending.put(List.of(event.node(), name), event))
+                        .ifPresent(earlier -> replaced.add(earlier.timers.get(name)));
+            }
+        }
+    }
+
+    /** Whether this setting of a timer fired, or was its last. */
+    boolean tookEffect(Event event, Activity setting) {
+        return event.timers.containsValue(setting) && !replaced.contains(setting);
+    }
+
+    /** Whether a timer that had set itself fires, and no timer is set. */
+    boolean endsPeriod(Event event) {
+        Event setter = settersByTimeout.get(event);
+        return setter != null && setter.what().equals(event.what()) && event.timers.isEmpty() && !event.isStruck();
+    }
+
+    /** For the last of these events in which a node gave up waiting: the message that set its timer, and the next one. */
+    Stream<Event> aroundLastTimeout(Set<Integer> ids) {
+        return settersByTimeout.entrySet().stream()
+                .filter(one -> matters
+                        && ids.contains(one.getKey().id())
+                        && !one.getKey().changes.isEmpty())
+                .map(Map.Entry::getValue)
+                .filter(setter -> setter.message() >= 0)
+                .reduce((_, later) -> later)
+                .stream()
+                .flatMap(setter -> recording.events.stream()
+                        .skip(setter.id())
+                        .filter(event -> event.message() >= 0 && channel(event).equals(channel(setter)))
+                        .limit(2));
+    }
+
+    private List<?> channel(Event event) {
+        Message message = recording.messages.get(event.message());
+        return List.of(message.from(), message.to(), message.type());
+    }
+}
