@@ -435,6 +435,11 @@ final class Selection {
                                         && !isProvided(recording.events.get(event.continued).sleep))
                                 || !event.activities(Activity.Kind.OTHER).isEmpty());
             }
+            if (isStep && call != null) {
+                // A stale read belongs where it happened, which may be long before its transaction ends.
+                call.statements().stream().filter(one -> !one.equals(event) && overtaken.contains(one.id()))
+                        .forEach(steps.computeIfAbsent(request, _ -> new ArrayList<>())::add);
+            }
             if (isStep || isFault(event)) {
                 steps.computeIfAbsent(request, _ -> new ArrayList<>()).add(lateAnswers.getOrDefault(event.id(), event));
             }

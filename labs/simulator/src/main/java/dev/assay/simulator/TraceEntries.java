@@ -59,7 +59,7 @@ public final class TraceEntries {
     private final Map<Integer, Event> arrivals = new HashMap<>();
     private final Map<String, List<String>> lastInputs = new HashMap<>();
     private CallText text = new CallText(List.of());
-    private Positions positions = new Positions();
+    private final Positions positions;
     private int maxChars = MAX_DETAIL_CHARS;
 
     /** The violation of a run that passed has an empty rule. */
@@ -68,6 +68,8 @@ public final class TraceEntries {
         this.violation = violation;
         selection = new Selection(recording, violation);
         requests = selection.requests;
+positions = new Positions(selection.selected.keySet().stream().map(recording.events::get)
+ .flatMap(event -> recording.isOutside(event.node()) ? origin(event.message()).stream() : event.activities.stream()));
         wrongWrite = violation.subject().wrongValue().flatMap(this::onlyWriteOf);
         recording.events.forEach(event -> arrivals.putIfAbsent(event.message(), event));
         Stream.concat(
@@ -123,7 +125,7 @@ public final class TraceEntries {
     public Map<Integer, Entry> of(Trace trace, TraceNotes notes, int maxValueChars) {
         maxChars = maxValueChars;
         text = new CallText(List.of());
-        positions = new Positions();
+        positions.forget();
         usedAliases.clear();
         lastInputs.clear();
         Map<Integer, Entry> entries = new LinkedHashMap<>();
@@ -137,7 +139,7 @@ public final class TraceEntries {
                     || next.isEmpty()
                     || wrongWrite.map(ServiceCall::last).equals(Optional.of(event))) {
                 // Students read this entry first, so it depends on no other.
-                positions = new Positions();
+                positions.forget();
             }
             int defined = usedAliases.size();
             last = recording.isOfServices ? inServices(event) : inCluster(event, previous, next);
@@ -185,7 +187,7 @@ public final class TraceEntries {
                     .toList();
         }
         journal.add(fields(own).stream()
-                .map(field -> field.name() + " " + field.value())
+                .map(field -> (asMap(event.changes).containsKey(field.name()) ? "this." : "") + field.name() + " " + field.value())
                 .collect(Collectors.joining(", ")));
         journal.addAll(actions(event, next));
         if (selection.timing.matters && selection.timing.endsPeriod(event) && !selection.isProvided(event)) {
@@ -267,7 +269,7 @@ public final class TraceEntries {
                                 .equals(sent.operation())) {
                     continue;
                 }
-                boolean isReply = receivers.size() == 1
+                boolean isReply = event.activities(Activity.Kind.SEND).size() == 1
                         && event.message() >= 0
                         && recording.messages.get(event.message()).from() == sent.to();
                 Set<String> distinct = new LinkedHashSet<>(receivers);
@@ -394,7 +396,11 @@ public final class TraceEntries {
         ServiceCall call = requests.calls.getOrDefault(event.id(), new ServiceCall(requests.of(event), List.of(event)));
         List<Change> about =
                 event.changed.stream().filter(selection.subject::occursIn).toList();
-        List<Field> changes = fields(about.isEmpty() ? event.changed : about);
+        if (about.isEmpty() && !selection.subject.ids().isEmpty() && event.changed.size() > MAX_ROWS_OF_BATCH + 1
+ && event.changed.stream().allMatch(change -> change.before().isEmpty())) {
+ about = event.changed.subList(0, 1);
+ }
+ List<Field> changes = fields(about.isEmpty() ? event.changed : about);
         if (!about.isEmpty() && about.size() < event.changed.size()) {
             changes.add(new Field("other changes:", Integer.toString(event.changed.size() - about.size())));
         }
@@ -405,9 +411,8 @@ public final class TraceEntries {
                                 origin, recording.messages.get(event.message()).type())
                         .strip()));
         call.statements().stream()
-                .filter(one -> !one.equals(event))
+                .filter(one -> !one.equals(event) && !selection.selected.containsKey(one.id()))
                 .filter(one -> one.attempts.containsValue(false)
-                        || selection.overtaken.contains(one.id())
                         || (changes.isEmpty() && one.equals(main)))
                 .limit(MAX_CHANGES)
                 .forEach(one -> journal.add("after " + shortened(recording.operation(one))
@@ -503,7 +508,7 @@ public final class TraceEntries {
         String full = aliased(value);
         return full.length() <= chars
                 ? full
-                : full.substring(0, chars * 2 / 3) + "..." + full.substring(full.length() - chars / 3);
+                : full.substring(0, chars * 2 / 3) + "...(cut)..." + full.substring(full.length() - chars / 3);
     }
 
     private String aliased(String value) {

@@ -1,5 +1,6 @@
 package dev.assay.grader.handout;
 
+import dev.assay.exam.protocol.Traced;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.report.TerminalCard.Style;
 import dev.assay.grader.report.TraceText;
@@ -95,7 +96,7 @@ public record HandoutRun(Scorecard card, SortedMap<String, TraceFile> traces) {
         List<Message> messages = run.messages().stream()
                 .filter(one -> handled.contains(one.id())
                         || one.sentBy().isPresent() && isWithin(events, one.sentBy().getAsInt())
-                        && (one.fate() != FailedRun.Fate.ARRIVED || run.event(one.sentBy().getAsInt()).isPresent()))
+                        && (one.fate() != Traced.Fate.ARRIVED || run.event(one.sentBy().getAsInt()).isPresent()))
                 .toList();
         int omitted = run.omitted() + run.events().size() - events.size();
         return new FailedRun(run.verdict(), run.lanes(), messages, events, omitted, run.replay());

@@ -1,5 +1,8 @@
 package dev.assay.grader.trace;
 
+import dev.assay.exam.protocol.Traced.Fate;
+import dev.assay.exam.protocol.Traced.Folded;
+import dev.assay.exam.protocol.Traced.Operation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -72,9 +75,6 @@ public record FailedRun(
         return folded.stream().filter(one -> one.id() >= last).toList();
     }
 
-    /** An event in one line, or the details of the shown event with this id. */
-    public record Folded(int id, String text) {}
-
     /** The folded events between one of {@link #events} and the one before it. */
     public List<Folded> foldedBefore(Event event) {
         int previous = events.stream().mapToInt(Event::id).filter(id -> id < event.id()).max().orElse(-1);
@@ -96,20 +96,6 @@ public record FailedRun(
             history = List.copyOf(history);
         }
     }
-
-    /**
-     * An answered operation of a client.
-     *
-     * @param client who has called
-     * @param calledNanos when, in nanoseconds of virtual time
-     * @param answeredNanos when the answer came, not before the call
-     * @param request what was asked, in words
-     * @param answer what was answered, in words
-     * @param isContradicting whether it is one of those whose answers cannot all be true; the others are context
-     */
-    public record Operation(
-            String client, long calledNanos, long answeredNanos, String request, String answer,
-            boolean isContradicting) {}
 
     /** What takes part in a run. */
     public enum LaneKind {
@@ -136,31 +122,6 @@ public record FailedRun(
      * @param kind what it is
      */
     public record Lane(int id, String name, LaneKind kind) {}
-
-    /** What became of a message; of one that arrived twice, what became of the last copy. */
-    public enum Fate {
-        /** It arrived. */
-        ARRIVED("arrived"),
-        /** The network lost it. */
-        LOST("lost"),
-        /** A cut link swallowed it. */
-        CUT("cut"),
-        /** Its receiver was down. */
-        UNHEARD("unheard"),
-        /** It had not arrived when the run ended. */
-        UNDER_WAY("under-way");
-
-        private final String word;
-
-        Fate(String word) {
-            this.word = word;
-        }
-
-        /** As written in a trace. */
-        public String word() {
-            return word;
-        }
-    }
 
     /**
      * A named value.

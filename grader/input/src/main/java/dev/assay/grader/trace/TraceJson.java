@@ -8,6 +8,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import dev.assay.exam.protocol.Traced;
 import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.FailedRun.Field;
 import dev.assay.grader.trace.FailedRun.Lane;
@@ -89,7 +90,7 @@ public final class TraceJson {
         return json;
     }
 
-    private static JsonObject operation(FailedRun.Operation operation) {
+    private static JsonObject operation(Traced.Operation operation) {
         JsonObject json = new JsonObject();
         json.addProperty("client", operation.client());
         json.addProperty("called", operation.calledNanos());

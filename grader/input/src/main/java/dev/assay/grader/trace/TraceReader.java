@@ -1,11 +1,12 @@
 package dev.assay.grader.trace;
 
+import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Traced.Fate;
 import dev.assay.grader.io.InvalidJson;
 import dev.assay.grader.io.JsonSyntax;
 import dev.assay.grader.io.JsonValue;
 import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.FailedRun.EventKind;
-import dev.assay.grader.trace.FailedRun.Fate;
 import dev.assay.grader.trace.FailedRun.Lane;
 import dev.assay.grader.trace.FailedRun.LaneKind;
 import dev.assay.grader.trace.FailedRun.Message;
@@ -89,9 +90,9 @@ final class TraceReader {
                 verdict.get("history").ifPresent().map(all -> all.list(TraceReader::operation)).orElse(List.of()));
     }
 
-    private static FailedRun.Operation operation(JsonValue operation) {
+    private static Traced.Operation operation(JsonValue operation) {
         operation.only("client", "called", "answered", "request", "answer", "contradicting");
-        return new FailedRun.Operation(
+        return new Traced.Operation(
                 operation.get("client").string(),
                 operation.get("called").longValue(0, Long.MAX_VALUE),
                 operation.get("answered").longValue(0, Long.MAX_VALUE),

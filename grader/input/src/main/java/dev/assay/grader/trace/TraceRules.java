@@ -1,5 +1,6 @@
 package dev.assay.grader.trace;
 
+import dev.assay.exam.protocol.Traced;
 import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.FailedRun.EventKind;
 import dev.assay.grader.trace.FailedRun.Field;
@@ -131,7 +132,7 @@ public final class TraceRules {
         reference("verdict.event", verdict.event(), events, "event");
         count("verdict.history", verdict.history(), 0, MOST_OPERATIONS);
         for (int i = 0; i < verdict.history().size(); i++) {
-            FailedRun.Operation operation = verdict.history().get(i);
+            Traced.Operation operation = verdict.history().get(i);
             String place = "verdict.history[" + i + "]";
             text(place + ".client", operation.client(), 1, MOST_NAME_CHARS);
             number(place + ".called", operation.calledNanos(), 0, Long.MAX_VALUE);

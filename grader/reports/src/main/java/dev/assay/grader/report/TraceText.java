@@ -1,10 +1,11 @@
 package dev.assay.grader.report;
 
+import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Traced.Fate;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.report.TerminalCard.Style;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.Fate;
 import dev.assay.grader.trace.FailedRun.Field;
 import dev.assay.grader.trace.FailedRun.Lane;
 import dev.assay.grader.trace.FailedRun.Message;
@@ -83,7 +84,7 @@ public final class TraceText {
         return render(run, style, false);
     }
 
-    /** @param unfolds whether the folded events are printed too, one line each */
+    /** @param unfolds whether the folded events are printed too */
     public static String render(FailedRun run, Style style, boolean unfolds) {
         TraceText steps = new TraceText(run, style);
         for (Event event : run.events()) {
@@ -101,6 +102,12 @@ public final class TraceText {
         return WorkflowCommands.inert(steps.text.toString());
     }
 
+    /** The words for each event, by its id: first what happened, and then its changes and actions. */
+    public static Map<Integer, List<String>> entries(FailedRun run) {
+        TraceText steps = new TraceText(run, new Style(false, MOST_WIDTH, false));
+        return run.events().stream().collect(Collectors.toMap(Event::id, steps::parts, (first, _) -> first));
+    }
+
     /** What the services or nodes held at the end, one row per line after an empty line; empty if that is not known. */
     public static String finalState(FailedRun run) {
         FailedRun.FinalState state = run.finalState();
@@ -115,8 +122,10 @@ public final class TraceText {
         return WorkflowCommands.inert(rows.toString());
     }
 
-    private void unfold(List<FailedRun.Folded> folded) {
-        folded.forEach(one -> text.append(" ".repeat(timeWidth + 2)).append(styled(safe(one.text()))).append('\n'));
+    private void unfold(List<Traced.Folded> folded) {
+        String indent = " ".repeat(timeWidth + 2);
+        folded.forEach(one -> text.append(indent).append(String.join(
+                "\n" + indent + " ".repeat(HANG), Cells.wrap(styled(safe(one.text())), width - indent.length() - HANG))).append('\n'));
     }
 
     private void aside(String words) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.exam.protocol.Traced;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.SampleTraces;
 import dev.assay.grader.trace.TraceJson;
@@ -70,7 +71,7 @@ class TraceTextTest {
                 List.of(new FailedRun.Lane(0, hostile, FailedRun.LaneKind.NODE)),
                 List.of(new FailedRun.Message(
                         0, 0, 0, hostile, List.of(new FailedRun.Field(hostile, hostile)), OptionalInt.of(0), 0,
-                        FailedRun.Fate.LOST, false)),
+                        Traced.Fate.LOST, false)),
                 List.of(new FailedRun.Event(
                         0, 0, OptionalInt.of(0), FailedRun.EventKind.RECEIVE, hostile, OptionalInt.of(0),
                         List.of(hostile, "send to " + hostile + ": x"), List.of(hostile),

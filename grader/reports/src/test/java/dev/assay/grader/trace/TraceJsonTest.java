@@ -10,6 +10,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.assay.exam.protocol.Traced;
 import dev.assay.grader.report.ScoreJson;
 import java.io.IOException;
 import java.io.InputStream;
@@ -72,7 +73,7 @@ class TraceJsonTest {
         byte[] written = TraceJson.bytes(TraceJson.read(json.getBytes(StandardCharsets.UTF_8)));
         assertEquals(List.of(), problems(written));
         assertEquals(
-                List.of(new FailedRun.Operation("a", 5, 7, "get x", "refused", true)),
+                List.of(new Traced.Operation("a", 5, 7, "get x", "refused", true)),
                 TraceJson.read(written).run().verdict().history());
         String refusal = refusal(json.replace("\"answered\": 7", "\"answered\": 4"));
         assertTrue(refusal.startsWith("verdict.history[0].answered is 4; it must be from 5 to "), refusal);

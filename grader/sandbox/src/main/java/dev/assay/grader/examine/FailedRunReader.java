@@ -42,7 +42,7 @@ final class FailedRunReader {
                 traced.omitted(),
                 Optional.of(new FailedRun.Replay(
                         traced.replay().seed(), traced.replay().acts(), traced.replay().edits(), traced.steps(), traced.course())),
-                traced.folded().stream().map(one -> new FailedRun.Folded(one.id(), line(one.text()))).toList(),
+                traced.folded().stream().map(one -> new Traced.Folded(one.id(), line(one.text()))).toList(),
                 new FailedRun.FinalState(fields(traced.finalState().rows()), traced.finalState().omitted()));
         if (hasPassed) {
             TraceRules.checkRepeated(run);
@@ -52,8 +52,8 @@ final class FailedRunReader {
         return run;
     }
 
-    private static FailedRun.Operation operation(Traced.Operation one) {
-        return new FailedRun.Operation(
+    private static Traced.Operation operation(Traced.Operation one) {
+        return new Traced.Operation(
                 name(one.client()), one.calledNanos(), one.answeredNanos(), line(one.request()), line(one.answer()),
                 one.isContradicting());
     }
@@ -67,13 +67,6 @@ final class FailedRunReader {
     }
 
     private static FailedRun.Message message(Traced.Message message) {
-        FailedRun.Fate fate = switch (message.fate()) {
-            case ARRIVED -> FailedRun.Fate.ARRIVED;
-            case LOST -> FailedRun.Fate.LOST;
-            case CUT -> FailedRun.Fate.CUT;
-            case UNHEARD -> FailedRun.Fate.UNHEARD;
-            case UNDER_WAY -> FailedRun.Fate.UNDER_WAY;
-        };
         return new FailedRun.Message(
                 message.id(),
                 message.from(),
@@ -82,7 +75,7 @@ final class FailedRunReader {
                 fields(message.body()),
                 optional(message.sentBy()),
                 message.sentNanos(),
-                fate,
+                message.fate(),
                 message.isDoubled());
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.exam.protocol.Traced;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
@@ -63,7 +64,7 @@ class CompleteTracesIT {
                 Optional<FailedRun> run = trace(runs, names.get(i))
                         .filter(one -> !one.events().toString().contains("entries do not fit"));
                 if (run.isPresent()) {
-                    for (FailedRun.Folded omitted : run.get().folded()) {
+                    for (Traced.Folded omitted : run.get().folded()) {
                         assertTrue(mayBeOmitted(run.get(), omitted), names.get(i) + " omits " + omitted);
                     }
                     checked++;
@@ -101,7 +102,7 @@ class CompleteTracesIT {
         }
     }
 
-    private static boolean mayBeOmitted(FailedRun run, FailedRun.Folded omitted) {
+    private static boolean mayBeOmitted(FailedRun run, Traced.Folded omitted) {
         Matcher step = STEP.matcher(omitted.text());
         boolean isOfServices = ServiceEvents.isOfServices(run);
         // A violation may end its trace before requests that began later.

@@ -1,6 +1,7 @@
 package dev.assay.exam.protocol;
 
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The recording of a run, reduced to what explains it. Follows the verdict on its test: where a test has failed, if
@@ -112,7 +113,7 @@ public record Traced(
         }
     }
 
-    /** An event in one line. */
+    /** An event in one line, or the details of the shown event with this id. */
     public record Folded(int id, String text) {}
 
     /** A run without a history. */
@@ -157,7 +158,12 @@ public record Traced(
         /** Its receiver was down. */
         UNHEARD,
         /** It had not arrived when the run ended. */
-        UNDER_WAY
+        UNDER_WAY;
+
+        /** As written in a trace. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
     /**

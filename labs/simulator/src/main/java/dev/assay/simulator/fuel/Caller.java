@@ -10,8 +10,9 @@ import java.util.List;
  */
 public record Caller(String method, String line) {
     private static final int MAX_FRAMES = 16;
+private static final String LAMBDA = "a lambda";
 
-    /** The submission's running methods, innermost first. A lambda counts only if it makes the call. Empty in an IDE. */
+    /** The submission's running methods, innermost first. Empty in an IDE. */
     public static List<Caller> ofThisCall() {
         List<StackTraceElement> stack = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> frames.filter(frame -> StudentLine.isStudents(frame.getDeclaringClass()))
@@ -21,18 +22,22 @@ public record Caller(String method, String line) {
                         .limit(MAX_FRAMES)
                         .toList());
         return stack.stream()
-                .filter(frame -> !CallPath.isLambda(frame) || frame.equals(stack.getFirst()))
                 .map(frame -> new Caller(
-                        CallPath.isLambda(frame) ? "a lambda" : CallPath.method(frame),
+                        CallPath.isLambda(frame) ? LAMBDA : CallPath.method(frame),
                         frame.getFileName() + ":" + frame.getLineNumber()))
                 .distinct()
                 .toList();
     }
 
-    /** Such as {@code claim:48}, with the class if this frame is in another file than the given one. */
-    public String seenFrom(Caller other) {
-        int colon = line.lastIndexOf(':');
-        boolean isSameFile = other.line.startsWith(line.substring(0, colon + 1));
-        return (isSameFile ? method.substring(method.lastIndexOf('.') + 1) : method) + line.substring(colon);
-    }
+    /** Whether this frame has no name of its own. */
+public boolean isLambda() { return method.equals(LAMBDA); }
+
+/** Such as {@code Charges.java}. */
+public String file() { return line.substring(0, line.lastIndexOf(':')); }
+
+/** Such as {@code claim:48}, with the class if this frame is in another file than the given one. */
+public String seenFrom(Caller other) {
+ String name = file().equals(other.file()) ? method.substring(method.lastIndexOf('.') + 1) : method;
+ return isLambda() ? line : name + line.substring(file().length());
+}
 }

@@ -58,7 +58,8 @@ final class Chronicle {
         }
         String verb = PortCall.verb(call.operation());
         String rest = call.operation().substring(Math.min(verb.length() + 1, call.operation().length()));
-        int message = recording.sent(now(), task.name(), call.port(), true, verb, Words.of(rest), task.event);
+        Words words = new Words(rest, rest.endsWith(" ") ? rest + "\"\"" : rest);
+        int message = recording.sent(now(), task.name(), call.port(), true, verb, words, task.event);
         recording.called(Words.of("calls #" + call.index() + " " + call.port() + "." + call.operation()), message);
         return message;
     }

@@ -126,6 +126,9 @@ public final class ReplayCommand extends LabCommand {
         if (!hasReplay || path == null && steps && !debug) {
             head(trace);
             print(trace.run());
+            if (hasReplay && !allSteps && !trace.run().hasPassed()) {
+                offerAllSteps();
+            }
             return ExitCode.HOLDS;
         }
         Installation installed = program();
@@ -269,18 +272,19 @@ public final class ReplayCommand extends LabCommand {
                     OutputText.all(answer.output()).forEach(line -> terminal.out().println(WorkflowCommands.inert("  " + line)));
                 }
                 if (!allSteps && !answer.answer().rule().isEmpty() && answer.run().isPresent()) {
-                    terminal.out().println(WorkflowCommands.inert("\nMore detail: " + commandWithAllSteps()));
+                    offerAllSteps();
                 }
                 yield answer.answer().rule().isEmpty() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
             }
         };
     }
 
-    private String commandWithAllSteps() {
-        return spec.commandLine().getParseResult().originalArgs().stream()
+    private void offerAllSteps() {
+        String command = spec.commandLine().getParseResult().originalArgs().stream()
                 .filter(word -> !word.equals("--steps") && !word.equals("--debug"))
                 .map(word -> word.matches("[\\w./\\\\:=@-]+") ? word : '"' + word + '"')
                 .collect(Collectors.joining(" ", style().program() + " ", " --all-steps"));
+        terminal.out().println(WorkflowCommands.inert("\nMore detail: " + command));
     }
 
     private void head(TraceFile trace) {

@@ -2,6 +2,7 @@ package dev.assay.grader.report.html;
 
 import static dev.assay.grader.report.html.DiagramLayout.MARK;
 
+import dev.assay.exam.protocol.Traced.Fate;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.report.html.DiagramLayout.Arrow;
 import dev.assay.grader.report.html.DiagramLayout.Row;
@@ -9,7 +10,6 @@ import dev.assay.grader.report.html.Geometry.Box;
 import dev.assay.grader.report.html.Geometry.Line;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.Fate;
 import dev.assay.grader.trace.ServiceEvents;
 import java.util.ArrayList;
 import java.util.List;

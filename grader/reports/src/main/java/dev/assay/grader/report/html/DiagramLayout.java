@@ -1,10 +1,10 @@
 package dev.assay.grader.report.html;
 
+import dev.assay.exam.protocol.Traced.Fate;
 import dev.assay.grader.report.html.Geometry.Line;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.FailedRun.EventKind;
-import dev.assay.grader.trace.FailedRun.Fate;
 import dev.assay.grader.trace.FailedRun.Lane;
 import dev.assay.grader.trace.FailedRun.Message;
 import java.util.ArrayList;

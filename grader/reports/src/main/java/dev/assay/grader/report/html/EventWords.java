@@ -1,5 +1,6 @@
 package dev.assay.grader.report.html;
 
+import dev.assay.exam.protocol.Traced;
 import dev.assay.grader.report.TraceText;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.FailedRun.Event;
@@ -21,7 +22,6 @@ import java.util.stream.Collectors;
 final class EventWords {
     private static final long NANOS_PER_TENTH = 100_000;
     private static final long NANOS_PER_HOUR = 3_600_000_000_000L;
-    private static final String QUESTION = "asked by the tests";
     private static final int TENTHS_PER_MS = 10;
 
     private final FailedRun run;
@@ -88,25 +88,6 @@ final class EventWords {
         };
     }
 
-    /** What happened, as a sentence without its subject and without a message. */
-    String predicate(Event event) {
-        return ServiceEvents.describe(run, event).orElseGet(() -> switch (event.kind()) {
-            case BOOT -> restarts.contains(event.id()) ? "restarts" : "starts";
-            case RECEIVE -> "handles a message";
-            case TIMER -> "handles its timer";
-            case CRASH -> "crashes";
-            case FAULT -> "The network changes:";
-            case CALL -> "calls";
-            case REQUEST -> "receives the request";
-            case REPLY -> "answers";
-        });
-    }
-
-    /** What follows the {@link #predicate}, such as a timer's name; may be empty. */
-    String object(Event event) {
-        return ServiceEvents.describe(run, event).isPresent() ? "" : event.what();
-    }
-
     /** What became of a message that no event of the diagram handles; empty if it arrived. */
     static String fate(Message message) {
         return switch (message.fate()) {
@@ -116,19 +97,6 @@ final class EventWords {
             case UNHEARD -> "node down";
             case UNDER_WAY -> "in flight";
         };
-    }
-
-    /** The messages that were sent by this event's handler and, by the end of the run, heard by nobody. */
-    List<Message> sentInVain(Event event) {
-        return run.messages().stream()
-                .filter(message -> message.sentBy().isPresent() && message.sentBy().getAsInt() == event.id())
-                .filter(message -> message.fate() != FailedRun.Fate.ARRIVED)
-                .toList();
-    }
-
-    /** What the event's handler did to the world; that the tests looked at the node after it is of no interest. */
-    List<String> deeds(Event event) {
-        return event.journal().stream().filter(entry -> !entry.equals(QUESTION)).toList();
     }
 
     /** Whether a line of a journal marks the write of the value that the test found. */
@@ -153,7 +121,7 @@ final class EventWords {
     boolean isNeverUp(Lane lane) {
         return run.events().stream().noneMatch(event -> event.lane().orElse(-1) == lane.id())
                 && run.messages().stream().anyMatch(
-                        message -> message.to() == lane.id() && message.fate() == FailedRun.Fate.UNHEARD);
+                        message -> message.to() == lane.id() && message.fate() == Traced.Fate.UNHEARD);
     }
 
     /** Values with their names, with dots between. */

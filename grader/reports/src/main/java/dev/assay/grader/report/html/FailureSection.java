@@ -1,5 +1,6 @@
 package dev.assay.grader.report.html;
 
+import dev.assay.exam.protocol.Traced;
 import dev.assay.grader.report.Cells;
 import dev.assay.grader.report.TraceText;
 import dev.assay.grader.trace.FailedRun;
@@ -9,11 +10,10 @@ import dev.assay.grader.trace.ServiceEvents;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** How a failure came about: a diagram, the same steps in words, and how to let it happen again. */
 final class FailureSection {
@@ -37,12 +37,14 @@ final class FailureSection {
     private final String testId;
     private final FailedRun run;
     private final EventWords words;
+    private final Map<Integer, List<String>> entries;
 
     FailureSection(String testId, FailedRun run, Excerpt excerpt) {
         this.excerpt = excerpt;
         this.testId = testId;
         this.run = run;
         this.words = new EventWords(run);
+        this.entries = TraceText.entries(run);
     }
 
     /**
@@ -132,9 +134,9 @@ final class FailureSection {
         int room = MAX_FOLDED_CHARS;
         int count = run.events().size();
         for (int i = count; i >= 0; i--) {
-            List<FailedRun.Folded> causes = i == count ? run.foldedAtEnd() : run.foldedBefore(run.events().get(i));
+            List<Traced.Folded> causes = i == count ? run.foldedAtEnd() : run.foldedBefore(run.events().get(i));
             List<Element> lines = new ArrayList<>();
-            for (FailedRun.Folded cause : causes.reversed()) {
+            for (Traced.Folded cause : causes.reversed()) {
                 room -= cause.text().length();
                 if (room < 0) {
                     lines.add(Element.of("li").text("%d more, which replay --all-steps prints".formatted(causes.size() - lines.size())));
@@ -190,54 +192,19 @@ final class FailureSection {
         if (run.isInOrderOfTime()) {
             sentence.text("span", "when", EventWords.timeWithUnit(event.timeNanos())).text(" ");
         }
-        event.lane().ifPresent(lane -> sentence.text("strong", "who", words.lane(lane)).text(" "));
-        Message message = words.handledBy(event);
-        if (message != null) {
-            sentence.text("receives ").text("code", "", message.type())
-                    .text(" from ").text("strong", "who", words.lane(message.from()))
-                    .text(words.isCopy(event) ? " a second time" : "");
-        } else {
-            sentence.text(words.predicate(event));
-            if (!words.object(event).isEmpty()) {
-                sentence.text(" ").text("code", "", words.object(event));
-            }
+        int lane = ServiceEvents.call(run, event).map(Message::from).orElse(event.lane().orElse(-1));
+        if (lane >= 0) {
+            sentence.text("strong", "who", words.lane(lane)).text(" ");
         }
-        sentence.text(event.isStruck() ? ", and crashes inside the handler" : "");
-        step.add(sentence);
-        if (message != null && !message.body().isEmpty()) {
-            step.text("p", "body", EventWords.fields(message.body()));
-        }
-        if (message != null && !event.what().isEmpty()) {
-            step.text("p", "body", "→ " + event.what());
-        }
-        event.changes().forEach(one -> step.add(Element.of("p", "now").text(one.name() + " ").text("strong", "", one.value())));
-        journal(step, event);
-        return step;
+        List<String> parts = entries.get(event.id());
+        step.add(sentence.text("bdi", "", parts.getFirst()));
+        Element list = Element.of("ul", "journal");
+        parts.stream().skip(1).forEach(part -> list.text("li", EventWords.isWrongWrite(part) ? "wrong" : "", part));
+        return parts.size() > 1 ? step.add(list) : step;
     }
 
     private Element verdict(String where) {
         return Element.of("p", "verdict").text("✗ ").text("strong", "", "The test " + where);
-    }
-
-    private void journal(Element step, Event event) {
-        Element list = Element.of("ul", "journal");
-        event.remarks().forEach(remark ->
-                list.add(Element.of("li", "remark").text("prints: ").text("bdi", "", remark)));
-        List<String> deeds = words.deeds(event);
-        deeds.stream().limit(MOST_DEEDS).forEach(deed -> list.text("li", EventWords.isWrongWrite(deed) ? "wrong" : "", deed));
-        if (deeds.size() > MOST_DEEDS) {
-            list.text("li", "", "and %d more".formatted(deeds.size() - MOST_DEEDS));
-        }
-        List<FailedRun.Message> inVain = words.sentInVain(event);
-        inVain.stream()
-                .collect(Collectors.groupingBy(FailedRun.Message::fate, TreeMap::new, Collectors.toList()))
-                .forEach((fate, messages) -> list.add(Element.of("li", "")
-                        .text(messages.stream().map(message -> words.lane(message.to())).distinct()
-                                .collect(Collectors.joining(", ", messages.size() == 1 ? "message to " : "messages to ", "")))
-                        .text("span", "fate " + fate.word(), " (%s)".formatted(EventWords.fate(messages.getFirst())))));
-        if (!deeds.isEmpty() || !inVain.isEmpty() || !event.remarks().isEmpty()) {
-            step.add(list);
-        }
     }
 
     /** The source of the last thing that student code did on the failing node. It may be correct, so it is not red. */

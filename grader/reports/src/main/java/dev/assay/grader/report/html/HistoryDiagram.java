@@ -3,8 +3,8 @@ package dev.assay.grader.report.html;
 import static dev.assay.grader.report.html.Diagram.line;
 import static dev.assay.grader.report.html.Diagram.text;
 
+import dev.assay.exam.protocol.Traced.Operation;
 import dev.assay.grader.report.html.Geometry.Line;
-import dev.assay.grader.trace.FailedRun.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -59,8 +59,8 @@ public final class HtmlReport {
             List<PlotTable> plots) {
         Tests tests = new Tests(card, new Excerpt(sources), new FailureSections(traces, Optional.of(origin), new Excerpt(sources), card)::of);
         Element main = Element.of("main");
-        StepsSection.of(card).ifPresent(main::add);
         tests.toMend().ifPresent(main::add);
+        StepsSection.of(card).ifPresent(main::add);
         Tests.section("measurements", "Measurements", plots.stream().map(SeriesPlot::of).toList()).ifPresent(main::add);
         tests.notRun().ifPresent(main::add);
         tests.notStarted().ifPresent(main::add);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.exam.protocol.Traced.Fate;
 import dev.assay.grader.report.html.DiagramLabels.Label;
 import dev.assay.grader.report.html.DiagramLayout.Arrow;
 import dev.assay.grader.report.html.DiagramLayout.Life;
@@ -12,7 +13,6 @@ import dev.assay.grader.report.html.DiagramLayout.Row;
 import dev.assay.grader.report.html.Geometry.Box;
 import dev.assay.grader.report.html.Geometry.Line;
 import dev.assay.grader.trace.FailedRun;
-import dev.assay.grader.trace.FailedRun.Fate;
 import dev.assay.grader.trace.TraceFile;
 import dev.assay.grader.trace.TraceJson;
 import java.io.InputStream;

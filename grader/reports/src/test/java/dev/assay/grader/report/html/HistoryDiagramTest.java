@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.exam.protocol.Traced.Operation;
 import dev.assay.grader.trace.FailedRun;
-import dev.assay.grader.trace.FailedRun.Operation;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

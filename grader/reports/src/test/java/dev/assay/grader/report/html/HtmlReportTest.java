@@ -69,7 +69,7 @@ class HtmlReportTest {
                 "passed</span>", "failed</span>", "over budget</span>", "not run</span>", ", cut off<", ", lost<",
                 ", node down<", ", in flight<", " (duplicate)<", "(duplicated)<", ">restarts<", "crashes", "✗ fails here",
                 "S2 is cut off",
-                "<strong class=\"who\">S1</strong> receives <code>RequestVote</code>", "prints: ",
+                "<strong class=\"who\">S1</strong> <bdi>RequestVote from", "prints ",
                 "I try to lead")) {
             assertTrue(page.contains(said), said);
         }

@@ -3,6 +3,7 @@ package dev.assay.grader.report.html;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.exam.protocol.Traced;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.FailedRun.EventKind;
@@ -27,7 +28,7 @@ class ServiceTraceTest {
                     List.of(new FailedRun.Field("of", "k".repeat(40) + " 7")),
                     OptionalInt.of(0),
                     0,
-                    FailedRun.Fate.ARRIVED,
+                    Traced.Fate.ARRIVED,
                     false)),
             List.of(
                     request(0, Duration.ZERO, "calls #0 counters.add [s/Tick.java:3]"),
