@@ -130,7 +130,9 @@ final class NodeFields {
             return "...";
         }
         if (value instanceof Record) {
-            return LAYOUTS.get(value.getClass()).fields().stream().map(field -> field.getName() + "=" + text(read(field, value), depth + 1)).collect(Collectors.joining(",", "(", ")"));
+            return LAYOUTS.get(value.getClass()).fields().stream()
+                    .map(field -> field.getName() + "=" + text(read(field, value), depth + 1))
+                    .collect(Collectors.joining(",", "(", ")"));
         }
         List<?> elements = value instanceof Map ? null : elements(value);
         return elements == null

@@ -437,7 +437,8 @@ final class Selection {
             }
             if (isStep && call != null) {
                 // A stale read belongs where it happened, which may be long before its transaction ends.
-                call.statements().stream().filter(one -> !one.equals(event) && overtaken.contains(one.id()))
+                call.statements().stream()
+                        .filter(one -> !one.equals(event) && overtaken.contains(one.id()))
                         .forEach(steps.computeIfAbsent(request, _ -> new ArrayList<>())::add);
             }
             if (isStep || isFault(event)) {

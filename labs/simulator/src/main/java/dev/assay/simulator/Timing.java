@@ -3,12 +3,12 @@ package dev.assay.simulator;
 import dev.assay.simulator.Recording.Event;
 import dev.assay.simulator.Recording.Kind;
 import dev.assay.simulator.Recording.Message;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** The timers and silences in a run of a cluster, which folding would otherwise hide. */
 final class Timing {
-    private static final int SILENT_INTERVALS = 3;
+    private static final int MIN_INTERVALS = 3;
 
     /** A rule about timing fails when a timer fires, or when the test has waited. */
     final boolean matters;
@@ -34,17 +34,22 @@ final class Timing {
                 && recording.eventOf(violation).stream()
                         .allMatch(id -> recording.events.get(id).kind() == Kind.TIMER);
         Map<List<?>, Event> pending = new HashMap<>();
-        Map<List<?>, List<Long>> arrivals = new HashMap<>();
+        Map<List<?>, Event> arrivals = new HashMap<>();
+        Map<List<?>, LongSummaryStatistics> intervals = new HashMap<>();
         for (Event event : recording.isOfServices ? List.<Event>of() : events) {
             if (event.kind() == Kind.TIMER) {
                 settersByTimeout.computeIfAbsent(event, _ -> pending.remove(List.of(event.node(), event.what())));
             } else if (event.message() >= 0) {
-                List<Long> times = arrivals.computeIfAbsent(channel(event), _ -> new ArrayList<>());
-                long usual = times.size() <= SILENT_INTERVALS ? 0 : times.getLast() - times.get(times.size() - 2);
-                if (usual > 0 && event.timeNanos() - times.getLast() > SILENT_INTERVALS * usual) {
-                    silences.put(event, event.timeNanos() - times.getLast());
+                Event previous = arrivals.put(channel(event), event);
+                if (previous != null) {
+                    long gap = event.timeNanos() - previous.timeNanos();
+                    LongSummaryStatistics usual =
+                            intervals.computeIfAbsent(channel(event), _ -> new LongSummaryStatistics());
+                    if (usual.getCount() >= MIN_INTERVALS && gap >= usual.getMax() && gap > 2 * usual.getAverage()) {
+                        silences.put(event, gap);
+                    }
+                    usual.accept(gap);
                 }
-                times.add(event.timeNanos());
             }
             for (String name : event.timers.keySet()) {
                 Optional.ofNullable(pending.put(List.of(event.node(), name), event))

@@ -68,8 +68,11 @@ public final class TraceEntries {
         this.violation = violation;
         selection = new Selection(recording, violation);
         requests = selection.requests;
-positions = new Positions(selection.selected.keySet().stream().map(recording.events::get)
- .flatMap(event -> recording.isOutside(event.node()) ? origin(event.message()).stream() : event.activities.stream()));
+        positions = new Positions(selection.selected.keySet().stream()
+                .map(recording.events::get)
+                .flatMap(event -> recording.isOutside(event.node())
+                        ? origin(event.message()).stream()
+                        : event.activities.stream()));
         wrongWrite = violation.subject().wrongValue().flatMap(this::onlyWriteOf);
         recording.events.forEach(event -> arrivals.putIfAbsent(event.message(), event));
         Stream.concat(
@@ -187,7 +190,8 @@ positions = new Positions(selection.selected.keySet().stream().map(recording.eve
                     .toList();
         }
         journal.add(fields(own).stream()
-                .map(field -> (asMap(event.changes).containsKey(field.name()) ? "this." : "") + field.name() + " " + field.value())
+                .map(field -> (asMap(event.changes).containsKey(field.name()) ? "this." : "") + field.name() + " "
+                        + field.value())
                 .collect(Collectors.joining(", ")));
         journal.addAll(actions(event, next));
         if (selection.timing.matters && selection.timing.endsPeriod(event) && !selection.isProvided(event)) {
@@ -396,11 +400,13 @@ positions = new Positions(selection.selected.keySet().stream().map(recording.eve
         ServiceCall call = requests.calls.getOrDefault(event.id(), new ServiceCall(requests.of(event), List.of(event)));
         List<Change> about =
                 event.changed.stream().filter(selection.subject::occursIn).toList();
-        if (about.isEmpty() && !selection.subject.ids().isEmpty() && event.changed.size() > MAX_ROWS_OF_BATCH + 1
- && event.changed.stream().allMatch(change -> change.before().isEmpty())) {
- about = event.changed.subList(0, 1);
- }
- List<Field> changes = fields(about.isEmpty() ? event.changed : about);
+        if (about.isEmpty()
+                && !selection.subject.ids().isEmpty()
+                && event.changed.size() > MAX_ROWS_OF_BATCH + 1
+                && event.changed.stream().allMatch(change -> change.before().isEmpty())) {
+            about = event.changed.subList(0, 1);
+        }
+        List<Field> changes = fields(about.isEmpty() ? event.changed : about);
         if (!about.isEmpty() && about.size() < event.changed.size()) {
             changes.add(new Field("other changes:", Integer.toString(event.changed.size() - about.size())));
         }
@@ -412,8 +418,7 @@ positions = new Positions(selection.selected.keySet().stream().map(recording.eve
                         .strip()));
         call.statements().stream()
                 .filter(one -> !one.equals(event) && !selection.selected.containsKey(one.id()))
-                .filter(one -> one.attempts.containsValue(false)
-                        || (changes.isEmpty() && one.equals(main)))
+                .filter(one -> one.attempts.containsValue(false) || (changes.isEmpty() && one.equals(main)))
                 .limit(MAX_CHANGES)
                 .forEach(one -> journal.add("after " + shortened(recording.operation(one))
                         + (one.result == null || one.result.isEmpty() ? "" : " → " + shortened(one.result))));

@@ -10,7 +10,7 @@ import java.util.List;
  */
 public record Caller(String method, String line) {
     private static final int MAX_FRAMES = 16;
-private static final String LAMBDA = "a lambda";
+    private static final String LAMBDA = "a lambda";
 
     /** The submission's running methods, innermost first. Empty in an IDE. */
     public static List<Caller> ofThisCall() {
@@ -30,14 +30,18 @@ private static final String LAMBDA = "a lambda";
     }
 
     /** Whether this frame has no name of its own. */
-public boolean isLambda() { return method.equals(LAMBDA); }
+    public boolean isLambda() {
+        return method.equals(LAMBDA);
+    }
 
-/** Such as {@code Charges.java}. */
-public String file() { return line.substring(0, line.lastIndexOf(':')); }
+    /** Such as {@code Charges.java}. */
+    public String file() {
+        return line.substring(0, line.lastIndexOf(':'));
+    }
 
-/** Such as {@code claim:48}, with the class if this frame is in another file than the given one. */
-public String seenFrom(Caller other) {
- String name = file().equals(other.file()) ? method.substring(method.lastIndexOf('.') + 1) : method;
- return isLambda() ? line : name + line.substring(file().length());
-}
+    /** Such as {@code claim:48}, with the class if this frame is in another file than the given one. */
+    public String seenFrom(Caller other) {
+        String name = file().equals(other.file()) ? method.substring(method.lastIndexOf('.') + 1) : method;
+        return isLambda() ? line : name + line.substring(file().length());
+    }
 }

@@ -237,10 +237,18 @@ class TraceEntriesTest {
     }
 
     @Test
-void aStaleReadOfATransactionHasItsOwnEntry() {
- instance.begin("slow o1", () -> { try (Tx tx = store.begin()) { tx.get(ORDERS, "o1"); instance.time().sleep(100); tx.put(ORDERS, "o1", new Order("SLOW")); tx.commit(); } return null; });
- world.runFor(50);
- setAll("FAST");
- assertEquals("nothing", entries(violation.about("o1")).get(1).what());
-}
+    void aStaleReadOfATransactionHasItsOwnEntry() {
+        instance.begin("slow o1", () -> {
+            try (Tx tx = store.begin()) {
+                tx.get(ORDERS, "o1");
+                instance.time().sleep(100);
+                tx.put(ORDERS, "o1", new Order("SLOW"));
+                tx.commit();
+            }
+            return null;
+        });
+        world.runFor(50);
+        setAll("FAST");
+        assertEquals("nothing", entries(violation.about("o1")).get(1).what());
+    }
 }

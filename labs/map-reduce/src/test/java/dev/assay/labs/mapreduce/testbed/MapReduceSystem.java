@@ -174,7 +174,7 @@ public final class MapReduceSystem {
                 if (all.put(pair.key(), pair.value()) != null) {
                     throw Violation.of("result", "A key occurs twice in the outputs.",
                             "The key \"" + pair.key() + "\" must be in the outputs once, but occurs again in " + output
-                                    + ".").about(pair.key());
+                                    + ".");
                 }
                 if (previous.compareTo(pair.key()) > 0) {
                     throw Violation.of("sorted", "An output is not sorted by key in the order of String.compareTo.",
