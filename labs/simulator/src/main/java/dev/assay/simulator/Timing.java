@@ -45,7 +45,7 @@ final class Timing {
                     long gap = event.timeNanos() - previous.timeNanos();
                     LongSummaryStatistics usual =
                             intervals.computeIfAbsent(channel(event), _ -> new LongSummaryStatistics());
-                    if (usual.getCount() >= MIN_INTERVALS && gap >= usual.getMax() && gap > 2 * usual.getAverage()) {
+                    if (usual.getCount() >= MIN_INTERVALS && gap >= usual.getMax() && usual.getMin() > 0 && gap > 3 * usual.getMin()) {
                         silences.put(event, gap);
                     }
                     usual.accept(gap);

@@ -198,8 +198,7 @@ public final class TraceEntries {
             journal.add("sets no timer");
         }
         if (selection.timing.silences.containsKey(event)
-                && !selection.isLastOfSeries(event)
-                && event.changes.isEmpty()) {
+                && !selection.isLastOfSeries(event) && event.changed.isEmpty() && event.changes.isEmpty()) {
             journal.addFirst("(after none for " + selection.timing.silences.get(event) / 1_000_000 + " ms)");
         }
         if (event.kind() != Kind.BOOT
