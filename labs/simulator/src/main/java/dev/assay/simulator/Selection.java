@@ -163,7 +163,11 @@ final class Selection {
             } else if (event.isStruck() || (event.kind() == Kind.BOOT && crashed.contains(event.node()))) {
                 add(event.id());
             } else if (nodes.contains(event.node()) && !isBackground(event)) {
-                fold(event, shape(recording, event), event.message() >= 0 && !delivered.add(event.message()));
+                fold(
+                        event,
+                        shape(recording, event),
+                        timing.silences.containsKey(event),
+                        event.message() >= 0 && !delivered.add(event.message()));
             }
         }
         alike.values().forEach(this::keepEnds);

@@ -21,7 +21,7 @@ final class Timing {
     /** A rule about timing fails when a timer fires, or when the test has waited. */
     final boolean matters;
 
-    /** By event, the nanoseconds for which its sender had interrupted a regular series of such messages. */
+    /** For an event that changed nothing, the nanoseconds for which its sender had interrupted a regular series of such messages. */
     final Map<Event, Long> silences = new HashMap<>();
 
     private final Recording recording;
@@ -41,11 +41,15 @@ final class Timing {
                 settersByTimeout.computeIfAbsent(event, _ -> pending.remove(List.of(event.node(), event.what())));
             } else if (event.message() >= 0) {
                 Event previous = arrivals.put(channel(event), event);
-                if (previous != null) {
+                if (previous != null && event.timeNanos() > previous.timeNanos()) {
                     long gap = event.timeNanos() - previous.timeNanos();
                     LongSummaryStatistics usual =
                             intervals.computeIfAbsent(channel(event), _ -> new LongSummaryStatistics());
-                    if (usual.getCount() >= MIN_INTERVALS && gap >= usual.getMax() && usual.getMin() > 0 && gap > 3 * usual.getMin()) {
+                    if (usual.getCount() >= MIN_INTERVALS
+                            && gap >= usual.getMax()
+                            && gap > 3 * usual.getAverage()
+                            && event.changes.isEmpty()
+                            && event.changed.isEmpty()) {
                         silences.put(event, gap);
                     }
                     usual.accept(gap);

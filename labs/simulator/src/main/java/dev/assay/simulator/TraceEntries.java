@@ -197,8 +197,7 @@ public final class TraceEntries {
         if (selection.timing.matters && selection.timing.endsPeriod(event) && !selection.isProvided(event)) {
             journal.add("sets no timer");
         }
-        if (selection.timing.silences.containsKey(event)
-                && !selection.isLastOfSeries(event) && event.changed.isEmpty() && event.changes.isEmpty()) {
+        if (selection.timing.silences.containsKey(event)) {
             journal.addFirst("(after none for " + selection.timing.silences.get(event) / 1_000_000 + " ms)");
         }
         if (event.kind() != Kind.BOOT
