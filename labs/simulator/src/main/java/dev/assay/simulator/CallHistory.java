@@ -23,6 +23,7 @@ public final class CallHistory {
     private static final int LINE_CHARS = 82;
     private static final int MAX_VALUE_CHARS = 200;
     private static final int MAX_CALLS_PER_SHAPE = 10;
+    private static final int MAX_READS_PER_SHAPE = 2;
 
     private final List<MethodCall> calls;
     private final int maxLines;
@@ -64,7 +65,18 @@ public final class CallHistory {
                         strings(call).anyMatch(isSubject))));
         Function<MethodCall, ?> shape = call -> List.of(
                 kinds.get(call), call.inner().stream().map(MethodCall::method).collect(Collectors.toSet()));
-        List<MethodCall> kept = calls;
+        // Other objects of this class mostly belong to earlier cases, so only the last unrelated call of them is kept.
+        List<MethodCall> kept = latest(
+                calls,
+                call -> !call.receiver().equals(last.receiver())
+                                && call.receiver()
+                                        .typeName()
+                                        .equals(last.receiver().typeName())
+                                && strings(call).noneMatch(isSubject)
+                        ? ""
+                        : call,
+                1);
+        kept = latest(kept, call -> call.mayWrite() ? call : shape.apply(call), MAX_READS_PER_SHAPE);
         for (int each = MAX_CALLS_PER_SHAPE; each > 0; each--) {
             kept = latest(kept, shape, each);
             if (pick(kept)) {
