@@ -2,8 +2,11 @@ package dev.assay.simulator.service;
 
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -14,6 +17,7 @@ public final class Client {
     private final World world;
     private final int mostTries;
     private final long delayMillis;
+    private final Set<Conversation<?>> unanswered = new LinkedHashSet<>();
 
     /**
      * A client.
@@ -34,6 +38,12 @@ public final class Client {
      */
     public static final class Conversation<R> {
         private final List<Request<R>> tries = new ArrayList<>();
+        private final List<Consumer<R>> whenAnswered = new ArrayList<>();
+
+        /** Runs an action once with the answer: at once if there is one, and never if the client gives up. */
+        public void whenAnswered(Consumer<R> action) {
+            answer().ifPresentOrElse(action, () -> whenAnswered.add(action));
+        }
 
         /** The tries so far, in order. */
         public List<Request<R>> tries() {
@@ -61,15 +71,30 @@ public final class Client {
      */
     public <R> Conversation<R> ask(Supplier<Request<R>> begin) {
         Conversation<R> conversation = new Conversation<>();
+        unanswered.add(conversation);
         ask(begin, conversation);
         return conversation;
+    }
+
+    /**
+     * Lets time pass until all requests of this client are answered, including those that begin meanwhile.
+     *
+     * @param maxMillis how long to wait, in virtual milliseconds
+     * @throws Violation if one has no answer by then, as {@link Request#result} does for its last try
+     */
+    public void awaitAll(long maxMillis) {
+        world.runUntil(unanswered::isEmpty, maxMillis);
+        unanswered.forEach(conversation -> conversation.tries.getLast().result());
     }
 
     private <R> void ask(Supplier<Request<R>> begin, Conversation<R> conversation) {
         Request<R> request = begin.get();
         conversation.tries.add(request);
         request.whenEnded(() -> {
-            if (!request.isAnswered() && conversation.tries.size() < mostTries) {
+            if (request.isAnswered()) {
+                unanswered.remove(conversation);
+                conversation.whenAnswered.forEach(action -> action.accept(conversation.answer().orElseThrow()));
+            } else if (conversation.tries.size() < mostTries) {
                 world.after(delayMillis, () -> ask(begin, conversation));
             }
         });
