@@ -49,6 +49,8 @@ public final class Blame {
     /** The kit, the built-in labs, and the labs of packs. */
     private static final List<String> CONTRACT_PACKAGES = List.of("dev.assay.kit.", "dev.assay.labs.", "labs.");
 
+    private static final List<String> LAB_PACKAGES = List.of("dev.assay.labs.", "labs.");
+
     private Blame() {}
 
     /**
@@ -177,9 +179,19 @@ public final class Blame {
                     .formatted(component.group(2));
         }
         return isFromLab && ACCIDENTS.stream().anyMatch(type -> type.isInstance(thrown))
-                ? ": " + text + ". The lab's code threw this during your call, so check the arguments."
-                        + " If they follow the contract, tell your instructor"
+                ? ": " + text + ". The lab's code threw this" + labPlace(stack).map(" at "::concat).orElse("")
+                        + " during your call, so check the arguments."
+                        + " If they follow the contract, this is a bug in the lab"
                 : ": " + text;
+    }
+
+    /** The innermost line of a lab's contract, testbed or tests, such as {@code labs/vote/testbed/Election.java:42}. */
+    public static Optional<String> labPlace(StackTraceElement[] stack) {
+        return Stream.of(stack)
+                .takeWhile(frame -> !CallPath.isSubmitted(frame))
+                .filter(frame -> frame.getLineNumber() > 0 && LAB_PACKAGES.stream().anyMatch(frame.getClassName()::startsWith))
+                .findFirst()
+                .map(CallPath::place);
     }
 
     private static String message(Throwable thrown, StackTraceElement[] stack) {

@@ -26,8 +26,15 @@ public final class PackPoms {
 
     /** Elements that either do not affect the jars or that Assay interprets itself. */
     private static final Pattern UNDERSTOOD = Pattern.compile("<\\?xml.*?\\?>|<project[^>]*>|<modules/>"
+            + "|<profile><id>(?:test-reference|in-intellij|in-eclipse-or-vscode)</id>.*?</profile>"
+            + "|<execution><id>hidden-in-ide</id>.*?</execution>"
             + "|<(modules|description|url|licenses|developers|scm|groupId|version|assay\\.version"
             + "|assay\\.reference\\.packed)>.*?</\\1>");
+
+    /** Needed only to run tests, and missing before 0.7.0. */
+    private static final String JUNIT_BOM =
+            "<dependencyManagement><dependencies><dependency><artifactId>junit-bom</artifactId>"
+                    + "<type>pom</type><scope>import</scope></dependency></dependencies></dependencyManagement>";
 
     private static final Pattern DISPLAY_NAME = Pattern.compile("(?<!<property>)<name>[^<]*</name>");
     private static final Pattern STANDARD_LAB = Pattern.compile(
@@ -119,7 +126,7 @@ public final class PackPoms {
         // Before 0.7.0, a pom named Assay's jars with their version.
         String unversioned = pom.replace("-${assay.version}.jar", ".jar");
         return DISPLAY_NAME
-                .matcher(UNDERSTOOD.matcher(unversioned).replaceAll(""))
+                .matcher(UNDERSTOOD.matcher(unversioned).replaceAll("").replace(JUNIT_BOM, ""))
                 .replaceAll("");
     }
 }

@@ -158,6 +158,10 @@ class PackBuildTest {
                   <properties><assay.reference.packed>true</assay.reference.packed></properties>
                 </project>""";
         assertFalse(needsMaven(root.replace("<name>Labs", "<!-- ours --><name>CS 101"), lab));
+        String released = root.replaceFirst("(?s)<dependencyManagement>.*</dependencyManagement>", "")
+                .replaceFirst("(?s)<profile>.*?</profile>", "")
+                .replaceFirst("<source>\\.\\..*", "");
+        assertFalse(needsMaven(released, lab));
         assertTrue(needsMaven(root, lab.replace("</project>", "<build><plugins/></build></project>")));
         assertTrue(needsMaven(root.replace("<proc>none", "<proc>full"), lab));
 

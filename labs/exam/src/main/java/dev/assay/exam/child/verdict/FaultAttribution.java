@@ -157,12 +157,14 @@ public final class FaultAttribution implements Judge {
     private static Verdict gave(Throwable thrown) {
         Matcher returned = RETURNED.matcher(
                 thrown instanceof NullPointerException && thrown.getMessage() != null ? thrown.getMessage() : "");
-        return withoutValues(
-                returned.find()
-                        ? "%s() returned null, which its contract does not allow here.".formatted(returned.group(1))
-                        : ("The test cannot continue with the value that your code returned (%s): something in it is"
-                                + " null, empty, or of a different type than the contract requires.")
-                                .formatted(Blame.kind(thrown)));
+        if (returned.find()) {
+            return withoutValues("%s() returned null, which its contract does not allow here.".formatted(returned.group(1)));
+        }
+        String text = ("The test cannot continue with the value that your code returned (%s): something in it is"
+                + " null, empty, or of a different type than the contract requires.").formatted(Blame.kind(thrown));
+        // If the mistake is the test's own, its author needs the line.
+        return withoutValues(text)
+                .saying(text + Blame.labPlace(Blame.frames(thrown)).map(" The test stopped at %s."::formatted).orElse(""));
     }
 
     /** The verdict on a misuse whose message depends on no input. */
