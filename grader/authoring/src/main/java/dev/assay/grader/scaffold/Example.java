@@ -1,26 +1,33 @@
 package dev.assay.grader.scaffold;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The small, complete labs that a new lab can start from. */
 public enum Example {
     /** Nodes with message handlers, timers and a disk. */
     CLUSTER(
-            "contract/Announcement.java",
-            "contract/GossipContext.java",
-            "contract/GossipNode.java",
-            "testbed/GossipCluster.java",
+            "contract/Message.java",
+            "contract/Replica.java",
+            "contract/ReplicaContext.java",
+            "contract/Stamped.java",
+            "testbed/Registers.java",
+            "stress/RegisterStress.java",
+            "hidden/Copies.java",
             "hidden/Faults.java",
-            "reference/Gossiper.java",
-            "flawed/AnnouncesOnce.edit",
-            "flawed/StartsFromZero.edit",
-            "unusual/RandomPeriod.edit"),
+            "reference/QuorumReplica.java",
+            "flawed/ConfirmsBeforeSaving.edit",
+            "flawed/NoWriteBack.edit",
+            "unusual/AsksEveryone.edit"),
 
     /** Instances of a service that share a database. */
     SERVICE(
             "contract/Wallet.java",
             "testbed/WalletSystem.java",
+            "stress/WalletStress.java",
             "hidden/ExactlyOnce.java",
             "reference/StoredWallet.java",
             "flawed/CountsRetries.edit",
@@ -41,6 +48,19 @@ public enum Example {
 
     Example(String... ownFiles) {
         this.ownFiles = List.of(ownFiles);
+    }
+
+    /**
+     * Whether steps refer only to an example's reference classes, which the author has deleted.
+     *
+     * @param methods the methods of all steps, each as {@code Class.method}
+     * @param reference the folder of the reference solution's package
+     */
+    public static boolean isLeftOver(List<String> methods, Path reference) {
+        return methods.stream()
+                .map(method -> method.replaceFirst("\\..*", ".java"))
+                .allMatch(file -> Files.notExists(reference.resolve(file))
+                        && Stream.of(values()).anyMatch(example -> example.ownFiles.contains("reference/" + file)));
     }
 
     /** The templates that only this example has, each as {@code ROLE/NAME}. */

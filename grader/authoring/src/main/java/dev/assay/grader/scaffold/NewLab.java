@@ -198,7 +198,7 @@ public final class NewLab {
         String contract = template.filled("@lab.contract@").replace('.', '/');
         return switch (role) {
             case "contract" -> "labs/@lab.id@/src/main/java/%s/".formatted(contract);
-            case "open", "testbed" -> "labs/@lab.id@/src/test/java/%s/%s/".formatted(contract, role);
+            case "open", "testbed", "stress" -> "labs/@lab.id@/src/test/java/%s/%s/".formatted(contract, role);
             case "hidden" -> "labs/@lab.id@/src/hidden/java/%s/hidden/".formatted(contract);
             case "reference" -> "solutions/@lab.id@/reference/src/main/java/@lab.package@/";
             default -> "solutions/@lab.id@/%s/".formatted(role);

@@ -6,6 +6,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.scaffold.Example;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -109,7 +110,8 @@ public final class ManifestCheck {
     }
 
     /**
-     * Regenerates the tests and parts in a lab's lab.json from the annotations. All other fields stay as they are.
+     * Regenerates the tests and parts in a lab's lab.json from the annotations. All other fields stay as they are,
+     * except for the steps of a template whose code has been replaced.
      *
      * @param installation where the lab's built tests are, and the checkout
      * @return the file if it has changed, which the next build installs; empty if it was right already
@@ -127,6 +129,10 @@ public final class ManifestCheck {
         }
         LabManifest whole = withParts(head.withDeclaredTests(discovery.tests()), discovery.partTitles());
         List<String> problems = whole.problems("labs/%s/lab.json".formatted(labId));
+        if (!problems.isEmpty() && hasOnlyLeftoverSteps(whole, installation.checkout(labId))) {
+            whole = whole.withRulesAndSteps(whole.guidance().rules(), List.of());
+            problems = whole.problems("labs/%s/lab.json".formatted(labId));
+        }
         if (!problems.isEmpty()) {
             throw new InvalidLab(problems);
         }
@@ -136,6 +142,13 @@ public final class ManifestCheck {
         }
         Files.writeString(file, text);
         return Optional.of(file);
+    }
+
+    /** Whether the steps are still those of a template, although its reference solution is gone. */
+    private static boolean hasOnlyLeftoverSteps(LabManifest lab, Path checkout) {
+        List<String> methods = lab.guidance().methodsOfFirstSteps(lab.guidance().steps().size());
+        return Example.isLeftOver(methods, checkout.resolve(
+                "solutions/%s/reference/src/main/java/%s".formatted(lab.id(), lab.studentPackage().replace('.', '/'))));
     }
 
     /** The manifest with the parts that its tests belong to. Parts that it lists already keep their order. */

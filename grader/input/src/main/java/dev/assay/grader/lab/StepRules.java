@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 
 /** Checks that the steps of a manifest divide up its tests and parts. */
 final class StepRules {
-    private static final int MIN_STEPS = 3;
     private static final Pattern METHOD = Pattern.compile("[A-Za-z_][\\w$]*\\.[A-Za-z_][\\w$]*");
 
     private final LabManifest lab;
@@ -39,10 +38,6 @@ final class StepRules {
     }
 
     private void check() {
-        if (steps.size() + lab.guidance().omitted().size() < MIN_STEPS) {
-            problems.add("\"steps\" has %d entries; declare at least %d, or remove the list"
-                    .formatted(steps.size(), MIN_STEPS));
-        }
         List<String> parts = lab.parts().stream().map(LabManifest.Part::id).toList();
         Set<String> ids = new HashSet<>();
         for (Step step : steps) {

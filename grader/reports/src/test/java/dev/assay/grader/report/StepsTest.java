@@ -292,7 +292,6 @@ class StepsTest {
         assertEquals(List.of(), LAB.problems("lab.json"));
         assertEquals(
                 List.of(
-                        "lab.json: \"steps\" has 2 entries; declare at least 3, or remove the list",
                         "lab.json: step \"A\" has the id of a part that it does not complete; give it another id",
                         "lab.json: step \"A\" lists the method \"add\"; write it as Class.method",
                         "lab.json: step \"A\" lists \"A1\", which is not a public test of this lab",

@@ -45,17 +45,27 @@ class NewLabIT {
     void everyTemplateVerifiesAndGradesBesideALabThatDoesNotCompile() throws Exception {
         run(0, "new-lab broken --dir pack");
         run(0, "new-lab two-clocks --dir pack");
-        run(0, "new-lab gossip --template cluster --dir pack");
+        run(0, "new-lab register --template cluster --dir pack");
         run(0, "new-lab wallet --template service --dir pack");
         replace("labs/broken/src/main/java/labs/broken/LogicalClock.java", "long tick", "Lng tick");
 
-        String output = run(4, "verify broken two-clocks gossip wallet");
+        String output = run(4, "verify broken two-clocks register wallet --strict");
         assertContains(output, "LogicalClock.java:13: cannot find symbol", "broken was not verified");
         assertEquals(3, output.split("all checks passed", -1).length - 1, output);
         assertFalse(output.contains("advice") || output.contains("lab.json") || output.contains("skeletons/"), output);
         assertContains(Files.readString(folder.resolve("pack/handouts/wallet.md")), "The balance is 1000");
 
         run(0, "grade two-clocks pack/solutions/two-clocks/reference --fail-under 100");
+    }
+
+    @Test
+    void aMistakeInTheLabShowsItsLineAndLeavesATrace() throws Exception {
+        run(0, "new-lab register --template cluster --dir pack");
+        replace("labs/register/src/test/java/labs/register/testbed/Registers.java", "Answer(op, value)", "Answer(op, disks.get(9).value())");
+        replace("labs/register/src/hidden/java/labs/register/hidden/Copies.java", "system.cluster.bootAll()", "java.util.List.of().getFirst()");
+        assertContains(run(1, "verify register --only reference"),
+                "threw this at labs/register/testbed/Registers.java:", "stopped at labs/register/hidden/Copies.java:", "P2.json");
+        assertContains(run(0, "replay pack/assay-out/verify/register/P2.json --steps"), "Write");
     }
 
     @Test

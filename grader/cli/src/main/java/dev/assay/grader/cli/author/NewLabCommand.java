@@ -44,8 +44,8 @@ import picocli.CommandLine.Parameters;
             "4:Internal error."
         },
         footer = {
-            "  assay new-lab gossip --template cluster --dir my-labs   # in your own lab pack",
-            "  assay verify gossip --labs my-labs",
+            "  assay new-lab quorum --template cluster --dir my-labs   # in your own lab pack",
+            "  assay verify quorum --labs my-labs",
             "  assay new-lab deque --from ../deque --dir my-labs --hidden \"*Grading*\"",
             "  assay new-lab lamport-clock                             # in a clone of Assay's repository"
         })
