@@ -41,13 +41,6 @@ final class PoolChecks {
                 List.of("first", "last"),
                 done,
                 "Tasks that have run when close returns, in order, with a failing task among them");
-        Scenario.oneIn(
-                4,
-                () -> assertEquals(
-                        0,
-                        new PoolWaits(workers)
-                                .unusedWorkersAfter(() -> Thread.currentThread().interrupt()),
-                        "Workers that take no waiting task, after a task left its thread's interrupt flag set"));
     }
 
     @Test
@@ -71,6 +64,13 @@ final class PoolChecks {
                         0,
                         new PoolWaits(workers).unusedWorkersAfter(() -> {}),
                         "Workers that take no waiting task, in a burst after the pool was used and became idle"));
+        Scenario.oneIn(
+                4,
+                () -> assertEquals(
+                        0,
+                        new PoolWaits(workers)
+                                .unusedWorkersAfter(() -> Thread.currentThread().interrupt()),
+                        "Workers that take no waiting task, after a task left its thread's interrupt flag set"));
     }
 
     @Test
