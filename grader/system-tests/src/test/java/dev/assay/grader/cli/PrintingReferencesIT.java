@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.Scorecard;
-import dev.assay.simulator.fuel.PrintTally;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +52,7 @@ class PrintingReferencesIT {
         assertTrue(card.score() == card.max() || !failed.isEmpty(), result.out());
         for (Scorecard.TestScore test : failed) {
             String message = test.message().orElse("");
-            assertTrue(message.contains(PrintTally.ADVICE), test.toString());
+            assertTrue(message.contains("Printing and logging count toward this limit"), test.toString());
             assertEquals(!test.isHidden(), message.contains("Your code prints at "), message);
         }
     }
