@@ -13,6 +13,7 @@ public record Activity(Kind kind, Recording.Action action, List<Caller> callers,
     /** What it was. */
     public enum Kind {
         SEND,
+        /** A timer is set or cancelled. */
         SET_TIMER,
         PORT_CALL,
         /** A service answers, or a request ends. */

@@ -506,6 +506,11 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
         }
     }
 
+    void cancel(Timer timer) {
+        observation.cancelled(timer.name);
+        timer.armed = false;
+    }
+
     void arm(Timer timer, long delayMs) {
         observation.armed(timer.name, delayMs);
         if (timeline.pace().isRestless()) {

@@ -92,8 +92,8 @@ public abstract class NodeContext<M> implements Context<M> {
     public final void cancelTimer(String name) {
         requireHandler("cancelTimer");
         Timer timer = name == null ? null : machine.find(name);
-        if (timer != null) {
-            timer.armed = false;
+        if (timer != null && timer.armed) {
+            machine.cluster.cancel(timer);
         }
     }
 

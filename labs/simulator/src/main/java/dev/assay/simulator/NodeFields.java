@@ -95,15 +95,15 @@ final class NodeFields {
         boolean isShortRow = (value instanceof int[] || value instanceof long[] || value instanceof boolean[])
                 && size(value) <= MAX_ROW;
         if (elements != null && !(value instanceof Set) && !isShortRow) {
+            if (size(value) > MAX_ELEMENTS) {
+                values.put(path + ".size", Integer.toString(size(value)));
+            }
             for (int i = 0; i < elements.size(); i++) {
                 if (value instanceof Map && elements.get(i) instanceof Map.Entry<?, ?> entry) {
                     add(path + "[" + text(entry.getKey(), depth) + "]", entry.getValue(), depth + 1);
                 } else {
                     add(path + "[" + i + "]", elements.get(i), depth + 1);
                 }
-            }
-            if (size(value) > MAX_ELEMENTS) {
-                values.put(path + ".size", Integer.toString(size(value)));
             }
         } else if (depth > 0
                 && (layout.isScalar() || elements != null || value instanceof Record || value instanceof Enum)) {

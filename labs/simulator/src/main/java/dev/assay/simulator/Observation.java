@@ -223,6 +223,12 @@ final class Observation<M> {
         }
     }
 
+    void cancelled(String timer) {
+        if (recorder != null) {
+            recorder.cancelled(timer);
+        }
+    }
+
     void asked(int id) {
         if (recorder != null) {
             recorder.asked(id);

@@ -198,9 +198,16 @@ record Recorder(Recording recording) {
     }
 
     void armed(String timer, long delayMillis) {
+        changedTimer(timer, "set timer " + shortened(timer) + " to " + delayMillis + " ms");
+    }
+
+    void cancelled(String timer) {
+        changedTimer(timer, "cancel timer " + shortened(timer));
+    }
+
+    private void changedTimer(String timer, String text) {
         if (recording.current != null && recording.current.activities.size() < MAX_JOURNAL_LINES) {
-            recording.current.activities.add(located(
-                    Activity.Kind.SET_TIMER, "set timer " + shortened(timer) + " to " + delayMillis + " ms", NOTHING));
+            recording.current.activities.add(located(Activity.Kind.SET_TIMER, text, NOTHING));
             recording.current.timers.put(shortened(timer), recording.current.activities.getLast());
         }
     }

@@ -171,6 +171,7 @@ final class Selection {
             }
         }
         alike.values().forEach(this::keepEnds);
+        addFirstWritesOfSmallTables(nodes);
         // A node may only have acted on another node's mistake.
         for (int id : List.copyOf(selected.keySet())) {
             Event event = recording.events.get(id);
@@ -195,6 +196,21 @@ final class Selection {
                 add(message.sentBy());
             }
         }
+    }
+
+    /** In a table with an entry for each peer or client, creating one is no repeat of creating another. */
+    private void addFirstWritesOfSmallTables(Set<Integer> nodes) {
+        Map<List<?>, Map<String, Integer>> tables = new HashMap<>();
+        for (Event event : events) {
+            event.changed.stream()
+                    .filter(_ -> nodes.contains(event.node()))
+                    .forEach(change -> tables.computeIfAbsent(
+                                    List.of(event.node(), change.name().split("\\[", 2)[0]), _ -> new HashMap<>())
+                            .putIfAbsent(change.name(), event.id()));
+        }
+        tables.values().stream()
+                .filter(table -> table.size() <= recording.size())
+                .forEach(table -> table.values().forEach(this::add));
     }
 
     private void keepEnds(List<Event> group) {
@@ -429,6 +445,11 @@ final class Selection {
                         && (!call.isRead()
                                 || !recording.isSummarized
                                 || request == checked
+                                || (failing < 0
+                                        && checked >= 0
+                                        && requests.end(request).id() > checked
+                                        && requests.end(request).result != null
+                                        && whole.contains(request))
                                 || TraceNotes.isAboutCost(violation)
                                 || call.statements().stream().anyMatch(one -> overtaken.contains(one.id())));
             } else {

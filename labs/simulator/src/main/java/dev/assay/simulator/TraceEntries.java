@@ -10,8 +10,10 @@ import dev.assay.simulator.fuel.MethodCall;
 import dev.assay.simulator.text.DifferingText;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,6 +42,7 @@ public final class TraceEntries {
     private static final Pattern ID = Pattern.compile("[\\w.-]{" + MIN_LONG_ID_CHARS + ",}");
     private static final Pattern DEFAULT_VALUE = Pattern.compile("\"\"|\\[?((0|false),?)*]?");
     private static final Pattern HASH = Pattern.compile("\\b([0-9a-f]{12})[0-9a-f]{52}\\b");
+    private static final Pattern FILLER = Pattern.compile("([a-z]{1,8}?)\\1{15,}+");
     private static final Pattern PADDING = Pattern.compile("\\b0{8,}(?=\\d)");
 
     /**
@@ -57,7 +60,9 @@ public final class TraceEntries {
     private final Map<String, String> aliases = new LinkedHashMap<>();
     private final Set<String> usedAliases = new LinkedHashSet<>();
     private final Map<Integer, Event> arrivals = new HashMap<>();
+    private final Map<Integer, Message> answers = new HashMap<>();
     private final Map<String, List<String>> lastInputs = new HashMap<>();
+    private final Set<MethodCall> shownMethods = Collections.newSetFromMap(new IdentityHashMap<>());
     private CallText text = new CallText(List.of());
     private final Positions positions;
     private int maxChars = MAX_DETAIL_CHARS;
@@ -75,6 +80,7 @@ public final class TraceEntries {
                         : event.activities.stream()));
         wrongWrite = violation.subject().wrongValue().flatMap(this::onlyWriteOf);
         recording.events.forEach(event -> arrivals.putIfAbsent(event.message(), event));
+        recording.messages.forEach(message -> answers.put(message.sentBy(), message));
         Stream.concat(
                         violation.subject().ids().stream(),
                         selection.selected.keySet().stream().flatMap(id -> requests.input(id).stream()))
@@ -131,6 +137,7 @@ public final class TraceEntries {
         positions.forget();
         usedAliases.clear();
         lastInputs.clear();
+        shownMethods.clear();
         Map<Integer, Entry> entries = new LinkedHashMap<>();
         Entry last = null;
         Event previous = null;
@@ -172,6 +179,14 @@ public final class TraceEntries {
         List<String> journal = new ArrayList<>();
         List<Change> view = Change.between(asMap(event.stateBefore), asMap(event.changes)).stream()
                 .filter(change -> !change.after().isEmpty())
+                // The lab's view of a field may have fewer values than the student's own.
+                .map(change -> event.changed.stream()
+                        .filter(own -> !change.before().isEmpty()
+                                && !own.before().isEmpty()
+                                && own.name().equals(change.name())
+                                && own.after().equals(change.after()))
+                        .findFirst()
+                        .orElse(change))
                 .toList();
         String what = shortened(event.what()) + (event.result == null ? "" : " → " + shortened(event.result));
         if (previous != null && event.id() != selection.failing && isAlike(previous, event)) {
@@ -194,7 +209,10 @@ public final class TraceEntries {
                         + field.value())
                 .collect(Collectors.joining(", ")));
         journal.addAll(actions(event, next));
-        if (selection.timing.matters && selection.timing.endsPeriod(event) && !selection.isProvided(event)) {
+        if (selection.timing.matters
+                && selection.timing.endsPeriod(event)
+                && event.id() != selection.failing
+                && !selection.isProvided(event)) {
             journal.add("sets no timer");
         }
         if (selection.timing.silences.containsKey(event)) {
@@ -343,6 +361,9 @@ public final class TraceEntries {
                 String fate =
                         call.isLate() ? "delayed: " : call.fate() == Fate.ARRIVED ? "answer lost: " : "never arrived: ";
                 journal.addFirst(fate + located(call));
+                unansweredMethod(event)
+                        .filter(shownMethods::add)
+                        .ifPresent(method -> journal.add("in " + aliased(text.of(method, maxChars))));
             } else if (before.sleep != null) {
                 what = selection.selected.getOrDefault(event.id(), List.of(event)).stream()
                         .map(wake -> recording
@@ -364,6 +385,15 @@ public final class TraceEntries {
                     .ifPresent(call -> journal.add("calls " + located(call)));
         }
         return new Entry(what, journal, fields(event.changed));
+    }
+
+    /** In a request with several calls of the student's methods, the one that has to handle a missing answer. */
+    private Optional<MethodCall> unansweredMethod(Event event) {
+        List<MethodCall> methods = requests.methods(requests.of(event));
+        return methods.reversed().stream()
+                .filter(call -> call.event() instanceof Event start && start.id() < event.id())
+                .findFirst()
+                .filter(call -> !call.equals(methods.getLast()));
     }
 
     /** Adds the arguments that the request's name lacks, and returns its result. */
@@ -423,6 +453,9 @@ public final class TraceEntries {
         if (event.message() >= 0 && recording.messages.get(event.message()).isLate()) {
             journal.add("arrives after its caller gave up");
         }
+        Optional.ofNullable(answers.get(event.id()))
+                .filter(reply -> event.delivered.isEmpty() && reply.sentNanos() > event.timeNanos())
+                .ifPresent(reply -> journal.add("waits until " + reply.sentNanos() / 1_000_000 + " ms"));
         if (wrongWrite.equals(Optional.of(call))) {
             journal.add("WRONG VALUE: this wrote "
                     + violation.subject().wrongValue().orElseThrow());
@@ -491,7 +524,8 @@ public final class TraceEntries {
             fields.add(new Field(shortened(change.name()), value));
         }
         if (changes.size() > fields.size()) {
-            fields.add(new Field("and", (changes.size() - fields.size()) + " more"));
+            // A node's fields are read only up to a limit, so their number is not known.
+            fields.add(new Field("and", recording.isOfServices ? (changes.size() - fields.size()) + " more" : "more"));
         }
         return fields;
     }
@@ -522,6 +556,8 @@ public final class TraceEntries {
                 result = result.replace(alias.getKey(), alias.getValue());
             }
         }
+        result = FILLER.matcher(result)
+                .replaceAll(run -> "($1*" + run.group().length() / run.group(1).length() + ")");
         return HASH.matcher(PADDING.matcher(result).replaceAll("0…")).replaceAll("$1...");
     }
 

@@ -60,7 +60,7 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
                             .subMap(id + 1, trace.events().get(i + 1).id())
                             .size();
             if (cut > 0) {
-                add.accept(id, "the next " + cut + " entries do not fit in a trace; --all-steps prints them");
+                add.accept(id, "further entries do not fit in a trace (" + cut + " here); --all-steps prints them");
             }
         }
         waits(recording, violation).forEach(add);

@@ -72,7 +72,7 @@ class LibraryTest {
 
     private static String fault(Hierarchy hierarchy, MemberRefEntry member) {
         String owner = member.owner().asInternalName();
-        if (owner.startsWith("[") || owner.startsWith(RUNTIME) || owner.equals("java/lang/invoke/VarHandle")) {
+        if (owner.startsWith("[") || owner.startsWith(RUNTIME) || owner.matches("java/lang/invoke/(Var|Method)Handle")) {
             return null;
         }
         String key = member.name().stringValue() + member.type().stringValue();

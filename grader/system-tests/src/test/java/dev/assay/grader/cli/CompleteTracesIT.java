@@ -102,6 +102,19 @@ class CompleteTracesIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "raft-election, DeposedByRivalNoTimer, cancel timer election",
+        "primary-backup, TableMerged, lastReplies[5]",
+        "key-value-server, ReadFallsBackToLastAnswer, in Clerk.get("
+    })
+    void theCauseIsShown(String labId, String bug, String cause) throws Exception {
+        try (LabRuns runs = new LabRuns(PROGRAM, labId, COMPILER, EXAMINER)) {
+            String events = trace(runs, bug).orElseThrow().events().toString();
+            assertTrue(events.contains(cause), events);
+        }
+    }
+
     private static boolean mayBeOmitted(FailedRun run, Traced.Folded omitted) {
         Matcher step = STEP.matcher(omitted.text());
         boolean isOfServices = ServiceEvents.isOfServices(run);

@@ -190,7 +190,7 @@ class TraceEntriesTest {
     @Test
     void aTraceThatExceedsItsFormatSaysWhereItIsCut() {
         IntStream.range(0, 110).forEach(i -> setAll("S" + i));
-        assertTrue(entries(violation.about("o1")).toString().contains("the next 20 entries do not fit"));
+        assertTrue(entries(violation.about("o1")).toString().contains("do not fit in a trace (20 here)"));
     }
 
     @Test
