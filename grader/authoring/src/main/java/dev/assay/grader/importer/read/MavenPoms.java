@@ -56,7 +56,7 @@ final class MavenPoms {
             "(?s)(release|source|target|enablePreview|annotationProcessorPaths|compilerArgs|compilerArgument"
                     + "|testExcludes|show\\w+|verbose)=.*|(parameters|debug)=true|proc=none|encoding=(?i:utf-?8)";
 
-    /** The executions that the import stands in for, and the goals of build-helper that it applies. */
+    /** The executions that the import replaces, and the goals of build-helper that it applies. */
     private static final String KNOWN_EXECUTION = "default-(compile|testCompile|test)";
 
     private static final String KNOWN_GOAL = "add-(test-)?(source|resource)";
