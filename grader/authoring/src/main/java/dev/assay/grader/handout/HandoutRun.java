@@ -1,6 +1,8 @@
 package dev.assay.grader.handout;
 
 import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Traced.Event;
+import dev.assay.exam.protocol.Traced.Message;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.report.TerminalCard.Style;
 import dev.assay.grader.report.TraceText;
@@ -8,8 +10,6 @@ import dev.assay.grader.report.html.TraceFigure;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import dev.assay.grader.trace.FailedRun;
-import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.Message;
 import dev.assay.grader.trace.TraceFile;
 import java.util.ArrayList;
 import java.util.List;

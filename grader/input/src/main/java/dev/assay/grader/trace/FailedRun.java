@@ -1,10 +1,12 @@
 package dev.assay.grader.trace;
 
-import dev.assay.exam.protocol.Traced.Fate;
+import dev.assay.exam.protocol.Traced.Event;
+import dev.assay.exam.protocol.Traced.FinalState;
 import dev.assay.exam.protocol.Traced.Folded;
+import dev.assay.exam.protocol.Traced.Lane;
+import dev.assay.exam.protocol.Traced.Message;
 import dev.assay.exam.protocol.Traced.Operation;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -49,21 +51,6 @@ public record FailedRun(
         this(verdict, lanes, messages, events, omitted, replay, List.of(), FinalState.NONE);
     }
 
-    /**
-     * Rows of services, or states of nodes.
-     *
-     * @param omitted how many further rows there are
-     */
-    public record FinalState(List<Field> rows, int omitted) {
-        /** Nothing is known. */
-        public static final FinalState NONE = new FinalState(List.of(), 0);
-
-        /** Copies the list. */
-        public FinalState {
-            rows = List.copyOf(rows);
-        }
-    }
-
     /** Whether the run broke no rule. Only a replay and {@code check --test} record such a run. */
     public boolean hasPassed() {
         return verdict.rule().isEmpty();
@@ -94,127 +81,6 @@ public record FailedRun(
         /** Copies the list. */
         public Verdict {
             history = List.copyOf(history);
-        }
-    }
-
-    /** What takes part in a run. */
-    public enum LaneKind {
-        /** Student code, as a server of a cluster. */
-        NODE,
-        /** A server that the test plays itself; it has no events. */
-        PUPPET,
-        /** A service that student code calls. */
-        PORT,
-        /** Somebody who sends requests. */
-        CLIENT;
-
-        /** As written in a trace. */
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
-
-    /**
-     * One who takes part.
-     *
-     * @param id its number
-     * @param name what people call it, {@code S0}
-     * @param kind what it is
-     */
-    public record Lane(int id, String name, LaneKind kind) {}
-
-    /**
-     * A named value.
-     *
-     * @param name its name, unique among its neighbours
-     * @param value the value in words
-     */
-    public record Field(String name, String value) {}
-
-    /**
-     * A message.
-     *
-     * @param id its number
-     * @param from the id of the lane that sent it
-     * @param to the id of the lane that it is for
-     * @param type the simple name of its record
-     * @param body its contents
-     * @param sentBy the event whose handler sent it, which may be left out; empty if a test sent it
-     * @param sentNanos when, in nanoseconds of virtual time
-     * @param fate what became of it
-     * @param isDoubled whether the network made a copy of it
-     */
-    public record Message(
-            int id,
-            int from,
-            int to,
-            String type,
-            List<Field> body,
-            OptionalInt sentBy,
-            long sentNanos,
-            Fate fate,
-            boolean isDoubled) {
-        /** Copies the list. */
-        public Message {
-            body = List.copyOf(body);
-        }
-    }
-
-    /** What kind of event it is. */
-    public enum EventKind {
-        /** A node starts. */
-        BOOT,
-        /** A node handles a message. */
-        RECEIVE,
-        /** A node handles a timer. */
-        TIMER,
-        /** A node crashes. */
-        CRASH,
-        /** The outside world does something to the network. */
-        FAULT,
-        /** Student code calls a port. */
-        CALL,
-        /** A request comes in. */
-        REQUEST,
-        /** A request is answered. */
-        REPLY;
-
-        /** As written in a trace. */
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
-
-    /**
-     * Something that happened at one moment.
-     *
-     * @param id its number; the number of the events before it in the whole run
-     * @param timeNanos when, in nanoseconds of virtual time
-     * @param lane the id of the lane where it happened; empty for a fault of the network
-     * @param kind what kind of event it is
-     * @param what the timer's name, the fault, a request with its result, or a service's answer; empty otherwise
-     * @param message the id of the message that it handles
-     * @param journal what its handler did to the world, and what the tests asked of it, in order
-     * @param remarks the lines that the student's code printed or traced in it
-     * @param changes what was different in the node's state afterwards
-     * @param isStruck whether a crash struck inside its handler
-     */
-    public record Event(
-            int id,
-            long timeNanos,
-            OptionalInt lane,
-            EventKind kind,
-            String what,
-            OptionalInt message,
-            List<String> journal,
-            List<String> remarks,
-            List<Field> changes,
-            boolean isStruck) {
-        /** Copies the lists. */
-        public Event {
-            journal = List.copyOf(journal);
-            remarks = List.copyOf(remarks);
-            changes = List.copyOf(changes);
         }
     }
 

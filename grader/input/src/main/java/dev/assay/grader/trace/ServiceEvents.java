@@ -1,7 +1,8 @@
 package dev.assay.grader.trace;
 
-import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.EventKind;
+import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Traced.Event;
+import dev.assay.exam.protocol.Traced.EventKind;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,19 +34,19 @@ public final class ServiceEvents {
     }
 
     /** Whether fields are the text of a call or an answer, which is stored under a name that says nothing. */
-    public static boolean isWholeBody(List<FailedRun.Field> fields) {
+    public static boolean isWholeBody(List<Traced.Value> fields) {
         return fields.size() == 1 && fields.getFirst().name().equals("of");
     }
 
     /** Whether the run has a service that its instances call. A run of threads has none. */
     public static boolean callsServices(FailedRun run) {
-        return isOfServices(run) && run.lanes().stream().anyMatch(lane -> lane.kind() != FailedRun.LaneKind.NODE);
+        return isOfServices(run) && run.lanes().stream().anyMatch(lane -> lane.kind() != Traced.LaneKind.NODE);
     }
 
     /** The port call that a service handles in this event; empty for every other event. */
-    public static Optional<FailedRun.Message> call(FailedRun run, Event event) {
+    public static Optional<Traced.Message> call(FailedRun run, Event event) {
         boolean isAtService = run.lanes().stream()
-                .anyMatch(lane -> lane.id() == event.lane().orElse(-1) && lane.kind() != FailedRun.LaneKind.NODE);
+                .anyMatch(lane -> lane.id() == event.lane().orElse(-1) && lane.kind() != Traced.LaneKind.NODE);
         return isAtService ? run.message(event.message().orElse(-1)) : Optional.empty();
     }
 }

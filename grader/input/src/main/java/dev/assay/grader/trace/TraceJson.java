@@ -9,10 +9,10 @@ import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dev.assay.exam.protocol.Traced;
-import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.Field;
-import dev.assay.grader.trace.FailedRun.Lane;
-import dev.assay.grader.trace.FailedRun.Message;
+import dev.assay.exam.protocol.Traced.Event;
+import dev.assay.exam.protocol.Traced.Lane;
+import dev.assay.exam.protocol.Traced.Message;
+import dev.assay.exam.protocol.Traced.Value;
 import dev.assay.grader.trace.FailedRun.Replay;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -159,9 +159,9 @@ public final class TraceJson {
         return number.isPresent() ? new JsonPrimitive(number.getAsInt()) : JsonNull.INSTANCE;
     }
 
-    private static JsonObject fields(List<Field> fields) {
+    private static JsonObject fields(List<Value> fields) {
         JsonObject json = new JsonObject();
-        fields.forEach(field -> json.addProperty(field.name(), field.value()));
+        fields.forEach(field -> json.addProperty(field.name(), field.text()));
         return json;
     }
 

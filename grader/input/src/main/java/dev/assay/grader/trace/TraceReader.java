@@ -1,15 +1,15 @@
 package dev.assay.grader.trace;
 
 import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Traced.Event;
+import dev.assay.exam.protocol.Traced.EventKind;
 import dev.assay.exam.protocol.Traced.Fate;
+import dev.assay.exam.protocol.Traced.Lane;
+import dev.assay.exam.protocol.Traced.LaneKind;
+import dev.assay.exam.protocol.Traced.Message;
 import dev.assay.grader.io.InvalidJson;
 import dev.assay.grader.io.JsonSyntax;
 import dev.assay.grader.io.JsonValue;
-import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.EventKind;
-import dev.assay.grader.trace.FailedRun.Lane;
-import dev.assay.grader.trace.FailedRun.LaneKind;
-import dev.assay.grader.trace.FailedRun.Message;
 import dev.assay.grader.trace.FailedRun.Replay;
 import dev.assay.grader.trace.FailedRun.Verdict;
 import java.nio.ByteBuffer;
@@ -160,9 +160,9 @@ final class TraceReader {
         return HexFormat.fromHexDigitsToLong(value.string(HEX, "16 hexadecimal digits"));
     }
 
-    private static List<FailedRun.Field> fields(JsonValue object) {
+    private static List<Traced.Value> fields(JsonValue object) {
         return object.fields().entrySet().stream()
-                .map(field -> new FailedRun.Field(field.getKey(), field.getValue().string()))
+                .map(field -> new Traced.Value(field.getKey(), field.getValue().string()))
                 .toList();
     }
 }

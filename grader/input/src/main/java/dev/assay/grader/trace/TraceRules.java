@@ -1,11 +1,11 @@
 package dev.assay.grader.trace;
 
 import dev.assay.exam.protocol.Traced;
-import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.EventKind;
-import dev.assay.grader.trace.FailedRun.Field;
-import dev.assay.grader.trace.FailedRun.Lane;
-import dev.assay.grader.trace.FailedRun.Message;
+import dev.assay.exam.protocol.Traced.Event;
+import dev.assay.exam.protocol.Traced.EventKind;
+import dev.assay.exam.protocol.Traced.Lane;
+import dev.assay.exam.protocol.Traced.Message;
+import dev.assay.exam.protocol.Traced.Value;
 import dev.assay.grader.trace.FailedRun.Replay;
 import dev.assay.grader.trace.FailedRun.Verdict;
 import java.util.HashSet;
@@ -154,12 +154,12 @@ public final class TraceRules {
 
     // ---------------------------------------------------------------------------------------------------- small rules
 
-    private static void fields(String place, List<Field> fields) throws MalformedTrace {
+    private static void fields(String place, List<Value> fields) throws MalformedTrace {
         count(place, fields, 0, MOST_FIELDS);
         Set<String> names = new HashSet<>();
-        for (Field field : fields) {
+        for (Value field : fields) {
             text("a name in " + place, field.name(), 1, MOST_NAME_CHARS);
-            text("a value in " + place, field.value(), 0, MOST_LINE_CHARS);
+            text("a value in " + place, field.text(), 0, MOST_LINE_CHARS);
             require(names.add(field.name()), place, "has two values with the same name");
         }
     }

@@ -1,14 +1,14 @@
 package dev.assay.grader.report;
 
 import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Traced.Event;
 import dev.assay.exam.protocol.Traced.Fate;
+import dev.assay.exam.protocol.Traced.Lane;
+import dev.assay.exam.protocol.Traced.Message;
+import dev.assay.exam.protocol.Traced.Value;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.report.TerminalCard.Style;
 import dev.assay.grader.trace.FailedRun;
-import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.Field;
-import dev.assay.grader.trace.FailedRun.Lane;
-import dev.assay.grader.trace.FailedRun.Message;
 import dev.assay.grader.trace.ServiceEvents;
 import dev.assay.grader.trace.TraceFile;
 import java.time.Duration;
@@ -110,12 +110,12 @@ public final class TraceText {
 
     /** What the services or nodes held at the end, one row per line after an empty line; empty if that is not known. */
     public static String finalState(FailedRun run) {
-        FailedRun.FinalState state = run.finalState();
+        Traced.FinalState state = run.finalState();
         if (state.rows().isEmpty()) {
             return "";
         }
         StringBuilder rows = new StringBuilder("\nState at the end of the run:\n");
-        state.rows().forEach(row -> rows.append("  %s  %s\n".formatted(safe(row.name()), safe(row.value()))));
+        state.rows().forEach(row -> rows.append("  %s  %s\n".formatted(safe(row.name()), safe(row.text()))));
         if (state.omitted() > 0) {
             rows.append("  and %d more\n".formatted(state.omitted()));
         }
@@ -184,7 +184,7 @@ public final class TraceText {
         // Traces of older releases list the tests' own questions.
         List<String> journal = event.journal().stream().filter(line -> !line.equals(QUESTION)).map(TraceText::safe).toList();
         journal.stream().takeWhile(TraceText::isAside).forEach(parts::add);
-        List<String> changes = event.changes().stream().map(one -> safe(one.name()) + " " + safe(one.value())).toList();
+        List<String> changes = event.changes().stream().map(one -> safe(one.name()) + " " + safe(one.text())).toList();
         parts.addAll(changes.isEmpty() || ServiceEvents.isOfServices(run) ? changes : List.of(String.join(", ", changes)));
         event.remarks().forEach(remark -> parts.add("prints \"" + safe(remark) + '"'));
         journal.stream().dropWhile(TraceText::isAside).forEach(parts::add);
@@ -254,9 +254,9 @@ public final class TraceText {
         };
     }
 
-    private static String fields(List<Field> fields) {
+    private static String fields(List<Value> fields) {
         return fields.stream()
-                .map(field -> (ServiceEvents.isWholeBody(fields) ? "" : safe(field.name()) + "=") + safe(field.value()))
+                .map(field -> (ServiceEvents.isWholeBody(fields) ? "" : safe(field.name()) + "=") + safe(field.text()))
                 .collect(Collectors.joining(" "));
     }
 

@@ -68,14 +68,14 @@ class TraceTextTest {
         String hostile = "\u001b[2J\u202e\r\n::error::";
         FailedRun run = new FailedRun(
                 new FailedRun.Verdict(hostile, hostile, 0, OptionalInt.of(0), List.of()),
-                List.of(new FailedRun.Lane(0, hostile, FailedRun.LaneKind.NODE)),
-                List.of(new FailedRun.Message(
-                        0, 0, 0, hostile, List.of(new FailedRun.Field(hostile, hostile)), OptionalInt.of(0), 0,
+                List.of(new Traced.Lane(0, hostile, Traced.LaneKind.NODE)),
+                List.of(new Traced.Message(
+                        0, 0, 0, hostile, List.of(new Traced.Value(hostile, hostile)), OptionalInt.of(0), 0,
                         Traced.Fate.LOST, false)),
-                List.of(new FailedRun.Event(
-                        0, 0, OptionalInt.of(0), FailedRun.EventKind.RECEIVE, hostile, OptionalInt.of(0),
+                List.of(new Traced.Event(
+                        0, 0, OptionalInt.of(0), Traced.EventKind.RECEIVE, hostile, OptionalInt.of(0),
                         List.of(hostile, "send to " + hostile + ": x"), List.of(hostile),
-                        List.of(new FailedRun.Field(hostile, hostile)), true)),
+                        List.of(new Traced.Value(hostile, hostile)), true)),
                 0,
                 Optional.empty());
         String text = TraceText.render(run, TerminalCard.Style.DEFAULT);

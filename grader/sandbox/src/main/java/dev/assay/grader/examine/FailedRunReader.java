@@ -7,7 +7,6 @@ import dev.assay.grader.trace.MalformedTrace;
 import dev.assay.grader.trace.TraceRules;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** Turns what a child says of a run into a run that can be shown: legible, within all limits, with sound references. */
 final class FailedRunReader {
@@ -34,7 +33,7 @@ final class FailedRunReader {
             throws MalformedTrace {
         FailedRun run = new FailedRun(
                 new FailedRun.Verdict(
-                        rule, message, schedule, optional(traced.failedAt()),
+                        rule, message, schedule, Traced.id(traced.failedAt()),
                         traced.history().stream().map(FailedRunReader::operation).toList()),
                 traced.lanes().stream().map(FailedRunReader::lane).toList(),
                 traced.messages().stream().map(FailedRunReader::message).toList(),
@@ -43,7 +42,7 @@ final class FailedRunReader {
                 Optional.of(new FailedRun.Replay(
                         traced.replay().seed(), traced.replay().acts(), traced.replay().edits(), traced.steps(), traced.course())),
                 traced.folded().stream().map(one -> new Traced.Folded(one.id(), line(one.text()))).toList(),
-                new FailedRun.FinalState(fields(traced.finalState().rows()), traced.finalState().omitted()));
+                new Traced.FinalState(fields(traced.finalState().rows()), traced.finalState().omitted()));
         if (hasPassed) {
             TraceRules.checkRepeated(run);
         } else {
@@ -58,56 +57,39 @@ final class FailedRunReader {
                 one.isContradicting());
     }
 
-    private static FailedRun.Lane lane(Traced.Lane lane) {
-        FailedRun.LaneKind kind = switch (lane.kind()) {
-            case NODE -> FailedRun.LaneKind.NODE;
-            case PUPPET -> FailedRun.LaneKind.PUPPET;
-        };
-        return new FailedRun.Lane(lane.id(), name(lane.name()), kind);
+    private static Traced.Lane lane(Traced.Lane lane) {
+        return new Traced.Lane(lane.id(), name(lane.name()), lane.kind());
     }
 
-    private static FailedRun.Message message(Traced.Message message) {
-        return new FailedRun.Message(
+    private static Traced.Message message(Traced.Message message) {
+        return new Traced.Message(
                 message.id(),
                 message.from(),
                 message.to(),
                 name(message.type()),
                 fields(message.body()),
-                optional(message.sentBy()),
+                message.sentBy(),
                 message.sentNanos(),
                 message.fate(),
                 message.isDoubled());
     }
 
-    private static FailedRun.Event event(Traced.Event event) {
-        FailedRun.EventKind kind = switch (event.kind()) {
-            case BOOT -> FailedRun.EventKind.BOOT;
-            case RECEIVE -> FailedRun.EventKind.RECEIVE;
-            case TIMER -> FailedRun.EventKind.TIMER;
-            case REQUEST -> FailedRun.EventKind.REQUEST;
-            case CRASH -> FailedRun.EventKind.CRASH;
-            case FAULT -> FailedRun.EventKind.FAULT;
-        };
-        return new FailedRun.Event(
+    private static Traced.Event event(Traced.Event event) {
+        return new Traced.Event(
                 event.id(),
                 event.timeNanos(),
-                optional(event.lane()),
-                kind,
+                event.lane(),
+                event.kind(),
                 line(event.what()),
-                optional(event.message()),
+                event.message(),
                 event.journal().stream().map(FailedRunReader::line).toList(),
                 event.remarks().stream().map(FailedRunReader::line).toList(),
                 fields(event.changes()),
                 event.isStruck());
     }
 
-    private static List<FailedRun.Field> fields(List<Traced.Value> values) {
-        return values.stream().map(value -> new FailedRun.Field(name(value.name()), line(value.text()))).toList();
-    }
-
-    /** Other negative numbers stay, and break a rule. */
-    private static OptionalInt optional(int number) {
-        return number == -1 ? OptionalInt.empty() : OptionalInt.of(number);
+    private static List<Traced.Value> fields(List<Traced.Value> values) {
+        return values.stream().map(value -> new Traced.Value(name(value.name()), line(value.text()))).toList();
     }
 
     private static String name(String text) {

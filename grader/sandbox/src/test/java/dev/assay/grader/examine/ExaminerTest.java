@@ -301,7 +301,7 @@ class ExaminerTest {
 
     private static Traced.Event event(int id, int lane, int message) {
         return new Traced.Event(
-                id, 5, lane, Traced.EventKind.TIMER, "\u001b[2Jelection", message, List.of("\u0000".repeat(900)),
+                id, 5, Traced.id(lane), Traced.EventKind.TIMER, "\u001b[2Jelection", Traced.id(message), List.of("\u0000".repeat(900)),
                 List.of(), List.of(new Traced.Value("term", "4")), false);
     }
 

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Traced.Event;
+import dev.assay.exam.protocol.Traced.EventKind;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
@@ -12,8 +14,6 @@ import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.pack.Overlay;
 import dev.assay.grader.trace.FailedRun;
-import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.EventKind;
 import dev.assay.grader.trace.ServiceEvents;
 import java.util.ArrayList;
 import java.util.Collections;

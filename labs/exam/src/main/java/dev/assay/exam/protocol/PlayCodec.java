@@ -8,6 +8,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +53,7 @@ public final class PlayCodec {
         switch (value) {
             case String text -> sink.text(text, MOST_CHARS);
             case Integer count -> sink.count(count);
+            case OptionalInt id -> sink.count(id.orElse(-1));
             case Long number -> sink.number(number);
             case Boolean flag -> sink.flag(flag);
             case Enum<?> word -> sink.text(word.name(), MOST_CHARS);
@@ -92,6 +94,7 @@ public final class PlayCodec {
         return switch (type.getName()) {
             case "java.lang.String" -> source.text(MOST_CHARS);
             case "int" -> source.count();
+            case "java.util.OptionalInt" -> Traced.id(source.count());
             case "long", "java.lang.Long" -> source.number();
             case "boolean", "java.lang.Boolean" -> source.flag();
             default -> type.isEnum() ? constant(source.text(MOST_CHARS), type) : record(source, LAYOUTS.get(type));

@@ -2,11 +2,12 @@ package dev.assay.exam.protocol;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 
 /**
  * The recording of a run, reduced to what explains it. Follows the verdict on its test: where a test has failed, if
  * traces were ordered and there is one; where a run was ordered again, always. Ids of events and messages are those of
- * the whole run; -1 stands for none.
+ * the whole run.
  *
  * @param testId the test's id
  * @param rule the rule that the run broke; empty if it broke none
@@ -81,6 +82,11 @@ public record Traced(
                 history, List.of(), FinalState.NONE);
     }
 
+    /** An id that is absent if it is -1. Other negative numbers stay, so that a reader can reject them. */
+    public static OptionalInt id(int number) {
+        return number == -1 ? OptionalInt.empty() : OptionalInt.of(number);
+    }
+
     /** The same run with these folded events. */
     public Traced folding(List<Folded> causes) {
         return new Traced(testId, rule, message, schedule, failedAt, lanes, messages, events, omitted, replay, steps,
@@ -135,10 +141,19 @@ public record Traced(
 
     /** What takes part in a run. */
     public enum LaneKind {
-        /** Student code. */
+        /** Student code, as a server of a cluster. */
         NODE,
-        /** A server that the test plays itself. */
-        PUPPET
+        /** A server that the test plays itself; it has no events. */
+        PUPPET,
+        /** A service that student code calls. */
+        PORT,
+        /** A client that sends requests. */
+        CLIENT;
+
+        /** As written in a trace. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /** One who takes part. */
@@ -170,11 +185,11 @@ public record Traced(
      * A message.
      *
      * @param id its number
-     * @param from the lane that sent it
-     * @param to the lane that it is for
+     * @param from the id of the lane that sent it
+     * @param to the id of the lane that it is for
      * @param type the simple name of its record
      * @param body its contents
-     * @param sentBy the event whose handler sent it, or -1 if a test did
+     * @param sentBy the event whose handler sent it, which may be left out; empty if a test sent it
      * @param sentNanos when, in nanoseconds of virtual time
      * @param fate what became of it
      * @param isDoubled whether the network made a copy of it
@@ -185,7 +200,7 @@ public record Traced(
             int to,
             String type,
             List<Value> body,
-            int sentBy,
+            OptionalInt sentBy,
             long sentNanos,
             Fate fate,
             boolean isDoubled) {
@@ -203,24 +218,33 @@ public record Traced(
         RECEIVE,
         /** A node handles a timer. */
         TIMER,
-        /** A node handles a client's request. */
-        REQUEST,
         /** A node crashes. */
         CRASH,
         /** The outside world does something to the network. */
-        FAULT
+        FAULT,
+        /** Student code calls a port. */
+        CALL,
+        /** A request comes in. */
+        REQUEST,
+        /** A request is answered. */
+        REPLY;
+
+        /** As written in a trace. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /**
      * Something that happened at one moment.
      *
-     * @param id its number
+     * @param id its number; the number of the events before it in the whole run
      * @param timeNanos when, in nanoseconds of virtual time
-     * @param lane where it happened, or -1 for a fault of the network
+     * @param lane the id of the lane where it happened; empty for a fault of the network
      * @param kind what kind of event it is
      * @param what the timer's name, the fault, a request with its result, or a service's answer; empty otherwise
-     * @param message the message that it handles, or -1
-     * @param journal what its handler did to the world, in order
+     * @param message the id of the message that it handles
+     * @param journal what its handler did to the world, and what the tests asked of it, in order
      * @param remarks the lines that the student's code printed or traced in it
      * @param changes what was different in the node's state afterwards
      * @param isStruck whether a crash struck inside its handler
@@ -228,10 +252,10 @@ public record Traced(
     public record Event(
             int id,
             long timeNanos,
-            int lane,
+            OptionalInt lane,
             EventKind kind,
             String what,
-            int message,
+            OptionalInt message,
             List<String> journal,
             List<String> remarks,
             List<Value> changes,

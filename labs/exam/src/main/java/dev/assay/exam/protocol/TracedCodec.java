@@ -52,7 +52,7 @@ final class TracedCodec {
                 .count(message.to())
                 .text(message.type(), MOST_NAME_CHARS)
                 .list(message.body(), MOST_VALUES, "values", TracedCodec::value)
-                .count(message.sentBy())
+                .count(message.sentBy().orElse(-1))
                 .number(message.sentNanos())
                 .type(message.fate().ordinal())
                 .flag(message.isDoubled());
@@ -61,10 +61,10 @@ final class TracedCodec {
     private static void event(FrameWriter sink, Traced.Event event) {
         sink.count(event.id())
                 .number(event.timeNanos())
-                .count(event.lane())
+                .count(event.lane().orElse(-1))
                 .type(event.kind().ordinal())
                 .text(event.what(), MOST_LINE_CHARS)
-                .count(event.message())
+                .count(event.message().orElse(-1))
                 .texts(event.journal(), MOST_LINES, MOST_LINE_CHARS)
                 .texts(event.remarks(), MOST_LINES, MOST_LINE_CHARS)
                 .list(event.changes(), MOST_VALUES, "values", TracedCodec::value)
@@ -122,7 +122,7 @@ final class TracedCodec {
                 source.count(),
                 source.text(MOST_NAME_CHARS),
                 source.list(MOST_VALUES, () -> value(source)),
-                source.count(),
+                Traced.id(source.count()),
                 source.number(),
                 source.word(Traced.Fate.values()),
                 source.flag());
@@ -132,10 +132,10 @@ final class TracedCodec {
         return new Traced.Event(
                 source.count(),
                 source.number(),
-                source.count(),
+                Traced.id(source.count()),
                 source.word(Traced.EventKind.values()),
                 source.text(MOST_LINE_CHARS),
-                source.count(),
+                Traced.id(source.count()),
                 source.texts(MOST_LINES, MOST_LINE_CHARS),
                 source.texts(MOST_LINES, MOST_LINE_CHARS),
                 source.list(MOST_VALUES, () -> value(source)),

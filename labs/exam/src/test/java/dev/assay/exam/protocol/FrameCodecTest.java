@@ -49,15 +49,15 @@ class FrameCodecTest {
             12,
             List.of(new Traced.Lane(0, "S0", Traced.LaneKind.NODE), new Traced.Lane(1, "S1", Traced.LaneKind.PUPPET)),
             List.of(new Traced.Message(
-                    3, 1, 0, "RequestVote", List.of(new Traced.Value("term", "4")), -1, 5, Traced.Fate.ARRIVED, true)),
+                    3, 1, 0, "RequestVote", List.of(new Traced.Value("term", "4")), Traced.id(-1), 5, Traced.Fate.ARRIVED, true)),
             List.of(
                     new Traced.Event(
                             0,
                             0,
-                            -1,
+                            Traced.id(-1),
                             Traced.EventKind.FAULT,
                             "S1 is cut off",
-                            -1,
+                            Traced.id(-1),
                             List.of(),
                             List.of(),
                             List.of(),
@@ -65,10 +65,10 @@ class FrameCodecTest {
                     new Traced.Event(
                             12,
                             1L << 40,
-                            0,
+                            Traced.id(0),
                             Traced.EventKind.RECEIVE,
                             "",
-                            3,
+                            Traced.id(3),
                             List.of("save"),
                             List.of("I vote"),
                             List.of(new Traced.Value("term", "4")),
@@ -142,7 +142,7 @@ class FrameCodecTest {
     @Test
     void aTraceIsShortOrIsNoTrace() throws IOException {
         List<Traced.Event> events = Collections.nCopies(100, new Traced.Event(
-                0, 0, 0, Traced.EventKind.BOOT, "x".repeat(900), -1, List.of(), List.of(), List.of(), false));
+                0, 0, Traced.id(0), Traced.EventKind.BOOT, "x".repeat(900), Traced.id(-1), List.of(), List.of(), List.of(), false));
         Traced longer = new Traced(
                 "A1", "M2", "", 0, -1, TRACED.lanes(), List.of(), events, 0, TRACED.replay(), 1, "");
         assertTrue(FrameCodec.size(longer) > Traced.MOST_BYTES);

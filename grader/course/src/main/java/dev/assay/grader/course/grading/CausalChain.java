@@ -1,7 +1,8 @@
 package dev.assay.grader.course.grading;
 
+import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Traced.Event;
 import dev.assay.grader.trace.FailedRun;
-import dev.assay.grader.trace.FailedRun.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +52,7 @@ final class CausalChain {
         return switch (event.kind()) {
             case RECEIVE -> event.message().isEmpty()
                     ? "message"
-                    : run.message(event.message().getAsInt()).map(FailedRun.Message::type).orElse("message");
+                    : run.message(event.message().getAsInt()).map(Traced.Message::type).orElse("message");
             case TIMER -> switch (event.what()) {
                 case "has slept" -> "sleep";
                 case "no answer, outcome unknown" -> "call times out";

@@ -2,11 +2,11 @@ package dev.assay.grader.course.grading;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.assay.exam.protocol.Traced.Event;
+import dev.assay.exam.protocol.Traced.EventKind;
 import dev.assay.exam.protocol.Traced.Fate;
+import dev.assay.exam.protocol.Traced.Message;
 import dev.assay.grader.trace.FailedRun;
-import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.EventKind;
-import dev.assay.grader.trace.FailedRun.Message;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

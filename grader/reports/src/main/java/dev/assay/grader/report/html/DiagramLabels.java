@@ -2,6 +2,8 @@ package dev.assay.grader.report.html;
 
 import static dev.assay.grader.report.html.DiagramLayout.MARK;
 
+import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Traced.Event;
 import dev.assay.exam.protocol.Traced.Fate;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.report.html.DiagramLayout.Arrow;
@@ -9,7 +11,6 @@ import dev.assay.grader.report.html.DiagramLayout.Row;
 import dev.assay.grader.report.html.Geometry.Box;
 import dev.assay.grader.report.html.Geometry.Line;
 import dev.assay.grader.trace.FailedRun;
-import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.ServiceEvents;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +80,7 @@ final class DiagramLabels {
 
     /** The arguments and the answer of a call that a service handles, unless it has changed rows to show. */
     private List<String> call(Event event) {
-        FailedRun.Message message = words.handledBy(event);
+        Traced.Message message = words.handledBy(event);
         List<String> lines = new ArrayList<>();
         if (ServiceEvents.call(run, event).isPresent() && event.changes().isEmpty()) {
             lines.add(cutMiddle(PADDING.matcher(EventWords.fields(message.body())).replaceAll("").strip()));
@@ -97,11 +98,11 @@ final class DiagramLabels {
     }
 
     /** A changed value as a label. The former value is left out first, then the beginning of the name. */
-    static String change(FailedRun.Field field) {
+    static String change(Traced.Value field) {
         String name = PADDING.matcher(field.name()).replaceAll("");
-        String value = field.value().replaceFirst("^.* → | \\(was .*\\)$", "");
-        if (name.length() + 1 + field.value().length() <= MOST_CHARS && !LogCells.isLog(name + " " + value)) {
-            return cut(name + " " + field.value());
+        String value = field.text().replaceFirst("^.* → | \\(was .*\\)$", "");
+        if (name.length() + 1 + field.text().length() <= MOST_CHARS && !LogCells.isLog(name + " " + value)) {
+            return cut(name + " " + field.text());
         }
         int room = MOST_CHARS - 1 - Math.min(value.length(), MIN_VALUE_CHARS);
         return cut((name.length() <= room + 3 ? name : "..." + name.substring(name.length() - room + 3)) + " " + value);

@@ -1,14 +1,14 @@
 package dev.assay.grader.report.html;
 
 import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Traced.Event;
+import dev.assay.exam.protocol.Traced.EventKind;
+import dev.assay.exam.protocol.Traced.Lane;
+import dev.assay.exam.protocol.Traced.LaneKind;
+import dev.assay.exam.protocol.Traced.Message;
+import dev.assay.exam.protocol.Traced.Value;
 import dev.assay.grader.report.TraceText;
 import dev.assay.grader.trace.FailedRun;
-import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.EventKind;
-import dev.assay.grader.trace.FailedRun.Field;
-import dev.assay.grader.trace.FailedRun.Lane;
-import dev.assay.grader.trace.FailedRun.LaneKind;
-import dev.assay.grader.trace.FailedRun.Message;
 import dev.assay.grader.trace.ServiceEvents;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -125,9 +125,9 @@ final class EventWords {
     }
 
     /** Values with their names, with dots between. */
-    static String fields(List<Field> fields) {
+    static String fields(List<Value> fields) {
         List<String> words = new ArrayList<>();
-        fields.forEach(field -> words.add((ServiceEvents.isWholeBody(fields) ? "" : field.name() + " ") + field.value()));
+        fields.forEach(field -> words.add((ServiceEvents.isWholeBody(fields) ? "" : field.name() + " ") + field.text()));
         return String.join(" · ", words);
     }
 

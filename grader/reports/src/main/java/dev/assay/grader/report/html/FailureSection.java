@@ -1,11 +1,11 @@
 package dev.assay.grader.report.html;
 
 import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Traced.Event;
+import dev.assay.exam.protocol.Traced.Message;
 import dev.assay.grader.report.Cells;
 import dev.assay.grader.report.TraceText;
 import dev.assay.grader.trace.FailedRun;
-import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.Message;
 import dev.assay.grader.trace.ServiceEvents;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,10 +103,10 @@ final class FailureSection {
     }
 
     private Element finalState() {
-        FailedRun.FinalState state = run.finalState();
+        Traced.FinalState state = run.finalState();
         Element rows = Element.of("dl", "rows");
         state.rows().forEach(row -> rows.add(
-                Element.of("dt").text("bdi", "", row.name()), Element.of("dd").text("bdi", "", row.value())));
+                Element.of("dt").text("bdi", "", row.name()), Element.of("dd").text("bdi", "", row.text())));
         Element details = Element.of("details", "final").text("summary", "", "State at the end of the run").add(rows);
         return state.omitted() == 0 ? details : details.text("p", "quiet", "and %d more".formatted(state.omitted()));
     }

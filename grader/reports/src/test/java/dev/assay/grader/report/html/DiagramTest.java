@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.exam.protocol.Traced;
 import dev.assay.exam.protocol.Traced.Fate;
 import dev.assay.grader.report.html.DiagramLabels.Label;
 import dev.assay.grader.report.html.DiagramLayout.Arrow;
@@ -168,21 +169,21 @@ class DiagramTest {
     void changes() {
         assertEquals(
                 "orders/c3_0.status FAILED",
-                DiagramLabels.change(new FailedRun.Field("orders/c3_0.status", "FAILED (was PENDING)")));
+                DiagramLabels.change(new Traced.Value("orders/c3_0.status", "FAILED (was PENDING)")));
         assertEquals(
                 "...y/1/2026-02-04.reserved 1",
-                DiagramLabels.change(new FailedRun.Field("inventory/0000000000000000001/2026-02-04.reserved", "1 (was 0)")));
+                DiagramLabels.change(new Traced.Value("inventory/0000000000000000001/2026-02-04.reserved", "1 (was 0)")));
     }
 
     @Test
     @DisplayName("of services speaks of sleeps and pauses, not of timers and the network")
     void services() {
-        List<FailedRun.Event> events = List.of(
-                event(0, OptionalInt.of(0), FailedRun.EventKind.TIMER, "has slept"),
-                event(1, OptionalInt.empty(), FailedRun.EventKind.FAULT, "a stands still"));
+        List<Traced.Event> events = List.of(
+                event(0, OptionalInt.of(0), Traced.EventKind.TIMER, "has slept"),
+                event(1, OptionalInt.empty(), Traced.EventKind.FAULT, "a stands still"));
         FailedRun run = new FailedRun(
                 SampleRuns.doubleVote().verdict(),
-                List.of(new FailedRun.Lane(0, "a", FailedRun.LaneKind.NODE)),
+                List.of(new Traced.Lane(0, "a", Traced.LaneKind.NODE)),
                 List.of(),
                 events,
                 0,
@@ -192,8 +193,8 @@ class DiagramTest {
         assertFalse(page.contains("timer has") || page.contains("its timer") || page.contains("network"), page);
     }
 
-    private static FailedRun.Event event(int id, OptionalInt lane, FailedRun.EventKind kind, String what) {
-        return new FailedRun.Event(
+    private static Traced.Event event(int id, OptionalInt lane, Traced.EventKind kind, String what) {
+        return new Traced.Event(
                 id, 0, lane, kind, what, OptionalInt.empty(), List.of(), List.of(), List.of(), false);
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.exam.protocol.Traced;
 import dev.assay.exam.protocol.Traced.Operation;
 import dev.assay.grader.trace.FailedRun;
 import java.util.List;
@@ -52,7 +53,7 @@ class HistoryDiagramTest {
         Operation hostile = new Operation("b", 11, 20, "get", "<script>" + "x".repeat(900), true);
         FailedRun run = new FailedRun(
                 new FailedRun.Verdict("linearizable", "sentence", 0, OptionalInt.empty(), List.of(WRITE, hostile)),
-                List.of(new FailedRun.Lane(0, "S0", FailedRun.LaneKind.NODE)), List.of(), List.of(), 0, Optional.empty());
+                List.of(new Traced.Lane(0, "S0", Traced.LaneKind.NODE)), List.of(), List.of(), 0, Optional.empty());
         String page = new FailureSection("P1", run, new Excerpt(List.of())).told(true).toString();
         assertTrue(page.contains("&lt;script&gt;" + "x".repeat(21) + "…</text>"), page);
         assertFalse(page.contains("<script"));

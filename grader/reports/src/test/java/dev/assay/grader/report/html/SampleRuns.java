@@ -1,13 +1,13 @@
 package dev.assay.grader.report.html;
 
+import dev.assay.exam.protocol.Traced.Event;
+import dev.assay.exam.protocol.Traced.EventKind;
 import dev.assay.exam.protocol.Traced.Fate;
+import dev.assay.exam.protocol.Traced.Lane;
+import dev.assay.exam.protocol.Traced.LaneKind;
+import dev.assay.exam.protocol.Traced.Message;
+import dev.assay.exam.protocol.Traced.Value;
 import dev.assay.grader.trace.FailedRun;
-import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.EventKind;
-import dev.assay.grader.trace.FailedRun.Field;
-import dev.assay.grader.trace.FailedRun.Lane;
-import dev.assay.grader.trace.FailedRun.LaneKind;
-import dev.assay.grader.trace.FailedRun.Message;
 import dev.assay.grader.trace.FailedRun.Replay;
 import dev.assay.grader.trace.FailedRun.Verdict;
 import dev.assay.grader.trace.TraceFile;
@@ -125,7 +125,7 @@ final class SampleRuns {
 
     private int message(int sentBy, int from, int to, String type, Fate fate, boolean isDoubled) {
         long sent = sentBy < 0 ? 171 * MS : events.get(sentBy).timeNanos();
-        List<Field> body = List.of(new Field("term", "1"), new Field("text", type));
+        List<Value> body = List.of(new Value("term", "1"), new Value("text", type));
         messages.add(new Message(messages.size(), from, to, type, body,
                 sentBy < 0 ? OptionalInt.empty() : OptionalInt.of(sentBy), sent, fate, isDoubled));
         return messages.size() - 1;
@@ -164,9 +164,9 @@ final class SampleRuns {
 
         Happening changes(String... namesAndValues) {
             Event e = events.getLast();
-            List<Field> changes = new ArrayList<>();
+            List<Value> changes = new ArrayList<>();
             for (int i = 0; i < namesAndValues.length; i += 2) {
-                changes.add(new Field(namesAndValues[i], namesAndValues[i + 1]));
+                changes.add(new Value(namesAndValues[i], namesAndValues[i + 1]));
             }
             return set(e, e.journal(), e.remarks(), changes, e.isStruck());
         }
@@ -177,7 +177,7 @@ final class SampleRuns {
         }
 
         private Happening set(
-                Event e, List<String> journal, List<String> remarks, List<Field> changes, boolean isStruck) {
+                Event e, List<String> journal, List<String> remarks, List<Value> changes, boolean isStruck) {
             events.set(events.size() - 1, new Event(e.id(), e.timeNanos(), e.lane(), e.kind(), e.what(), e.message(),
                     journal, remarks, changes, isStruck));
             return this;

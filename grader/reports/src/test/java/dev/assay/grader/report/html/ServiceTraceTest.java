@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Traced.Event;
+import dev.assay.exam.protocol.Traced.EventKind;
+import dev.assay.exam.protocol.Traced.Lane;
+import dev.assay.exam.protocol.Traced.LaneKind;
 import dev.assay.grader.trace.FailedRun;
-import dev.assay.grader.trace.FailedRun.Event;
-import dev.assay.grader.trace.FailedRun.EventKind;
-import dev.assay.grader.trace.FailedRun.Lane;
-import dev.assay.grader.trace.FailedRun.LaneKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,12 +20,12 @@ class ServiceTraceTest {
     private static final FailedRun RUN = new FailedRun(
             new FailedRun.Verdict("API", "It threw.", 0, OptionalInt.of(2), List.of()),
             List.of(new Lane(0, "a", LaneKind.NODE), new Lane(1, "counters", LaneKind.PUPPET)),
-            List.of(new FailedRun.Message(
+            List.of(new Traced.Message(
                     0,
                     0,
                     1,
                     "add",
-                    List.of(new FailedRun.Field("of", "k".repeat(40) + " 7")),
+                    List.of(new Traced.Value("of", "k".repeat(40) + " 7")),
                     OptionalInt.of(0),
                     0,
                     Traced.Fate.ARRIVED,

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -126,10 +127,10 @@ final class ThreadTrace implements Consumer<ThreadStep> {
                     events.add(new Traced.Event(
                             id,
                             first.nanos(),
-                            first.thread(),
+                            OptionalInt.of(first.thread()),
                             Traced.EventKind.TIMER,
                             "in " + method(first),
-                            -1,
+                            OptionalInt.empty(),
                             lines,
                             remarks,
                             List.of(),

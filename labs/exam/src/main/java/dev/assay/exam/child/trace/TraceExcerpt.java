@@ -129,7 +129,7 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes, T
                 message.type() + label(event).map(name -> " " + name).orElse(""),
                 isTold ? List.of() : values(message.shown().stream()
                         .map(field -> new Recording.Field(field.name(), entries.shortened(field.value()))).toList()),
-                message.sentBy(),
+                Traced.id(message.sentBy()),
                 message.sentNanos(),
                 switch (message.fate()) {
                     case UNDER_WAY -> Traced.Fate.UNDER_WAY;
@@ -151,7 +151,7 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes, T
         return new Traced.Event(
                 event.id(),
                 event.timeNanos(),
-                event.node(),
+                Traced.id(event.node()),
                 switch (event.kind()) {
                     case BOOT -> Traced.EventKind.BOOT;
                     case RECEIVE -> Traced.EventKind.RECEIVE;
@@ -162,7 +162,7 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes, T
                 },
                 label(event.id()).filter(_ -> event.kind() == Recording.Kind.REQUEST).map(name -> name + " ").orElse("")
                         + cut(entry.what(), MOST_CHARS),
-                event.message(),
+                Traced.id(event.message()),
                 journal,
                 event.remarks(),
                 values(entry.changes()),
