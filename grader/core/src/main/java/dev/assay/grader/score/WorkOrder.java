@@ -194,8 +194,8 @@ public final class WorkOrder {
 
     /**
      * The failure to fix first. A failure that the student can run comes before a hidden one, and an earlier step before
-     * a later one. Within a step, failures that involve no stub come first, ordered by how close their rule is to the
-     * cause, and then by whether a stress test can reproduce them.
+     * a later one. Within a step, failures that involve no stub come first, and examples before graded tests. The
+     * rest are ordered by how close their rule is to the cause, and then by whether a stress test can reproduce them.
      */
     Optional<String> firstFailure(ExaminationResult.Outcomes outcomes, List<StepProgress> steps) {
         Set<String> waiting = steps.stream()
@@ -209,7 +209,10 @@ public final class WorkOrder {
         // Without steps, only the stubs that a test ran through suggest that it belongs to later work.
         Comparator<Outcome> order = guidance.steps().isEmpty()
                 ? byStub.thenComparing(byVisibility)
-                : byVisibility.thenComparingInt(this::stepToFix).thenComparing(byStub);
+                : byVisibility
+                        .thenComparingInt(this::stepToFix)
+                        .thenComparing(byStub)
+                        .thenComparing(outcome -> test(outcome).points() > 0);
         // A student cannot test code that is not written yet.
         boolean isUnfinished = outcomes.outcomes().stream().anyMatch(this::isNotStarted);
         return lab.entries().stream()

@@ -119,7 +119,8 @@ public final class Advice {
         String opening = stressAdvice(card, test)
                 .map(advice -> advice + " If that finds nothing, or your project has no stress tests,")
                 .orElse("To reproduce the failure,");
-        return "%s is a hidden test, so `./assay check` does not run it. %s write a test for this situation (docs/how-to/writing-tests.md)."
+        return ("%s is a hidden test, so `./assay check` runs it only in a project with open tests."
+                        + " %s write a test for this situation (docs/how-to/writing-tests.md).")
                 .formatted(id(test), opening);
     }
 

@@ -135,6 +135,27 @@ class StepsTest {
     }
 
     @Test
+    @DisplayName("with open tests, a step's example is the failure to start with")
+    void exampleBeforeOpenTest() {
+        LabManifest.Test opened = new LabManifest.Test(
+                "A1",
+                "A",
+                "Opened",
+                LabManifest.Visibility.PUBLIC,
+                100_00,
+                1,
+                "Hint.",
+                LabManifest.Feedback.HINT,
+                List.of(),
+                "c.Tests#A1",
+                List.of("order"));
+        List<LabManifest.Test> tests = Stream.concat(LAB.withPublicTests().tests().stream(), Stream.of(opened))
+                .toList();
+        Scorecard card = card(LAB.withTests(tests), List.of(), failed("P2", "owner"), failed("A1", "cause"));
+        assertEquals("P2", Advice.start(card).orElseThrow().id());
+    }
+
+    @Test
     @DisplayName(
             "an untouched skeleton is sent to its first method, even if a later test fails without reaching a stub")
     void untouched() {

@@ -102,8 +102,9 @@ class StepsIT {
         String last =
                 assay.run("check", "rate-limiter", solution, "--part", "A.4").out();
         assertTrue(last.contains("✓ A ") && last.contains("Next, search for bugs"), last);
-        assertEquals(
-                2, assay.run("check", "rate-limiter", solution, "--part", "A.5").exitCode());
+        var unknown = assay.run("check", "rate-limiter", solution, "--part", "A.5");
+        assertEquals(2, unknown.exitCode());
+        assertTrue(unknown.err().contains("tasks A.1 to A.4"), unknown.err());
     }
 
     @Test

@@ -91,13 +91,22 @@ final class SelectionOptions {
         return Stream.concat(ofPart.stream(), tests.stream()).distinct().toList();
     }
 
+    private static String describe(Step step) {
+        List<String> tasks = step.taskIds();
+        return "%s (%s%s)"
+                .formatted(
+                        step.id(),
+                        step.title(),
+                        tasks.isEmpty() ? "" : "; tasks %s to %s".formatted(tasks.getFirst(), tasks.getLast()));
+    }
+
     private static String choices(LabManifest lab) {
         List<Step> steps = lab.guidance().steps();
         Stream<String> names = steps.isEmpty()
                 ? lab.parts().stream().map(one -> "%s (%s)".formatted(one.id(), one.title()))
                 : steps.stream()
                         .filter(one -> lab.tests().stream().anyMatch(one::has))
-                        .map(one -> "%s (%s)".formatted(one.id(), one.title()));
+                        .map(SelectionOptions::describe);
         return names.collect(Collectors.joining(", "));
     }
 }

@@ -78,7 +78,7 @@ class HtmlReportTest {
     @Test
     void showsCommandsAsCodeAndNoRuleIds() {
         String page = page(mixed());
-        assertTrue(page.contains("so <code>./assay check</code> does not run it"), page);
+        assertTrue(page.contains("so <code>./assay check</code> runs it only"), page);
         assertFalse(page.contains("`") || page.contains("FUEL") || page.contains(">M1<"), page);
     }
 
