@@ -15,6 +15,7 @@ import dev.assay.labs.shards.testbed.Participant;
 import dev.assay.labs.shards.testbed.RetryPace;
 import dev.assay.labs.shards.testbed.ShardKeys;
 import dev.assay.labs.shards.testbed.ShardedSystem;
+import dev.assay.labs.shards.testbed.Start;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Request;
@@ -28,6 +29,7 @@ final class ClerkChecks {
     /** Of the shard that {@link #WITHOUT_GROUP_ONE} moves first. */
     private static final String KEY = ShardKeys.in(0, "k");
     private static final Configuration WITHOUT_GROUP_ONE = new Configuration(2, List.of(40, 40, 2, 2, 3, 3));
+    private static final Start START = Start.firstChange(WITHOUT_GROUP_ONE);
     private static final List<Consumer<KeyValues>> OPERATIONS = List.of(
             clerk -> Require.matches(
                     "get",
@@ -48,7 +50,11 @@ final class ClerkChecks {
 
     /** Initializes the service; gives a client that has written the key once, and so knows the configuration. */
     private static Participant<KeyValues> firstClient(ShardedSystem system) {
-        system.initialize();
+        return firstClient(system, START);
+    }
+
+    private static Participant<KeyValues> firstClient(ShardedSystem system, Start start) {
+        start.prepare(system);
         Participant<KeyValues> client = system.client("a");
         client.run("put", clerk -> clerk.put(KEY, "one", 0));
         return client;
@@ -105,28 +111,29 @@ final class ClerkChecks {
     @Check(id = "D2", title = "Attempts of a write fail while its shard moves or stays", points = 5)
     @AlsoRuns(stress = "ShardsStress#clerkPauses", schedules = 1, submitted = "clerk")
     void doubtMovesAlong(ShardsSolution solution, Schedules schedules) {
-        ShardedRuns.ofClerks(solution, schedules, runs -> {
+        ShardedRuns.ofClerks(solution, schedules, runs -> runs.sweep(START, 5, (start, cases) -> {
             for (Fault first : ShardedSystem.LOSSES) {
                 for (Fault second : List.of(Faults.NONE, new Fault.Refused(), new Fault.LostReply())) {
                     for (ShardMove move : ShardMove.values()) {
-                        runs.run(system -> writeWithFaults(system, first, second, move, false));
-                        runs.run(system -> writeWithFaults(system, first, second, move, true));
+                        cases.add(system -> writeWithFaults(system, start, first, second, move, false));
+                        cases.add(system -> writeWithFaults(system, start, first, second, move, true));
                     }
                 }
             }
-        });
+        }));
     }
 
     private static void writeWithFaults(
-            ShardedSystem system, Fault first, Fault second, ShardMove move, boolean isOvertaken) {
-        Participant<KeyValues> client = firstClient(system);
+            ShardedSystem system, Start start, Fault first, Fault second, ShardMove move, boolean isOvertaken) {
+        Participant<KeyValues> client = firstClient(system, start);
         if (isOvertaken) {
             system.client("b").run("put", clerk -> clerk.put(KEY, "two", 1));
         }
         client.failAt("put", first, () -> {
             if (move != ShardMove.NONE) {
                 Fault delay = move == ShardMove.SLOW ? new Fault.Pause(1_500) : Faults.NONE;
-                removeGroupOne(system.controller("c1").failAt("install", delay));
+                system.controller("c1").failAt("install", delay)
+                        .begin("change to " + start.next().number(), controller -> controller.change(start.next()));
             }
         });
         client.failAt("put", second).run("put, get, put", clerk -> {
@@ -145,6 +152,7 @@ final class ClerkChecks {
     @Test
     @Check(id = "D3", title = "A shard is frozen, or its group is unreachable, for a long time", points = 3)
     @AlsoRuns(stress = "ShardsStress#clerkOutages", schedules = 1, submitted = "clerk")
+    @AlsoRuns(stress = "ShardsStress#clerkDetours", schedules = 1, submitted = "clerk")
     void clerkWaitsForShard(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> OPERATIONS.forEach(operation -> {
             runs.run(system -> {
@@ -167,7 +175,7 @@ final class ClerkChecks {
                     + " configuration again after them too, and retry.",
             hintFor = {"ends"},
             keeps = "It switches off a former owner without any other fault.")
-    @AlsoRuns(stress = "ShardsStress#clerks", schedules = 8, submitted = "clerk")
+    @AlsoRuns(stress = "ShardsStress#clerks", schedules = 16, submitted = "clerk")
     void formerOwnerIsGone(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> OPERATIONS.forEach(operation ->
                 ShardedSystem.OUTAGES.forEach(outage -> runs.run(system -> {

@@ -12,6 +12,8 @@ import dev.assay.labs.shards.testbed.Changes;
 import dev.assay.labs.shards.testbed.Participant;
 import dev.assay.labs.shards.testbed.RetryPace;
 import dev.assay.labs.shards.testbed.ShardedSystem;
+import dev.assay.labs.shards.testbed.Start;
+import dev.assay.labs.shards.testbed.StartingState;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Request;
@@ -24,18 +26,25 @@ import org.junit.jupiter.api.Test;
 /** Controllers of the submission, on the reference's groups. */
 @Part(id = "C", title = "Controllers")
 final class ControllerChecks {
-    /** What a controller can be doing when it is interrupted. */
-    private static final List<BiConsumer<ShardedSystem, Participant<Controller>>> JOBS =
-            List.of(ControllerChecks::changing, ControllerChecks::recovering);
+    private static final Start START = Start.firstChange(Reconfigurations.SECOND);
 
-    private static void changing(ShardedSystem system, Participant<Controller> subject) {
-        system.initialize();
-        subject.run("change to 2", controller -> controller.change(Reconfigurations.SECOND));
+    /** What a controller can be doing when it is interrupted. */
+    private static List<BiConsumer<ShardedSystem, Participant<Controller>>> jobs(Start start) {
+        return List.of(changing(start), recovering(start));
     }
 
-    private static void recovering(ShardedSystem system, Participant<Controller> subject) {
-        changing(system, system.controller("c0").failAt("freeze", new Fault.CrashAfter()));
-        subject.run("recover", Controller::recover);
+    private static BiConsumer<ShardedSystem, Participant<Controller>> changing(Start start) {
+        return (system, subject) -> {
+            start.prepare(system);
+            subject.run("change to " + start.next().number(), controller -> controller.change(start.next()));
+        };
+    }
+
+    private static BiConsumer<ShardedSystem, Participant<Controller>> recovering(Start start) {
+        return (system, subject) -> {
+            changing(start).accept(system, system.controller("c0").failAt("freeze", new Fault.CrashAfter()));
+            subject.run("recover", Controller::recover);
+        };
     }
 
     private static void goOn(ShardedSystem system, Participant<Controller> successor) {
@@ -88,7 +97,12 @@ final class ControllerChecks {
                 Changes.makeAlone(system, controller, Reconfigurations.SECOND);
                 Changes.makeAlone(system, controller, Reconfigurations.after(controller.query()));
             }));
-            loseEachCall(runs, ControllerChecks::recovering);
+            loseEachCall(runs, recovering(START));
+            for (Start start : StartingState.addedTo(runs.schedule())) {
+                runs.writesIn(changing(start)).forEach(call -> runs.runEach(
+                        List.of(new Fault.LostRequest(), new Fault.LostReply()),
+                        (system, loss) -> changing(start).accept(system, system.controller("c1").failAt(call, loss))));
+            }
         });
     }
 
@@ -104,11 +118,11 @@ final class ControllerChecks {
             points = 8,
             keeps = "One crash and nothing else: it gives points to a recovery that fails only among rivals.")
     void deathAtEachCall(ShardsSolution solution, Schedules schedules) {
-        ShardedRuns.ofControllers(solution, schedules, runs ->
-                runs.callsIn(ControllerChecks::changing).forEach(call -> runs.run(system -> {
-                    changing(system, system.controller("c1").failAt(call, new Fault.CrashAfter()));
+        ShardedRuns.ofControllers(solution, schedules, runs -> runs.sweep(START, Integer.MAX_VALUE, (start, cases) ->
+                runs.callsIn(changing(start)).forEach(call -> cases.add(system -> {
+                    changing(start).accept(system, system.controller("c1").failAt(call, new Fault.CrashAfter()));
                     goOn(system, system.controller("c2"));
-                })));
+                }))));
     }
 
     @Test
@@ -119,16 +133,16 @@ final class ControllerChecks {
             keeps = "It finds a recovery that cannot be repeated, without two controllers running at once.")
     @AlsoRuns(stress = "ShardsStress#largeChanges", schedules = 1, submitted = "controller")
     void deathInRecovery(ShardsSolution solution, Schedules schedules) {
-        ShardedRuns.ofControllers(solution, schedules, runs -> {
-            List<Integer> recoveryWrites = runs.writesIn(ControllerChecks::recovering);
-            runs.writesIn(ControllerChecks::changing).forEach(first ->
-                    recoveryWrites.forEach(second -> runs.run(system -> {
-                        changing(system, system.controller("c1").failAt(first, new Fault.CrashAfter()));
+        ShardedRuns.ofControllers(solution, schedules, runs -> runs.sweep(START, 8, (start, cases) -> {
+            List<Integer> recoveryWrites = runs.writesIn(recovering(start));
+            runs.writesIn(changing(start)).forEach(first ->
+                    recoveryWrites.forEach(second -> cases.add(system -> {
+                        changing(start).accept(system, system.controller("c1").failAt(first, new Fault.CrashAfter()));
                         system.controller("c2").failAt(second, new Fault.CrashAfter())
                                 .run("recover", Controller::recover);
                         goOn(system, system.controller("c3"));
                     })));
-        });
+        }));
     }
 
     @Test
@@ -138,15 +152,15 @@ final class ControllerChecks {
             points = 6,
             keeps = "It tries every pause; E1 meets a few of them by chance.")
     void pauseAtEachCall(ShardsSolution solution, Schedules schedules) {
-        ShardedRuns.ofControllers(solution, schedules, runs -> JOBS.forEach(job ->
+        ShardedRuns.ofControllers(solution, schedules, runs -> runs.sweep(START, 8, (start, cases) -> jobs(start).forEach(job ->
                 runs.callsIn(job).forEach(call ->
-                        IntStream.rangeClosed(0, 2).forEach(changes -> runs.run(system -> {
+                        IntStream.rangeClosed(0, 2).forEach(changes -> cases.add(system -> {
                             Fault pause = ShardedSystem.standStillDuring(() -> takeOver(system, changes));
                             Participant<Controller> subject = system.controller("c1").failAt(call, pause);
                             job.accept(system, subject);
                             system.requireSettled();
                             goOn(system, subject);
-                        })))));
+                        }))))));
     }
 
     private static Request<?> takeOver(ShardedSystem system, int changes) {
@@ -162,15 +176,15 @@ final class ControllerChecks {
             keeps = "It finds two reads that do not fit together every time; E1 does so by chance.")
     @AlsoRuns(stress = "ShardsStress#controllerReturns", schedules = 1, submitted = "controller")
     void pauseIntoUnfinishedChange(ShardsSolution solution, Schedules schedules) {
-        ShardedRuns.ofControllers(solution, schedules, runs -> {
-            List<Integer> changeWrites = runs.writesIn(ControllerChecks::changing);
-            JOBS.forEach(job -> runs.callsIn(job).forEach(call ->
-                    changeWrites.forEach(last -> runs.run(system -> {
+        ShardedRuns.ofControllers(solution, schedules, runs -> runs.sweep(START, 8, (start, cases) -> {
+            List<Integer> changeWrites = runs.writesIn(changing(start));
+            jobs(start).forEach(job -> runs.callsIn(job).forEach(call ->
+                    changeWrites.forEach(last -> cases.add(system -> {
                         Fault pause = ShardedSystem.standStillDuring(() -> takeOverAndDie(system, last));
                         job.accept(system, system.controller("c1").failAt(call, pause));
                         system.controller("c3").run("recover", Controller::recover);
                     }))));
-        });
+        }));
     }
 
     private static Request<?> takeOverAndDie(ShardedSystem system, int lastCallOfChange) {
@@ -184,11 +198,16 @@ final class ControllerChecks {
 
     @Test
     @Check(id = "C7", title = "Two controllers compete, and each call of one in turn is lost", points = 6)
+    @AlsoRuns(stress = "ShardsStress#takeovers", schedules = 8, submitted = "controller")
     void rivalChanges(ShardsSolution solution, Schedules schedules) {
-        Configuration other = Reconfigurations.after(ShardedSystem.FIRST);
+        ShardedRuns.ofControllers(solution, schedules, runs -> runs.sweep(START, 16, (start, cases) -> addRivals(runs, start, cases)));
+    }
+
+    private static void addRivals(ShardedRuns runs, Start start, ShardedRuns.Cases cases) {
+        Configuration other = Reconfigurations.after(start.current());
         List<Consumer<Controller>> rivals = List.of(
                 controller -> controller.change(other),
-                controller -> controller.change(Reconfigurations.SECOND),
+                controller -> controller.change(start.next()),
                 controller -> controller.change(Reconfigurations.after(other)),
                 Controller::recover,
                 controller -> {
@@ -197,16 +216,15 @@ final class ControllerChecks {
                     controller.change(Reconfigurations.after(controller.query()));
                 });
         List<Fault> faults = List.of(Faults.NONE, new Fault.LostRequest(), new Fault.LostReply());
-        ShardedRuns.ofControllers(solution, schedules, runs ->
-                runs.callsIn(ControllerChecks::changing).forEach(call -> faults.forEach(fault ->
-                        rivals.forEach(rival -> runs.run(system -> compete(system, call, fault, rival))))));
+        runs.callsIn(changing(start)).forEach(call -> faults.forEach(fault ->
+                rivals.forEach(rival -> cases.add(system -> compete(system, start, call, fault, rival)))));
     }
 
-    private static void compete(ShardedSystem system, int call, Fault fault, Consumer<Controller> rival) {
-        changing(system,
+    private static void compete(ShardedSystem system, Start start, int call, Fault fault, Consumer<Controller> rival) {
+        changing(start).accept(system,
                 system.controller("c1").failAt(call, fault, () -> system.controller("c2").begin("compete", rival)));
         system.awaitAll();
-        Require.that("change", system.published().number() > 1,
+        Require.that("change", system.published().number() >= start.next().number(),
                 "Two controllers competed and returned, but neither change was published.");
         // This would publish a plan that a change has left behind after giving false.
         system.controller("c3").run("recover", Controller::recover);
@@ -232,7 +250,7 @@ final class ControllerChecks {
         runs.run(system -> RetryPace.watch(system, ShardedSystem.outageOf(3, outage), system.controller("c1")
                 .begin("initialize", controller -> controller.initialize(ShardedSystem.FIRST))));
         runs.run(system -> {
-            changing(system, system.controller("c0").failAt("freeze", new Fault.CrashAfter()));
+            changing(START).accept(system, system.controller("c0").failAt("freeze", new Fault.CrashAfter()));
             RetryPace.watch(system, ShardedSystem.outageOf(3, outage),
                     system.controller("c1").begin("recover", Controller::recover));
         });

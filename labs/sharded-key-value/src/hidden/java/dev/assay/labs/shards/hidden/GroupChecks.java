@@ -64,8 +64,9 @@ final class GroupChecks {
                     + " number and keys of every shard, including frozen and deleted ones, and restore() replaces"
                     + " everything.",
             hintFor = {"group"})
-    @AlsoRuns(stress = "ShardsStress#group", schedules = 15, submitted = "group")
+    @AlsoRuns(stress = "ShardsStress#group", schedules = 30, submitted = "group")
     @AlsoRuns(stress = "ShardsStress#snapshots", schedules = 1, submitted = "group")
+    @AlsoRuns(stress = "ShardsStress#constantSnapshots", schedules = 15, submitted = "group")
     void snapshotsKeepEverything(ShardsSolution solution) {
         for (int interval = 1; interval <= 5; interval++) {
             new GroupScripts(solution, interval).readsAndWrites();

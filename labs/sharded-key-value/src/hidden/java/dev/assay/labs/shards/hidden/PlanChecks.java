@@ -52,7 +52,7 @@ final class PlanChecks {
 
     @Test
     @Check(id = "A2", title = "A plan moves as few shards as possible", points = 4, schedules = 10)
-    @AlsoRuns(stress = "ShardsStress#plans", schedules = 30)
+    @AlsoRuns(stress = "ShardsStress#plans", schedules = 100)
     void plansMoveLittle(ShardsSolution solution, Schedules schedules) {
         forEachCase(schedules, (now, groups) -> PlanRules.requireFewestMoves(solution, now, groups));
     }

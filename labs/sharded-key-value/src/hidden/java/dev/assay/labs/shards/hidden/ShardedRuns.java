@@ -6,6 +6,10 @@ import dev.assay.labs.shards.Controller;
 import dev.assay.labs.shards.ShardsSolution;
 import dev.assay.labs.shards.testbed.Participant;
 import dev.assay.labs.shards.testbed.ShardedSystem;
+import dev.assay.labs.shards.testbed.Start;
+import dev.assay.labs.shards.testbed.StartingState;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.PortCall;
@@ -17,6 +21,11 @@ import java.util.stream.Stream;
 
 /** The many runs of one test, in which one part is the submission's and the others are the reference's. */
 record ShardedRuns(Schedule schedule, ShardedSystem.Deployment deployment) {
+    /** Takes the cases of a sweep. */
+    interface Cases {
+        void add(Consumer<ShardedSystem> scenario);
+    }
+
     static void ofControllers(ShardsSolution solution, Schedules schedules, Consumer<ShardedRuns> test) {
         ShardsSolution reference = Submission.reference(ShardsSolution.class);
         schedules.forEach(schedule ->
@@ -32,6 +41,22 @@ record ShardedRuns(Schedule schedule, ShardedSystem.Deployment deployment) {
     /** One run, in a system that is not initialized. */
     void run(Consumer<ShardedSystem> scenario) {
         Explorer.tryOne(schedule, () -> ShardedSystem.run(schedule, deployment, scenario));
+    }
+
+    /**
+     * Runs all cases of a sweep from its own state, and then some from each {@link StartingState}.
+     *
+     * @param casesPerState the size of the sample, which is the same in every course
+     */
+    void sweep(Start own, int casesPerState, BiConsumer<Start, Cases> addCases) {
+        List<Start> added = StartingState.addedTo(schedule);
+        addCases.accept(own, this::run);
+        RandomStream random = RandomStream.of(0, "sample");
+        for (Start start : added) {
+            List<Consumer<ShardedSystem>> cases = new ArrayList<>();
+            addCases.accept(start, cases::add);
+            Draw.shuffled(random, cases).stream().limit(casesPerState).forEach(this::run);
+        }
     }
 
     /** One run for each case of an exhaustive search. */

@@ -31,6 +31,14 @@ import java.util.TreeMap;
  */
 final class RandomOperations {
     private static final List<String> TEXTS = List.of("k", "temperature", "", "a=1, b:2;\n");
+    /** Equal hash codes, and characters that a home-made encoding of snapshots loses. */
+    private static final List<List<String>> AWKWARD_TEXTS = List.of(
+            List.of("Aa", "BB"),
+            List.of("k", " k ", "K"),
+            List.of("", "null"),
+            List.of("\\n|\t%2C\\", "\"#/@&\r\0"),
+            List.of("é€", "😀"));
+
     private static final Versioned<String> UNWRITTEN = new Versioned<>(0, "");
 
     private record Saved(GroupReplica replica, List<GroupOperation> effects) {}
@@ -41,6 +49,7 @@ final class RandomOperations {
     private GroupReplica replica;
     private List<GroupOperation> effects = new ArrayList<>();
     private boolean isRestored;
+    private List<String> texts = TEXTS;
 
     RandomOperations(ShardsSolution solution, RandomStream random) {
         this.solution = solution;
@@ -60,6 +69,31 @@ final class RandomOperations {
         }
     }
 
+    /** Takes a snapshot before every operation, and gives the operation to a restored follower too. */
+    void runWithFollower() {
+        for (List<String> awkward : AWKWARD_TEXTS) {
+            texts = awkward;
+            effects.clear();
+            replica = new GroupReplica(solution);
+            GroupReplica follower = new GroupReplica(solution);
+            int shard = random.nextInt(Configuration.SHARDS);
+            for (int steps = 1 + random.nextInt(80); steps > 0; steps--) {
+                GroupOperation operation = draw(random.chance(200) ? random.nextInt(Configuration.SHARDS) : shard);
+                GroupAnswer expected = expectedAnswer(operation);
+                follower.restoreFrom(replica);
+                execute(operation);
+                if (!random.chance(300)) {
+                    Require.matches(
+                            "replicas",
+                            "A replica that had just been restored from the leader's snapshot answered differently than the leader.",
+                            "The answer to " + operation + ", right after a restore from the leader's snapshot,",
+                            expected,
+                            follower.apply(operation));
+                }
+            }
+        }
+    }
+
     private void useSnapshot() {
         snapshots.add(new Saved(new GroupReplica(solution).restoreFrom(replica), List.copyOf(effects)));
         Saved saved = random.chance(700) ? snapshots.getLast() : Draw.from(random, snapshots);
@@ -70,8 +104,8 @@ final class RandomOperations {
 
     private GroupOperation draw(int shard) {
         long number = Math.max(1, number(shard) + Draw.oneOf(random, -1L, 0L, 0L, 0L, 1L, 1L, 150L, 1L << 32));
-        String key = ShardKeys.in(shard, Draw.from(random, TEXTS));
-        String value = Draw.from(random, TEXTS);
+        String key = ShardKeys.in(shard, Draw.from(random, texts));
+        String value = Draw.from(random, texts);
         long version = data(shard).getOrDefault(key, UNWRITTEN).version();
         return switch (random.nextInt(7)) {
             case 0, 1 -> new Get(key);

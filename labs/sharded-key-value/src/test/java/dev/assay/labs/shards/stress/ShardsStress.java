@@ -7,10 +7,12 @@ import dev.assay.labs.shards.Configuration;
 import dev.assay.labs.shards.ShardsSolution;
 import dev.assay.labs.shards.testbed.ClerkLives;
 import dev.assay.labs.shards.testbed.ControllerLives;
+import dev.assay.labs.shards.testbed.Detours;
 import dev.assay.labs.shards.testbed.GroupMemory;
 import dev.assay.labs.shards.testbed.PlanRules;
 import dev.assay.labs.shards.testbed.ShardedSystem;
 import dev.assay.labs.shards.testbed.ShardedWorkload;
+import dev.assay.labs.shards.testbed.Takeovers;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import java.util.List;
@@ -145,7 +147,36 @@ final class ShardsStress {
     @Test
     @Check(id = "X13", title = "A group keeps nothing for each operation")
     void groupMemory(ShardsSolution solution, Schedules schedules) {
-        schedules.forEach(_ -> GroupMemory.requireNoHistory(solution));
+        schedules.forEach(schedule -> {
+            GroupMemory.requireNoHistory(solution);
+            if (schedule.includes("leftovers")) {
+                GroupMemory.requireNoLeftovers(solution);
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X14",
+            title = "A group takes a snapshot before every operation, with unusual keys and values",
+            schedules = 5)
+    void constantSnapshots(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new RandomOperations(solution, schedule.stream("operations")).runWithFollower());
+    }
+
+    @Test
+    @Check(
+            id = "X15",
+            title = "A controller loses a call and then pauses, while others take over or crash",
+            schedules = 2)
+    void takeovers(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> Takeovers.sweep(schedule, own(solution)));
+    }
+
+    @Test
+    @Check(id = "X16", title = "The attempts of a clerk fail at the old owner and then at the new one")
+    void clerkDetours(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> Detours.sweep(schedule, own(solution)));
     }
 
     private static ShardedSystem.Deployment own(ShardsSolution solution) {

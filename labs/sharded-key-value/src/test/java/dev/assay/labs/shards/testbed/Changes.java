@@ -31,21 +31,28 @@ public final class Changes {
 
     /** A change while no other controller makes calls: it has to succeed and to leave the service settled. */
     public static void makeAlone(ShardedSystem system, Controller controller, Configuration next) {
-        Require.that(
-                "change",
-                controller.change(next),
-                "change() returned false, although the service was recovered and no other controller made calls.");
+        requireAccepted(controller.change(next));
         system.requireSettled();
         system.writeEveryShard();
     }
 
-    /** The same where no call fails, so that the limit on calls applies. */
+    static void requireAccepted(boolean isAccepted) {
+        Require.that(
+                "change",
+                isAccepted,
+                "change() returned false, although the service was recovered and no other controller made calls.");
+    }
+
+    /** Like {@link #makeAlone} where no call fails, so that the limit on calls applies. */
     public static void makeCheaply(
             ShardedSystem system, Participant<Controller> process, Controller controller, Configuration next) {
         long moves = moves(controller.query(), next);
         int before = process.calls();
         makeAlone(system, controller, next);
-        int calls = process.calls() - before;
+        requireFewCalls(process.calls() - before, moves);
+    }
+
+    static void requireFewCalls(int calls, long moves) {
         if (calls > CALLS_PER_MOVE * moves + FURTHER_CALLS) {
             throw Violation.of(
                     "calls",

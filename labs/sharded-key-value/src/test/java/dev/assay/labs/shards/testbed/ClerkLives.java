@@ -33,6 +33,7 @@ public final class ClerkLives {
     }
 
     private final ShardedSystem system;
+    private final Start start;
     private final int shard;
     private final String key;
     private final Participant<KeyValues> client;
@@ -41,11 +42,12 @@ public final class ClerkLives {
     private int previousOwner;
     private int crashes;
 
-    private ClerkLives(ShardedSystem system, Schedule schedule) {
+    private ClerkLives(ShardedSystem system, Start start) {
         this.system = system;
-        shard = schedule.stream("shard").nextInt(Configuration.SHARDS);
+        this.start = start;
+        shard = start.shard();
         key = ShardKeys.in(shard, "k");
-        system.initialize();
+        start.prepare(system);
         previousOwner = owner();
         client = system.client("a");
         rival = system.client("b");
@@ -85,18 +87,30 @@ public final class ClerkLives {
         }
         cases.add(ClerkLives::outlastFreeze);
         cases.add((life, _) -> life.repeatWrite());
+        if (ShardedSystem.isRevised(schedule)) {
+            cases.add((life, _) -> life.writeTooEarly());
+            // An attempt is usually two calls, because the clerk also reads the configuration.
+            int calls = schedule.size("failed calls", 2 * ShardedSystem.LONG_STREAK);
+            cases.add((life, writes) -> life.outlastStreak(writes, calls));
+        }
         run(schedule, deployment, cases);
     }
 
-    /** Runs each case with a read and with a write. */
+    /** Runs each case with a read and with a write. The cases take the starting states in turn. */
     private static void run(
             Schedule schedule, ShardedSystem.Deployment deployment, List<BiConsumer<ClerkLives, Boolean>> cases) {
+        List<Start> starts = StartingState.addedTo(schedule);
         for (boolean writes : List.of(false, true)) {
             Explorer.everyCase(
                     schedule,
                     cases,
                     one -> ShardedSystem.run(schedule, deployment, system -> {
-                        ClerkLives life = new ClerkLives(system, schedule);
+                        Start start = starts.isEmpty()
+                                ? Start.oneMove(schedule)
+                                : starts.get(
+                                        (cases.indexOf(one) + schedule.choose(starts.size(), "state", writes ? 1 : 0))
+                                                % starts.size());
+                        ClerkLives life = new ClerkLives(system, start);
                         one.accept(life, writes);
                         life.useAgain();
                     }));
@@ -120,12 +134,19 @@ public final class ClerkLives {
         Request<?> request = begin(writes, first);
         system.planOutage(isOnLink, outage);
         system.await(request, () -> system.world().outages().remainingMillis() > 0);
-        RetryPace.watchOutage(system, request);
+        system.awaitOutages(request);
         if (event == Event.MOVE_ON) {
             system.setNetwork(call -> isOnLink.test(call) ? outage.fault() : Faults.NONE);
         }
         happen(event);
         rival.run("get and put", this::increment);
+    }
+
+    /** A read waits for a frozen shard, and a write for a group that refuses calls. */
+    private void outlastStreak(boolean writes, int calls) {
+        happen(Event.FREEZE);
+        Faults refusals = ShardedSystem.outageOf(owner(), REFUSED);
+        system.awaitLongStreak(begin(writes, Faults.NONE), writes ? refusals : Faults.none(), calls);
     }
 
     private void outlastFreeze(boolean writes) {
@@ -145,6 +166,14 @@ public final class ClerkLives {
         client.run("put", clerk -> clerk.put(key, "", 3));
     }
 
+    /** A write is refused, and the key reaches its version before the first attempt arrives. */
+    private void writeTooEarly() {
+        client.failAt("put", new Fault.LateEffect(ShardedSystem.LATEST_MILLIS))
+                .run("put", clerk -> clerk.put(key, "early", 3));
+        rival.run("get and put", this::increment);
+        system.world().runFor(ShardedSystem.LATEST_MILLIS);
+    }
+
     /** Begins the operation, and lets time pass until it has made its first attempt. */
     private Request<?> begin(boolean writes, Fault first) {
         Request<?> request = writes
@@ -160,7 +189,7 @@ public final class ClerkLives {
         system.setNetwork(Faults.none());
         rival.run("get and put", this::increment);
         client.run("get and put", this::increment);
-        moveTo(mover, ShardedSystem.FIRST.owner(shard));
+        moveTo(mover, start.current().owner(shard));
         client.run("put over an old version", clerk -> clerk.put(key, "late", 1));
     }
 

@@ -23,6 +23,33 @@ final class ConfigurationHistory {
     /** Those that have not returned. That of a controller that has died never does. */
     private final List<Proposal> open = new ArrayList<>();
 
+    private int arrivals;
+    private int arrivalsWhenSettled = -1;
+
+    /** A call of a controller arrives at the store or at a group. */
+    void callArrives() {
+        arrivals++;
+    }
+
+    int arrivals() {
+        return arrivals;
+    }
+
+    /** A controller that worked alone has left the service settled. */
+    void settled() {
+        arrivalsWhenSettled = arrivals;
+    }
+
+    /** Whether no controller's call has arrived since then, so that no change can be unfinished. */
+    boolean isAtRest() {
+        return arrivalsWhenSettled == arrivals;
+    }
+
+    /** The number of the published configuration; 0 if there is none. */
+    int number() {
+        return published.size();
+    }
+
     Configuration latest() {
         Require.that("publish", !published.isEmpty(), "initialize() returned without publishing a configuration.");
         return published.getLast();

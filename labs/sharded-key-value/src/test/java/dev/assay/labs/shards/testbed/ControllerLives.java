@@ -2,6 +2,8 @@ package dev.assay.labs.shards.testbed;
 
 import dev.assay.labs.shards.Configuration;
 import dev.assay.labs.shards.Controller;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
@@ -17,6 +19,7 @@ import java.util.stream.IntStream;
 /** Scenarios in which the controller c1 lives through outages, and through changes that other controllers make. */
 public final class ControllerLives {
     private static final int MAX_CALLS = 12;
+    private static final int COMEBACKS_PER_STATE = 8;
     private static final List<Outage> OUTAGES = List.of(
             new Outage(Outage.Scope.LINK, new Fault.Refused(), 8_000),
             new Outage(Outage.Scope.LINK, new Fault.LostReply(), 8_000),
@@ -32,14 +35,16 @@ public final class ControllerLives {
     }
 
     private final ShardedSystem system;
+    private final Start start;
     private final int shard;
     private final Participant<Controller> subject;
     private final Participant<Controller> other;
     private int crashes;
 
-    private ControllerLives(ShardedSystem system, Schedule schedule) {
+    private ControllerLives(ShardedSystem system, Start start) {
         this.system = system;
-        shard = schedule.stream("shard").nextInt(Configuration.SHARDS);
+        this.start = start;
+        shard = start.shard();
         subject = system.controller("c1");
         other = system.controller("c2");
     }
@@ -60,6 +65,7 @@ public final class ControllerLives {
                 returns.forEach(comeback -> cases.add(life -> life.comeBack(job, missed, comeback)));
             }
         }
+        List<Consumer<ControllerLives>> inAnyState = List.copyOf(cases);
         // No shard moves, two groups swap shards, all shards rotate, or a new group takes everything.
         for (List<Integer> owners : List.of(
                 ShardedSystem.FIRST.owners(),
@@ -71,21 +77,20 @@ public final class ControllerLives {
             }
         }
         run(schedule, deployment, cases);
+        for (Start start : StartingState.addedTo(schedule)) {
+            RandomStream random =
+                    schedule.fixedStream("comebacks " + start.next().text());
+            run(schedule, deployment, start, Draw.shuffled(random, inAnyState).subList(0, COMEBACKS_PER_STATE));
+        }
     }
 
     /** An outage begins at each call of c1. In some runs, others take over meanwhile, and the last of them crashes. */
     public static void outages(Schedule schedule, ShardedSystem.Deployment deployment) {
         List<Consumer<ControllerLives>> cases = new ArrayList<>();
         for (Job job : List.of(Job.INITIALIZE, Job.CHANGE, Job.RECOVER)) {
-            List<PortCall> calls = new ArrayList<>();
-            ShardedSystem.run(schedule, deployment, system -> {
-                system.await(new ControllerLives(system, schedule).begin(job));
-                system.world().calls().stream()
-                        .filter(call ->
-                                call.instance().equals("c1") && !call.port().equals(ConfigurationStore.NAME))
-                        .limit(job == Job.INITIALIZE ? 1 : MAX_CALLS)
-                        .forEach(calls::add);
-            });
+            List<PortCall> calls = groupCalls(schedule, deployment, Start.oneMove(schedule), job).stream()
+                    .limit(job == Job.INITIALIZE ? 1 : MAX_CALLS)
+                    .toList();
             if (job == Job.CHANGE) {
                 Outage minutes = new Outage(Outage.Scope.LINK, new Fault.LostRequest(), 450_000);
                 calls.stream().limit(1).forEach(call -> cases.add(life -> life.outlast(job, call.index(), minutes)));
@@ -98,6 +103,50 @@ public final class ControllerLives {
             }
         }
         run(schedule, deployment, cases);
+        StartingState.addedTo(schedule).forEach(start -> outagesFrom(schedule, deployment, start));
+        if (ShardedSystem.isRevised(schedule)) {
+            int calls = schedule.size("failed calls", ShardedSystem.LONG_STREAK);
+            run(
+                    schedule,
+                    deployment,
+                    StartingState.GROUP_LEAVES.start(),
+                    List.of(
+                            life -> life.outlastStreak("install", calls),
+                            life -> life.outlastStreak("delete", 1 + calls / 10)));
+        }
+    }
+
+    /** The first and the last call of each kind meet different outages, which a recovery meets in the other order. */
+    private static void outagesFrom(Schedule schedule, ShardedSystem.Deployment deployment, Start start) {
+        List<Outage> both = List.of(OUTAGES.getFirst(), new Outage(Outage.Scope.LINK, new Fault.LostRequest(), 35_000));
+        List<Consumer<ControllerLives>> cases = new ArrayList<>();
+        for (Job job : List.of(Job.INITIALIZE, Job.CHANGE, Job.RECOVER)) {
+            List<PortCall> calls = groupCalls(schedule, deployment, start, job);
+            List<Outage> outages = job == Job.RECOVER ? both.reversed() : both;
+            for (String step : List.of("freeze", "install", "delete")) {
+                List<PortCall> alike = calls.stream()
+                        .filter(call -> call.operation().startsWith(step))
+                        .toList();
+                if (!alike.isEmpty()) {
+                    cases.add(life -> life.outlast(job, alike.getLast().index(), outages.getLast()));
+                    if (job != Job.INITIALIZE) {
+                        cases.add(life -> life.outlast(job, alike.getFirst().index(), outages.getFirst()));
+                    }
+                }
+            }
+        }
+        run(schedule, deployment, start, cases);
+    }
+
+    private static List<PortCall> groupCalls(
+            Schedule schedule, ShardedSystem.Deployment deployment, Start start, Job job) {
+        List<PortCall> calls = new ArrayList<>();
+        ShardedSystem.run(schedule, deployment, system -> {
+            system.await(new ControllerLives(system, start).begin(job));
+            calls.addAll(system.world().calls());
+        });
+        calls.removeIf(call -> !call.instance().equals("c1") || call.port().equals(ConfigurationStore.NAME));
+        return calls;
     }
 
     /** Changes and recoveries follow up to 130 earlier changes, or move a shard with up to 1,100 keys. */
@@ -121,18 +170,34 @@ public final class ControllerLives {
                 schedule,
                 cases,
                 one -> ShardedSystem.run(
-                        schedule, deployment, system -> one.accept(new ControllerLives(system, schedule))));
+                        schedule,
+                        deployment,
+                        system -> one.accept(new ControllerLives(system, Start.oneMove(schedule)))));
+    }
+
+    private static void run(
+            Schedule schedule,
+            ShardedSystem.Deployment deployment,
+            Start start,
+            List<Consumer<ControllerLives>> cases) {
+        cases.forEach(one -> Explorer.tryOne(
+                schedule,
+                () -> ShardedSystem.run(
+                        schedule, deployment, system -> one.accept(new ControllerLives(system, start)))));
     }
 
     private Request<?> begin(Job job) {
         if (job != Job.INITIALIZE) {
-            system.initialize();
+            start.prepare(system);
         }
         if (job == Job.RECOVER || job == Job.REFUSED_CHANGE) {
             crashBefore("install");
         }
         return switch (job) {
-            case INITIALIZE -> subject.begin("initialize", controller -> controller.initialize(ShardedSystem.FIRST));
+            case INITIALIZE ->
+                subject.begin(
+                        "initialize",
+                        controller -> controller.initialize(start.history().getFirst()));
             case CHANGE -> subject.begin("change", controller -> controller.change(next()));
             case RECOVER -> subject.begin("recover", Controller::recover);
             case QUERY ->
@@ -140,7 +205,7 @@ public final class ControllerLives {
                     controller.recover();
                     controller.query();
                 });
-            case REFUSED_CHANGE -> propose(2);
+            case REFUSED_CHANGE -> propose(start.next().number());
         };
     }
 
@@ -181,10 +246,19 @@ public final class ControllerLives {
 
     private void outlast(Job job, int call, Outage outage) {
         Request<?> request = beginWithOutage(job, call, outage);
-        RetryPace.watchOutage(system, request);
+        system.awaitOutages(request);
         system.await(request);
         system.requireSettled();
         system.writeEveryShard();
+        move(subject);
+    }
+
+    private void outlastStreak(String step, int calls) {
+        Request<?> request = begin(Job.CHANGE);
+        system.awaitLongStreak(
+                request, call -> call.operation().startsWith(step) ? new Fault.Refused() : Faults.NONE, calls);
+        system.await(request);
+        subject.failAt(step, new Fault.Refused());
         move(subject);
     }
 
@@ -275,10 +349,7 @@ public final class ControllerLives {
         return subject.begin("change to " + number, controller -> controller.change(wanted));
     }
 
-    /** Moves the shard away from its first owner, or back to it. */
     private Configuration next() {
-        int first = ShardedSystem.FIRST.owner(shard);
-        Configuration now = system.published();
-        return Changes.withOwner(now, shard, now.owner(shard) == first ? first % 3 + 1 : first);
+        return start.awayOrBack(system.published());
     }
 }

@@ -1,6 +1,7 @@
 package dev.assay.labs.shards.testbed;
 
 import dev.assay.kit.port.OutcomeUnknown;
+import dev.assay.kit.port.Unavailable;
 import dev.assay.labs.shards.Configuration;
 import dev.assay.labs.shards.GroupAnswer;
 import dev.assay.labs.shards.GroupOperation;
@@ -10,19 +11,22 @@ import dev.assay.labs.shards.GroupOperation.Get;
 import dev.assay.labs.shards.GroupOperation.Install;
 import dev.assay.labs.shards.GroupOperation.Put;
 import dev.assay.labs.shards.Groups;
+import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.PlainData;
 import java.util.Objects;
 
 /** One process's way to the groups. It knows what has become of a write, which the process itself may not know. */
 final class GroupConnection implements Groups {
     private final ShardedSystem system;
+    private final Caller caller;
     private PutTries tries = new PutTries();
     private int attemptsSinceAnswer;
     /** The group that gave the latest answer, if that was NotHere; otherwise 0. */
     private int groupWithoutShard;
 
-    GroupConnection(ShardedSystem system) {
+    GroupConnection(ShardedSystem system, Caller caller) {
         this.system = system;
+        this.caller = caller;
     }
 
     /** Every Put from now on is a try of a new write. */
@@ -40,10 +44,18 @@ final class GroupConnection implements Groups {
         // A request that arrives late still belongs to the write that it was sent for.
         PutTries write = tries;
         attemptsSinceAnswer++;
+        String port = ObservedGroups.name(group);
+        String words = inWords(sent);
+        String call = port + "." + words;
+        caller.pauses().beforeAttempt(call);
         try {
-            GroupAnswer received = system.call(ObservedGroups.name(group), inWords(sent), () -> {
+            GroupAnswer received = caller.call(port, words, () -> {
                 GroupAnswer answer = system.groups().apply(group, sent);
                 write.executed(sent, answer);
+                if (write.isWrittenAfterRefusal()) {
+                    system.reject(() -> Violation.of(
+                            "truth", "put() returned REFUSED, but one of its attempts arrived later and wrote the value."));
+                }
                 return answer;
             });
             boolean isServed = !(received instanceof GroupAnswer.NotHere);
@@ -51,10 +63,19 @@ final class GroupConnection implements Groups {
             Situation.SHARD_RETURNS.reachedIf(isServed && group == groupWithoutShard);
             attemptsSinceAnswer = 0;
             groupWithoutShard = isServed ? 0 : group;
+            if (isServed) {
+                caller.pauses().answered(call);
+            } else {
+                caller.pauses().failed(call);
+            }
             return received;
         } catch (OutcomeUnknown silence) {
             write.unanswered(sent);
+            caller.pauses().failed(call);
             throw silence;
+        } catch (Unavailable refusal) {
+            caller.pauses().failed(call);
+            throw refusal;
         }
     }
 

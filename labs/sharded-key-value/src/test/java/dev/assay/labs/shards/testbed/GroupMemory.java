@@ -15,6 +15,7 @@ import dev.assay.labs.shards.ShardsSolution;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.PlainData;
 import dev.assay.simulator.service.Replicas;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -58,6 +59,43 @@ public final class GroupMemory {
                     "A group still kept keys, values or answers of a shard after it had deleted the shard.",
                     "After a shard was deleted the group keeps " + left + " words of memory"
                             + " more than before it was installed.");
+        }
+    }
+
+    /** Requires that reads, refused operations and replaced copies of a shard leave nothing behind. */
+    public static void requireNoLeftovers(ShardsSolution solution) {
+        StateMachine<GroupOperation, GroupAnswer> machine = solution.group();
+        machine.apply(new Install(0, 1, Map.of()));
+        long before = Footprint.slots(machine).orElse(0);
+        String padding = "-".repeat(400);
+        Map<String, Versioned<String>> data = new TreeMap<>();
+        for (int key = 0; key < 100; key++) {
+            data.put(ShardKeys.in(1, key + padding), new Versioned<>(1, padding + key));
+            machine.apply(new Put(ShardKeys.in(0, key + padding), "refused", 1));
+            machine.apply(new Put(ShardKeys.in(2, key + padding), "not here", 0));
+        }
+        for (int key = 0; key < 2_000; key++) {
+            machine.apply(new GroupOperation.Get(ShardKeys.in(0, "never written " + key)));
+        }
+        for (int number : List.of(1, 3)) {
+            machine.apply(new Install(1, number, data));
+            data.keySet().forEach(key -> machine.apply(new GroupOperation.Get(key)));
+            machine.apply(new Freeze(1, number + 1L));
+            machine.apply(new Freeze(1, number + 1L));
+        }
+        machine.apply(new Delete(1, 4));
+        machine.apply(new Install(1, 3, data));
+        machine.apply(new Delete(1, 4));
+        long left = Footprint.slots(machine).orElse(0) - before;
+        if (left > MAX_SLOTS_LEFT) {
+            throw Violation.of(
+                            "memory",
+                            "A group without keys still kept something of earlier reads, refused operations or deleted shards.",
+                            "After reads, refused operations and the deletion of a shard that was installed twice, a group"
+                                    + " without keys keeps " + left + " words of memory more than before.")
+                    .withHint(
+                            "A Get or a refused operation must store nothing. A Delete must free every copy of the shard's"
+                                    + " keys and values, including cached ones.");
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** All groups of a service, and the rules about who serves a shard and with which data. */
 final class ObservedGroups {
@@ -197,6 +198,8 @@ final class ObservedGroups {
     /** A violation whose trace shows what was last done to the shard at each group. */
     private Violation broken(String rule, int shard, String statement, String sentence) {
         groups.keySet().forEach(group -> world.reads(name(group), "shard " + shard));
-        return Violation.of(rule, statement, sentence);
+        Stream<String> keys = written.keySet().stream().filter(key -> Configuration.shardOf(key) == shard);
+        return Violation.of(rule, statement, sentence)
+                .about(Stream.concat(Stream.of("shard " + shard, ConfigurationStore.NAME), keys).toArray(String[]::new));
     }
 }

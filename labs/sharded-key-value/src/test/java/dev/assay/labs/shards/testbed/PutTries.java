@@ -12,6 +12,7 @@ import dev.assay.simulator.Violation;
 /** What has come of the tries of one write, at all groups, and what a clerk may therefore say of it. */
 final class PutTries {
     private int applied;
+    private boolean isReportedRefused;
     private boolean hadSilence;
     private boolean isRefusedAfterSilence;
 
@@ -28,7 +29,12 @@ final class PutTries {
         hadSilence |= operation instanceof Put;
     }
 
+    boolean isWrittenAfterRefusal() {
+        return isReportedRefused && applied > 0;
+    }
+
     void requireTrue(PutResult told) {
+        isReportedRefused = told == PutResult.REFUSED;
         switch (told) {
             case null -> throw Violation.of("API", "The clerk's put returned null.");
             case DONE -> Require.that("truth", applied == 1, "put() returned DONE, but none of its attempts wrote"

@@ -48,6 +48,9 @@ public final class ShardedSystem {
     /** The two ways in which a group can be away. */
     public static final List<Fault> OUTAGES = List.of(new Fault.Refused(), new Fault.LostRequest());
 
+    /** Enough failed attempts to overflow the stack of code that retries by recursion. */
+    static final int LONG_STREAK = 9_500;
+
     private static final int MAX_FAULTS_SHOWN = 6;
     private static final long TIMEOUT_MILLIS = 300;
     /** A lost call costs at most 1.3 s, and no test loses more than a few dozen calls of one process. */
@@ -77,10 +80,12 @@ public final class ShardedSystem {
     private final Map<String, Participant<?>> participants = new HashMap<>();
     private final Deque<Request<?>> begun = new ArrayDeque<>();
     private final List<String> struck = new ArrayList<>();
+    private final boolean isRevised;
     private Faults network = Faults.none();
 
     ShardedSystem(Schedule schedule, Deployment deployment) {
         this.deployment = deployment;
+        isRevised = isRevised(schedule);
         studentPackage = deployment.groups().getClass().getPackageName();
         world = new World(World.Setup.quiet(schedule, studentPackage)
                 .withLatency(deployment.latency())
@@ -107,6 +112,22 @@ public final class ShardedSystem {
             throw kinds.isEmpty()
                     ? violation
                     : violation.during(kinds, system.struck.isEmpty() ? kinds : system.latestPlannedFaults());
+        }
+    }
+
+    /** False only in the replay of a trace from before version 0.7.0, which had fewer rules and starting states. */
+    static boolean isRevised(Schedule schedule) {
+        return schedule.isRevised("rules at every call");
+    }
+
+    boolean isRevised() {
+        return isRevised;
+    }
+
+    /** Ends the run because of a rule that older traces were recorded without. */
+    void reject(Supplier<Violation> violation) {
+        if (isRevised) {
+            throw endWith(violation.get());
         }
     }
 
@@ -227,6 +248,27 @@ public final class ShardedSystem {
     /** Begins an outage at the next call that is selected, and names it in a failure's message. */
     void planOutage(Predicate<PortCall> isFirst, Outage outage) {
         world.outages().beginAt(call -> isFirst.test(call) && struck.add(outage.inWords(call)), outage);
+    }
+
+    /** Lets time pass until the outages are over or the request has ended. */
+    void awaitOutages(Request<?> waiting) {
+        if (isRevised) {
+            world.runUntilPure(waiting::isAnswered, world.outages().remainingMillis());
+            world.outages().end();
+        } else {
+            RetryPace.watchOutage(this, waiting);
+        }
+    }
+
+    /** Lets time pass with these faults until so many calls have been made, or the request has ended. */
+    void awaitLongStreak(Request<?> waiting, Faults faults, int calls) {
+        int[] made = {0};
+        setNetwork(call -> {
+            made[0]++;
+            return faults.at(call);
+        });
+        world.runUntilPure(() -> waiting.isAnswered() || made[0] >= calls, calls * 2_000L);
+        setNetwork(Faults.none());
     }
 
     private Fault faultAt(PortCall call) {

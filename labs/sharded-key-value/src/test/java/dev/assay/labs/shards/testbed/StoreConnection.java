@@ -6,6 +6,7 @@ import dev.assay.kit.port.PutResult;
 import dev.assay.kit.port.Time;
 import dev.assay.kit.port.Unavailable;
 import dev.assay.kit.port.Versioned;
+import dev.assay.labs.shards.Configuration;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -15,23 +16,33 @@ final class StoreConnection implements KeyValues {
 
     private final ShardedSystem system;
     private final Time time;
+    private final Caller caller;
     private int unanswered;
+    private long configurationVersion;
 
-    StoreConnection(ShardedSystem system, Time time) {
+    StoreConnection(ShardedSystem system, Caller caller, Time time) {
         this.system = system;
+        this.caller = caller;
         this.time = time;
     }
 
     @Override
     public Versioned<String> get(String key) {
         Objects.requireNonNull(key, "the key is null");
-        return untilAnswered("get " + key, () -> system.store().get(key));
+        caller.beforeStoreCall(key);
+        Versioned<String> read = untilAnswered("get " + key, () -> system.store().get(key));
+        if (key.equals(Configuration.KEY) && read.version() > configurationVersion) {
+            configurationVersion = read.version();
+            caller.pauses().madeProgress();
+        }
+        return read;
     }
 
     @Override
     public PutResult put(String key, String value, long version) {
         Objects.requireNonNull(key, "the key is null");
         Objects.requireNonNull(value, "the value is null");
+        caller.beforeStoreCall(key);
         int before = unanswered;
         if (untilAnswered("put " + key + " over version " + version, () -> system.store().put(key, value, version))) {
             return PutResult.DONE;
@@ -43,7 +54,7 @@ final class StoreConnection implements KeyValues {
     private <A> A untilAnswered(String operation, Supplier<A> effect) {
         while (true) {
             try {
-                return system.call(ConfigurationStore.NAME, operation, effect);
+                return caller.call(ConfigurationStore.NAME, operation, effect);
             } catch (OutcomeUnknown | Unavailable failed) {
                 unanswered += failed instanceof OutcomeUnknown ? 1 : 0;
                 time.sleep(PAUSE_MILLIS);

@@ -1,0 +1,111 @@
+package dev.assay.labs.shards.testbed;
+
+import dev.assay.kit.port.Time;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Instance;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** The clock of one controller or clerk. It requires a pause of 10 to 1,000 ms before a failed call is repeated. */
+final class PauseRule implements Time {
+    private static final long MIN_PAUSE_MILLIS = 10;
+    private static final long MAX_PAUSE_MILLIS = 1_000;
+    /** More than a whole change may take. */
+    private static final int MAX_STORE_CALLS = 50;
+
+    private final ShardedSystem system;
+    private final String name;
+    private final Time clock;
+    /** When each call to a group last failed, unless it has been answered since. Progress backdates it. */
+    private final Map<String, Long> failedAtMillis = new HashMap<>();
+
+    private final Set<String> answered = new HashSet<>();
+    private boolean hasFailed;
+    private long sleptMillis;
+    private int storeCalls;
+
+    PauseRule(ShardedSystem system, Instance process) {
+        this.system = system;
+        name = process.name();
+        clock = process.clock();
+    }
+
+    /** A method of the controller or clerk begins. */
+    void begin() {
+        failedAtMillis.clear();
+        answered.clear();
+        hasFailed = false;
+    }
+
+    /** Whether a call to a group has failed, or was answered with NotHere, since the method began. */
+    boolean hasFailed() {
+        return hasFailed;
+    }
+
+    @Override
+    public long now() {
+        return clock.now();
+    }
+
+    @Override
+    public void sleep(long millis) {
+        if (hasFailed && millis > MAX_PAUSE_MILLIS - sleptMillis) {
+            reject(
+                    "While it waited for a group, a controller or a clerk paused for more than 1,000 ms.",
+                    "After a failed attempt, " + name + " called sleep(" + millis + ")"
+                            + (sleptMillis > 0 ? " when it had already slept for " + sleptMillis + " ms" : "")
+                            + ". A pause may last at most 1,000 ms.");
+        }
+        clock.sleep(millis);
+        sleptMillis += millis;
+    }
+
+    /** A process may wait by polling the store, but it must pause there too. */
+    void beforeStoreCall() {
+        storeCalls = sleptMillis >= MIN_PAUSE_MILLIS ? 1 : storeCalls + 1;
+        sleptMillis = 0;
+        if (!failedAtMillis.isEmpty() && storeCalls > MAX_STORE_CALLS) {
+            reject(
+                    "After a failed attempt, a controller or a clerk kept calling the store without a pause of 10 ms.",
+                    "After a failed attempt, " + name + " called the store " + storeCalls
+                            + " times in a row without a pause of 10 ms.");
+        }
+    }
+
+    /** Time spent on other calls counts as a pause, because a controller may work on several moves in turn. */
+    void beforeAttempt(String call) {
+        storeCalls = 0;
+        sleptMillis = 0;
+        Long failedAt = failedAtMillis.get(call);
+        if (failedAt != null && now() - failedAt < MIN_PAUSE_MILLIS) {
+            reject(
+                    "A controller or a clerk repeated a failed call to the same group without a pause of 10 ms.",
+                    name + " repeated the call \"" + call + "\" " + (now() - failedAt)
+                            + " ms after it had failed. It must pause for at least 10 ms.");
+        }
+    }
+
+    void failed(String call) {
+        hasFailed = true;
+        failedAtMillis.put(call, now());
+    }
+
+    void answered(String call) {
+        failedAtMillis.remove(call);
+        if (answered.add(call)) {
+            madeProgress();
+        }
+    }
+
+    /** After a new step, or with a new configuration, the next call is not a mere repetition. */
+    void madeProgress() {
+        failedAtMillis.replaceAll((_, _) -> -MIN_PAUSE_MILLIS);
+        storeCalls = 0;
+    }
+
+    private void reject(String statement, String sentence) {
+        system.reject(() -> Violation.of("pause", statement, sentence).about(name, ConfigurationStore.NAME));
+    }
+}
