@@ -98,7 +98,10 @@ public final class CheckedFollower {
         requireState("compact(" + index + ")", log, last, committed);
     }
 
-    /** Runs a step that must not truncate the entries up to an index, even if a later write brings them back. */
+    /**
+     * Runs a step that must not truncate the entries up to an index, even if a later write brings them back. Traces that
+     * are older than {@link Truncations} fail here.
+     */
     private void keeping(long kept, Object event, Runnable step) {
         disk.takeFirstTruncated();
         step.run();

@@ -36,6 +36,7 @@ final class CommittedLog implements Monitor<RaftMessage> {
     private final long[] ledTerm;
 
     private int stateLength;
+    private boolean isLengthVaried;
 
     CommittedLog(RaftCluster cluster) {
         this.cluster = cluster;
@@ -58,7 +59,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
     String stateAfter(long index) {
         long hash = states.get((int) index);
         StringBuilder state = new StringBuilder(index + " commands, " + Long.toHexString(hash));
-        int length = Math.max(state.length(), stateLength);
+        int padded = isLengthVaried ? stateLength * (1 + Math.floorMod(hash, 4)) / 4 : stateLength;
+        int length = Math.max(state.length(), padded);
         while (state.length() < length) {
             state.append(Long.toHexString(Mix.mix(hash, state.length())));
         }
@@ -67,6 +69,10 @@ final class CommittedLog implements Monitor<RaftMessage> {
 
     void stateLength(int characters) {
         stateLength = characters;
+    }
+
+    void varyStateLength() {
+        isLengthVaried = true;
     }
 
     private static String quoted(String text) {
@@ -120,7 +126,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
                     "M15",
                     "The commitIndex of a running server decreased.",
                     "S" + id + "'s commitIndex decreased from " + commitIndex[id] + " to " + status.commitIndex()
-                            + ". It must never decrease while the server runs.");
+                            + ". It must never decrease while the server runs.")
+                    .about("S" + id);
         }
         if (status.commitIndex() > commitIndex[id]) {
             requireCommitted(id, status.commitIndex());

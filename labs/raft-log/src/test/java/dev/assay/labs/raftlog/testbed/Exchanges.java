@@ -72,10 +72,11 @@ final class Exchanges implements Monitor<RaftMessage> {
                 && nowMillis - link.repeatsSinceMillis > MIN_LOOP_MILLIS
                 && schedule.isRevised("endless repeats")) {
             throw Violation.of(
-                    "progress",
-                    "A leader and a follower repeated the same requests and answers thousands of times without progress.",
-                    "Replication has stalled: S" + from + " has repeated its answers more than 2,000 times. "
-                            + describe(to, from));
+                            "progress",
+                            "A leader and a follower repeated the same requests and answers thousands of times without progress.",
+                            "Replication has stalled: S" + from + " has repeated its answers more than 2,000 times. "
+                                    + describe(to, from))
+                    .about("S" + to, "S" + from);
         }
     }
 

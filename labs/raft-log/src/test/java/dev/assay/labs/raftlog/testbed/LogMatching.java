@@ -93,7 +93,8 @@ final class LogMatching implements Monitor<RaftMessage> {
             throw Violation.of(
                     "M16",
                     "A leader deleted entries from its own log.",
-                    "S" + id + " leads term " + leads + " and has deleted its log from entry " + from + " on.");
+                    "S" + id + " leads term " + leads + " and has deleted its log from entry " + from + " on.")
+                    .about("S" + id);
         }
         ledTerm[id] = leads;
     }

@@ -60,6 +60,9 @@ public final class RaftCluster {
     /** For each server, the index of the last call of compact since its boot. */
     private final long[] compacted;
 
+    /** False only in the replay of a trace that is older than the rules which depend on this. */
+    private final boolean checksActions;
+
     private boolean checksEachServer;
     private int commands;
 
@@ -97,6 +100,12 @@ public final class RaftCluster {
         world.watch(machines);
         this.exchanges = new Exchanges(this, schedule);
         world.watch(exchanges);
+        checksActions = schedule.isRevised("rules at every action");
+        if (checksActions) {
+            world.watch(new SavedVotes(this));
+            world.watch(new Truncations(this));
+            world.watch(new LogCopies(this));
+        }
     }
 
     /** A cluster in which it is not judged what is committed, for its majority is not always one of all servers. */
@@ -164,6 +173,12 @@ public final class RaftCluster {
         return this;
     }
 
+    /** Makes the padding of a state depend on its index, so that a snapshot may be longer or shorter than the last. */
+    public RaftCluster varyStateLength() {
+        committed.varyStateLength();
+        return this;
+    }
+
     /** M10: nobody sends more than so many messages a second to one other server. */
     public RaftCluster limitMessages(int perSecond) {
         elections.limitMessages(perSecond);
@@ -177,6 +192,10 @@ public final class RaftCluster {
     public RaftCluster checkEachServer() {
         checksEachServer = true;
         ServerRules.watch(world, new View());
+        if (checksActions) {
+            world.watch(new LeaderDuties(this));
+            world.watch(new ApplyDeadline(this));
+        }
         return this;
     }
 
@@ -428,7 +447,7 @@ public final class RaftCluster {
     public void compactApplied(int... ids) {
         for (int id : ids) {
             long last = applied(id);
-            for (long index = Math.max(compacted[id] + 1, last - 1); index <= last; index++) {
+            for (long index = Math.max(compacted[id] + 1, last - 1); index <= last && world.isAlive(id); index++) {
                 compact(id, index, committed.stateAfter(index));
             }
         }
@@ -448,7 +467,8 @@ public final class RaftCluster {
                     "log",
                     "A server's snapshot was more than one call of compact() behind.",
                     "S" + id + " got compact(" + previous + ") and compact(" + index + "), but the snapshot on its"
-                            + " disk has the index " + saved + ". It may lag at most one call behind.");
+                            + " disk has the index " + saved + ". It may lag at most one call behind.")
+                    .about("S" + id);
         }
     }
 

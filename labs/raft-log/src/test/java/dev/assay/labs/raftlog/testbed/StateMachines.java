@@ -71,7 +71,8 @@ final class StateMachines implements Monitor<RaftMessage> {
                                 + " snapshot that the state machine got since the boot.",
                         "S" + id + " called apply() with index " + apply.index() + ". The next index must be "
                                 + (applied[id] + 1) + ", because its state machine "
-                                + (applied[id] == 0 ? "is empty" : "has the entries up to " + applied[id]) + ".");
+                                + (applied[id] == 0 ? "is empty" : "has the entries up to " + applied[id]) + ".")
+                        .about("S" + id);
             }
             applied[id]++;
             if (compactEvery > 0 && applied[id] % compactEvery == 0) {
@@ -85,7 +86,8 @@ final class StateMachines implements Monitor<RaftMessage> {
                         "A server restored a snapshot that is older than what its state machine already knew.",
                         "S" + id + " restored a snapshot of entry " + index + ", but its state machine already has the"
                                 + " entries up to " + applied[id] + ".")
-                        .withHint("Install a snapshot only if it is ahead of your commitIndex. Acknowledge an older one without restoring it.");
+                        .withHint("Install a snapshot only if it is ahead of your commitIndex. Acknowledge an older one without restoring it.")
+                        .about("S" + id);
             }
             applied[id] = index;
             snapshots[id]++;
