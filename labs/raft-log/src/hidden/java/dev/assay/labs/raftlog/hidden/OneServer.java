@@ -249,7 +249,7 @@ final class OneServer {
                     + " there is one, and then append all remaining entries. A rejected request changes nothing.",
             hintFor = {"log"},
             keeps = "names what is wrong with a follower's log; others show it as a late symptom")
-    @AlsoRuns(stress = "ReplicationStress#follower", schedules = 15)
+    @AlsoRuns(stress = "ReplicationStress#follower", schedules = 30)
     void lateRequests(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(3, NONE)).boot();

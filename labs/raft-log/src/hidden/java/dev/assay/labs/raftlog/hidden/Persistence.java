@@ -155,6 +155,7 @@ final class Persistence {
             points = 2,
             schedules = 8,
             keeps = "MIT's TestPersist3")
+    @AlsoRuns(stress = "ReplicationStress#crashPoints", schedules = 1)
     void cutAndCrashed(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
@@ -183,7 +184,7 @@ final class Persistence {
             keeps = "crashes inside handlers of leaders, for mistakes that nobody thought of")
     void figureEight(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 5, schedule).boot();
+            RaftCluster cluster = checked(solution, 5, schedule).boot();
             cluster.agree("five servers booted");
             for (int round = 0; round < 150; round++) {
                 for (int id : cluster.everybody()) {
@@ -219,6 +220,12 @@ final class Persistence {
             alive += cluster.world().isAlive(id) ? 1 : 0;
         }
         return alive;
+    }
+
+    /** A cluster for random faults, in which each server's answers, disk and timers are checked too. */
+    static RaftCluster checked(RaftSolution solution, int size, Schedule schedule) {
+        RaftCluster cluster = new RaftCluster(solution, size, schedule);
+        return schedule.isRevised("each server under faults") ? cluster.checkEachServer() : cluster;
     }
 
     /** Ends all trouble; then everybody has to agree again, and to know all that is committed. */
@@ -290,6 +297,7 @@ final class Persistence {
             schedules = 8,
             feedback = Feedback.TRACE,
             keeps = "MIT's TestReliableChurn")
+    @AlsoRuns(stress = "ReplicationStress#recoveries", schedules = 1)
     void churn(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> churn(new RaftCluster(solution, 5, schedule), schedule));
     }
@@ -302,14 +310,14 @@ final class Persistence {
             schedules = 12,
             feedback = Feedback.TRACE,
             keeps = "MIT's TestUnreliableChurn")
-    @AlsoRuns(stress = "ReplicationStress#follower", schedules = 15)
+    @AlsoRuns(stress = "ReplicationStress#follower", schedules = 30)
     @AlsoRuns(stress = "ReplicationStress#leader", schedules = 12)
     @AlsoRuns(stress = "ReplicationStress#faults", schedules = 3)
     @AlsoRuns(stress = "ReplicationStress#catchUp", schedules = 1)
     void churnUnreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             LinkOptions links = schedule.stream("links").chance(500) ? LOSSY : REORDERING;
-            churn(new RaftCluster(solution, 5, schedule).links(links), schedule);
+            churn(checked(solution, 5, schedule).links(links), schedule);
         });
     }
 

@@ -285,6 +285,7 @@ final class Snapshots {
             schedules = 4,
             feedback = Feedback.TRACE,
             keeps = "MIT's TestSnapshotInstallUnreliable")
+    @AlsoRuns(stress = "ReplicationStress#snapshotRecoveries", schedules = 1)
     void cutUnreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> rounds(solution, schedule, LOSSY, Absence.CUT));
     }
@@ -297,6 +298,7 @@ final class Snapshots {
             schedules = 4,
             feedback = Feedback.TRACE,
             keeps = "MIT's TestSnapshotInstallCrash")
+    @AlsoRuns(stress = "ReplicationStress#snapshotCrashPoints", schedules = 1)
     void crash(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> rounds(solution, schedule, LinkOptions.LAN, Absence.DOWN));
     }
@@ -309,7 +311,7 @@ final class Snapshots {
             schedules = 10,
             feedback = Feedback.TRACE,
             keeps = "crashes between saving a snapshot and telling of it, for mistakes that nobody thought of")
-    @AlsoRuns(stress = "ReplicationStress#follower", schedules = 15)
+    @AlsoRuns(stress = "ReplicationStress#follower", schedules = 30)
     @AlsoRuns(stress = "ReplicationStress#leader", schedules = 12)
     @AlsoRuns(stress = "ReplicationStress#faults", schedules = 3)
     @AlsoRuns(stress = "ReplicationStress#snapshotTransfer", schedules = 2)
@@ -317,7 +319,7 @@ final class Snapshots {
     void crashUnreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster =
-                    new RaftCluster(solution, 3, schedule).compactEvery(EVERY).links(LOSSY).boot();
+                    Persistence.checked(solution, 3, schedule).compactEvery(EVERY).links(LOSSY).boot();
             Clients clients = Clients.begin(cluster, 30);
             Plan.draw(schedule, 30, 500, random -> {
                         int id = random.nextInt(3);

@@ -19,7 +19,6 @@ import java.util.stream.LongStream;
 /** One of three servers falls behind. Its catch-up is interrupted, and then the cluster cannot commit without it. */
 final class CatchUp implements Monitor<RaftMessage> {
     private static final int MAX_MESSAGES = 10;
-    private static final int MAX_STATE_LENGTH = 20_480;
 
     private enum Interruption {
         FOLLOWER_RESTARTS,
@@ -78,12 +77,25 @@ final class CatchUp implements Monitor<RaftMessage> {
         cluster.world().watch(this);
     }
 
+    /** Leaves the follower in a starting state. The lengths of snapshots vary up to {@code stateLength}. */
+    private CatchUp(RaftSolution solution, Schedule schedule, int stateLength, StartingState state) {
+        random = schedule.stream("catch-up");
+        hasSnapshots = stateLength > 0;
+        cluster =
+                new RaftCluster(solution, 3, schedule).stateLength(stateLength).varyStateLength();
+        operator = new Operator(cluster, random);
+        follower = state.establish(cluster, operator, hasSnapshots)[0];
+        leader = operator.awaitLeader();
+        third = cluster.allBut(leader, follower)[0];
+        cluster.world().watch(this);
+    }
+
     /**
      * Transfers ever longer snapshots until the solution splits one, and returns a length that takes three pieces. A fixed
      * length would never split large pieces, or be too expensive for small ones.
      */
-    static int findStateLength(RaftSolution solution, Schedule schedule) {
-        for (int length = 80; length <= MAX_STATE_LENGTH; length *= 16) {
+    static int findStateLength(RaftSolution solution, Schedule schedule, int... lengths) {
+        for (int length : lengths) {
             CatchUp run = new CatchUp(solution, schedule.part("length", length), length);
             run.finish();
             if (run.pieceLength > 0) {
@@ -110,6 +122,19 @@ final class CatchUp implements Monitor<RaftMessage> {
                 List.of(false, true),
                 isDown -> new CatchUp(solution, schedule, stateLength, isDown ? 130 : 0).longOutage(isDown));
         new CatchUp(solution, schedule.part("long term"), stateLength).reelectAfterLongTerm();
+    }
+
+    /** Tries each interruption from each starting state. Afterwards the follower leads, and passes on what it got. */
+    static void sweepStates(RaftSolution solution, Schedule schedule, List<StartingState> states, int stateLength) {
+        SituationLog.everyCase(states, state -> {
+            for (Interruption interruption : Interruption.values()) {
+                CatchUp run = new CatchUp(solution, schedule.part(state + " " + interruption), stateLength, state);
+                run.begin(run.random.nextInt(7));
+                run.interrupt(interruption);
+                run.finish();
+                run.operator.connect(run.cluster.allBut(run.leader)).commit(2);
+            }
+        });
     }
 
     /** Boots the follower, and lets so many messages arrive. Returns whether it is still behind. */

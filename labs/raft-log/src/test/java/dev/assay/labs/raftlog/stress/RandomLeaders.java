@@ -56,6 +56,9 @@ final class RandomLeaders {
     private long term;
     private int leader = 1;
     private RandomStream random;
+
+    /** Whether requests arrive at the same instant, so that only the monitors can judge the follower. */
+    private boolean isBurst;
     /** The part that a failure belongs to: F, then G from the first crash on, and H from the first snapshot on. */
     private String part = "F";
 
@@ -73,11 +76,27 @@ final class RandomLeaders {
     }
 
     private void takeSteps() {
+        boolean hasBursts = schedule.isRevised("bursts");
         for (int number = 0; number < STEPS; number++) {
             random = schedule.stream("step", number);
             take(Step.values()[schedule.choose(Step.values().length, "step", number)]);
+            if (hasBursts && schedule.choose(8, "burst", number) == 1) {
+                sendBurst();
+            }
             requireTrueSnapshot();
         }
+    }
+
+    /** The log and the term change while the follower may still have answers to send and entries to apply. */
+    private void sendBurst() {
+        isBurst = true;
+        take(Step.NEXT_ENTRIES);
+        if (random.chance(500)) {
+            electLeader();
+        }
+        take(Draw.oneOf(random, Step.NEXT_ENTRIES, Step.ANY_ENTRIES, Step.SNAPSHOT, Step.VOTE));
+        isBurst = false;
+        bench.runFor(21);
     }
 
     private void take(Step step) {
@@ -166,7 +185,9 @@ final class RandomLeaders {
     }
 
     private void deliver(Request request) {
-        if (random.chance(100)) {
+        if (isBurst) {
+            bench.deliver(request.leader(), request.message());
+        } else if (random.chance(100)) {
             crashOver(request);
         } else {
             deliverChecked(request);

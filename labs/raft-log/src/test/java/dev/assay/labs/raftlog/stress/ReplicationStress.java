@@ -250,7 +250,7 @@ final class ReplicationStress {
     @Check(id = "X9", title = "The transfer of a snapshot is interrupted after each message")
     void snapshotTransfer(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            CatchUp.sweep(solution, schedule, CatchUp.findStateLength(solution, schedule));
+            CatchUp.sweep(solution, schedule, CatchUp.findStateLength(solution, schedule, 80, 1_280, 20_480));
             installOverEveryLog(solution, schedule);
         });
     }
@@ -279,5 +279,38 @@ final class ReplicationStress {
     void snapshotMajorities(RaftSolution solution, Schedules schedules) {
         schedules.forEach(
                 schedule -> changeMajorities(solution, schedule, Draw.scaled(schedule.stream("state"), 32, 160)));
+    }
+
+    @Test
+    @Check(id = "X11", title = "A server in any role receives a message, and crashes at each point")
+    void crashPoints(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> CrashPoints.sweep(solution, schedule, false));
+    }
+
+    @Test
+    @Check(id = "X12", title = "Servers that fell behind in different ways catch up under faults")
+    void recoveries(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> recover(solution, schedule, 0));
+    }
+
+    @Test
+    @Check(id = "X13", title = "A server in any role receives a snapshot, and crashes at each point")
+    void snapshotCrashPoints(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> CrashPoints.sweep(solution, schedule, true));
+    }
+
+    @Test
+    @Check(id = "X14", title = "Servers that fell behind in different ways get snapshots under faults")
+    void snapshotRecoveries(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule ->
+                recover(solution, schedule, CatchUp.findStateLength(solution, schedule, 80, 1_280, 20_480, 70_000)));
+    }
+
+    private static void recover(RaftSolution solution, Schedule schedule, int stateLength) {
+        // Hundreds of large transfers would use up the memory budget of a correct solution.
+        List<StartingState> states =
+                stateLength > 13_000 ? List.of(StartingState.SHORT_LOG) : List.of(StartingState.values());
+        CatchUp.sweepStates(solution, schedule, states, stateLength);
+        Recoveries.sweep(solution, schedule, states, stateLength);
     }
 }
