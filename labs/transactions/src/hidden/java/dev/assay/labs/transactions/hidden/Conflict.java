@@ -13,6 +13,7 @@ import dev.assay.labs.transactions.TransactionsSolution;
 import dev.assay.labs.transactions.testbed.CallSweep;
 import dev.assay.labs.transactions.testbed.Deployment;
 import dev.assay.labs.transactions.testbed.Execution;
+import dev.assay.labs.transactions.testbed.Sweeps;
 import dev.assay.labs.transactions.testbed.TransactionClient;
 import dev.assay.labs.transactions.testbed.TransactionSystem;
 import dev.assay.simulator.Schedule;
@@ -32,6 +33,8 @@ import java.util.stream.Stream;
 record Conflict(Deployment deployment, List<String> keys, Program victim, List<Program> rivals) {
     /** Enough calls to read two shards several times. */
     private static final int INTERRUPTED_CALLS = 12;
+
+    private static final String VICTIM = "victim";
 
     /** The victim updates three shards in three groups, and the rival updates two of them. */
     static Conflict overlap(Schedule schedule, TransactionsSolution solution) {
@@ -62,9 +65,26 @@ record Conflict(Deployment deployment, List<String> keys, Program victim, List<P
         return of(both.deployment, get(first, last), new Swap(first, last));
     }
 
-    /** The conflicts that are the most sensitive to lost and repeated writes. */
+    /** The conflicts that are the most sensitive to lost and repeated writes, and those that invite a shorter protocol. */
     static List<Conflict> basic(Schedule schedule, TransactionsSolution solution) {
-        return all(schedule, solution).subList(0, 4);
+        List<Conflict> writers = all(schedule, solution).subList(0, 4);
+        return Stream.concat(writers.stream(), shortcuts(schedule, solution).stream())
+                .toList();
+    }
+
+    /** The victim only reads, writes a single key, or reads one shard and writes another in the same group. */
+    static List<Conflict> shortcuts(Schedule schedule, TransactionsSolution solution) {
+        if (!schedule.isRevised("shortcuts")) {
+            return List.of();
+        }
+        Conflict both = blindWrites(schedule, solution);
+        String x = both.keys.getFirst();
+        String y = both.keys.getLast();
+        Deployment oneGroup = both.deployment.withOwners(Collections.nCopies(Shards.COUNT, 1));
+        return List.of(
+                of(both.deployment, get(x, y), update("blue", x, y)),
+                of(both.deployment, put("red", x), update("blue", x)),
+                of(oneGroup, new Update("red", Set.of(x), Set.of(y)), update("blue", x, y)));
     }
 
     static List<Conflict> all(Schedule schedule, TransactionsSolution solution) {
@@ -106,18 +126,32 @@ record Conflict(Deployment deployment, List<String> keys, Program victim, List<P
     }
 
     /** Injects the fault at each of the victim's calls in turn, and then runs the rest of the scenario. */
-    void sweep(Schedule schedule, Fault fault, Consumer<TransactionSystem> rest) {
-        new CallSweep(schedule, deployment).run((system, call) -> {
+    void sweep(Sweeps sweeps, Fault fault, Consumer<TransactionSystem> rest) {
+        sweep(sweeps, (system, call) -> {
             Execution execution = strike(system, call, fault);
             rest.accept(system);
             return execution;
         });
     }
 
+    /** Runs a scenario on the victim's keys for each call in turn. */
+    void sweep(Sweeps sweeps, CallSweep.Scenario scenario) {
+        sweeps.run(new CallSweep(sweeps.schedule(), deployment), VICTIM, keys, scenario);
+    }
+
     /** Gives the keys different values. Then pauses the victim before each of its first calls, all in one run. */
     void betweenCalls(Schedule schedule, Consumer<TransactionSystem> duringPause) {
+        betweenCalls(schedule, keys, duringPause);
+        if (schedule.isRevised("empty values")) {
+            // A solution may drop the version of a key together with its empty value.
+            betweenCalls(schedule, List.of(keys.getFirst()), duringPause);
+            betweenCalls(schedule, List.of(keys.getLast()), duringPause);
+        }
+    }
+
+    private void betweenCalls(Schedule schedule, List<String> written, Consumer<TransactionSystem> duringPause) {
         TransactionSystem.run(schedule, deployment, system -> {
-            system.client("setup").run(put("first", keys.toArray(String[]::new)));
+            system.client("setup").run(put("first", written.toArray(String[]::new)));
             Execution execution = victimClient(system).begin(victim);
             for (int call = 0; call < INTERRUPTED_CALLS && !execution.hasEnded(); call++) {
                 execution.failAt(call, TransactionSystem.LONG_PAUSE).awaitFault();
@@ -133,12 +167,15 @@ record Conflict(Deployment deployment, List<String> keys, Program victim, List<P
     }
 
     /** The same for each pair of a call of the victim and a call of a second execution. */
-    void sweepPairs(Schedule schedule, Fault fault, SecondFault second) {
+    void sweepPairs(Sweeps sweeps, Fault fault, SecondFault second) {
         var victimCalls =
-                new CallSweep(schedule, deployment, 7, 7).calls((system, call) -> strike(system, call, fault));
+                new CallSweep(sweeps.schedule(), deployment, 7, 7).calls((system, call) -> strike(system, call, fault));
         for (int victimCall : victimCalls) {
-            new CallSweep(schedule, deployment, 5, 8)
-                    .run((system, call) -> second.inject(system, strike(system, victimCall, fault), call));
+            sweeps.run(
+                    new CallSweep(sweeps.schedule(), deployment, 5, 8),
+                    VICTIM,
+                    keys,
+                    (system, call) -> second.inject(system, strike(system, victimCall, fault), call));
         }
     }
 
@@ -147,7 +184,7 @@ record Conflict(Deployment deployment, List<String> keys, Program victim, List<P
     }
 
     static TransactionClient victimClient(TransactionSystem system) {
-        return system.client("victim");
+        return system.client(VICTIM);
     }
 
     /** Runs the rival's transactions, while the victim's coordinator is paused or has crashed. */

@@ -9,6 +9,8 @@ import dev.assay.exam.Schedules;
 import dev.assay.labs.transactions.TransactionsSolution;
 import dev.assay.labs.transactions.testbed.Deployment;
 import dev.assay.labs.transactions.testbed.MemoryLimits;
+import dev.assay.labs.transactions.testbed.StartingState.Trouble;
+import dev.assay.labs.transactions.testbed.Sweeps;
 import dev.assay.labs.transactions.testbed.TransactionSystem;
 import dev.assay.simulator.service.Fault;
 import java.util.List;
@@ -27,14 +29,15 @@ final class CrashChecks {
             keeps = "It tries every crash with every kind of conflict; F1 meets a few by chance.")
     void abandonedTransaction(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
+            Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES);
             for (Conflict conflict : Conflict.all(schedule, solution)) {
-                conflict.sweep(schedule, CRASH, conflict::runRivalsInTime);
+                conflict.sweep(sweeps, CRASH, conflict::runRivalsInTime);
             }
             for (Conflict conflict : Conflict.basic(schedule, solution)) {
                 for (List<String> keys :
                         List.of(conflict.keys(), conflict.keys().reversed())) {
                     conflict.sweep(
-                            schedule,
+                            sweeps,
                             CRASH,
                             system -> keys.forEach(key ->
                                     system.client("reader").begin(get(key)).awaitDespiteStalls()));
@@ -51,12 +54,13 @@ final class CrashChecks {
             keeps = "It tests a retry after a crash without any other fault.")
     void retriedTransaction(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
+            Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES);
             for (Conflict conflict : Conflict.basic(schedule, solution)) {
-                conflict.sweep(schedule, CRASH, system -> {
+                conflict.sweep(sweeps, CRASH, system -> {
                     Conflict.victimClient(system).retry().awaitDespiteStalls();
                     conflict.runNext(system);
                 });
-                conflict.sweep(schedule, CRASH, system -> {
+                conflict.sweep(sweeps, CRASH, system -> {
                     conflict.runRivalsInTime(system);
                     Conflict.victimClient(system).retry().awaitDespiteStalls();
                 });
@@ -73,9 +77,10 @@ final class CrashChecks {
     @AlsoRuns(stress = "TransactionsStress#troubledRecovery", schedules = 1)
     void crashedReplacement(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
+            Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES, Trouble.PAUSES);
             for (Conflict conflict :
                     List.of(Conflict.twoShards(schedule, solution), Conflict.secondShardOnly(schedule, solution))) {
-                conflict.sweepPairs(schedule, TransactionSystem.LONG_PAUSE, (system, _, call) -> {
+                conflict.sweepPairs(sweeps, TransactionSystem.LONG_PAUSE, (system, _, call) -> {
                     conflict.runRivalsInTime(system);
                     return Conflict.victimClient(system)
                             .retry()

@@ -24,6 +24,7 @@ final class EverythingChecks {
     @AlsoRuns(stress = "TransactionsStress#moveDuringPause", schedules = 40)
     @AlsoRuns(stress = "TransactionsStress#large", schedules = 1)
     @AlsoRuns(stress = "TransactionsStress#pooled", schedules = 100)
+    @AlsoRuns(stress = "TransactionsStress#overlaps", schedules = 150)
     void randomFaults(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> ConcurrentWorkload.run(schedule, solution, 6));
     }

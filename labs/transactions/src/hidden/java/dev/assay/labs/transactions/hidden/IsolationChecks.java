@@ -11,9 +11,10 @@ import dev.assay.labs.transactions.Program;
 import dev.assay.labs.transactions.Program.Copy;
 import dev.assay.labs.transactions.Program.Swap;
 import dev.assay.labs.transactions.TransactionsSolution;
-import dev.assay.labs.transactions.testbed.CallSweep;
 import dev.assay.labs.transactions.testbed.Deployment;
 import dev.assay.labs.transactions.testbed.Execution;
+import dev.assay.labs.transactions.testbed.StartingState.Trouble;
+import dev.assay.labs.transactions.testbed.Sweeps;
 import dev.assay.labs.transactions.testbed.TransactionClient;
 import dev.assay.labs.transactions.testbed.TransactionSystem;
 import dev.assay.simulator.service.Fault;
@@ -21,7 +22,7 @@ import dev.assay.simulator.service.Latency;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Transactions that compete for keys. Coordinators pause, but none crashes. */
+/** Transactions that compete for keys, while coordinators pause. */
 @Part(id = "B", title = "Isolation")
 final class IsolationChecks {
     private static final Fault LONGER_PAUSE = new Fault.Pause(300_000);
@@ -34,8 +35,9 @@ final class IsolationChecks {
             points = 10)
     void pausedVictim(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
+            Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES, Trouble.PAUSES);
             for (Conflict conflict : Conflict.all(schedule, solution)) {
-                conflict.sweep(schedule, TransactionSystem.LONG_PAUSE, conflict::runRivalsInTime);
+                conflict.sweep(sweeps, TransactionSystem.LONG_PAUSE, conflict::runRivalsInTime);
             }
             Conflict swaps = Conflict.readDuringSwaps(schedule, solution);
             swaps.betweenCalls(schedule, swaps::runRivals);
@@ -50,26 +52,27 @@ final class IsolationChecks {
             keeps = "It replaces a coordinator at every call; F1 does so by chance.")
     void supersededVictim(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
+            Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES, Trouble.PAUSES);
             for (Conflict conflict : Conflict.basic(schedule, solution)) {
-                conflict.sweep(schedule, TransactionSystem.LONG_PAUSE, system -> {
+                conflict.sweep(sweeps, TransactionSystem.LONG_PAUSE, system -> {
                     Conflict.retry(system);
                     conflict.runNext(system);
                     conflict.runRivals(system);
                 });
             }
             Conflict conflict = Conflict.twoShards(schedule, solution);
-            conflict.sweep(schedule, TransactionSystem.LONG_PAUSE, system -> {
+            conflict.sweep(sweeps, TransactionSystem.LONG_PAUSE, system -> {
                 Conflict.retry(system);
                 conflict.runRivals(system);
             });
-            conflict.sweepPairs(schedule, TransactionSystem.LONG_PAUSE, (system, _, call) -> {
+            conflict.sweepPairs(sweeps, TransactionSystem.LONG_PAUSE, (system, _, call) -> {
                 Conflict.retry(system);
                 Execution next =
                         Conflict.victimClient(system).begin(conflict.rivals().getFirst());
                 return next.failAt(call, LONGER_PAUSE).awaitFault();
             });
             // The old coordinator starts only after the client's next transaction has been aborted.
-            new CallSweep(schedule, conflict.deployment()).run((system, call) -> {
+            conflict.sweep(sweeps, (system, call) -> {
                 conflict.strike(system, 0, TransactionSystem.LONG_PAUSE);
                 Conflict.retry(system);
                 Execution next = Conflict.victimClient(system).begin(conflict.victim());
@@ -131,15 +134,17 @@ final class IsolationChecks {
             points = 3,
             keeps = "It is the only test that pauses a coordinator while it cleans up after another one.")
     @AlsoRuns(stress = "TransactionsStress#repeatedAborts", schedules = 1)
+    @AlsoRuns(stress = "TransactionsStress#overtakenInEveryState", schedules = 1)
     void bothPaused(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
+            Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES, Trouble.PAUSES);
             Conflict conflict = Conflict.twoShards(schedule, solution);
-            conflict.sweepPairs(schedule, TransactionSystem.LONG_PAUSE, (system, _, call) -> {
+            conflict.sweepPairs(sweeps, TransactionSystem.LONG_PAUSE, (system, _, call) -> {
                 Execution rival = system.client("rival").begin(conflict.rivals().getFirst());
                 return rival.failAt(call, LONGER_PAUSE).awaitFault();
             });
             // The victim makes just one more call, so the rival resumes before the victim has released its locks.
-            conflict.sweepPairs(schedule, TransactionSystem.LONG_PAUSE, (system, victim, call) -> {
+            conflict.sweepPairs(sweeps, TransactionSystem.LONG_PAUSE, (system, victim, call) -> {
                 victim.failAt(victim.calls(), LONGEST_PAUSE);
                 Execution rival = system.client("rival")
                         .begin(update("blue", conflict.keys().getLast()));

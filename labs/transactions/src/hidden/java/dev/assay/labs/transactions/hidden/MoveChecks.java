@@ -7,10 +7,13 @@ import dev.assay.exam.Schedules;
 import dev.assay.labs.transactions.Shards;
 import dev.assay.labs.transactions.TransactionsSolution;
 import dev.assay.labs.transactions.testbed.MemoryLimits;
+import dev.assay.labs.transactions.testbed.StartingState.Trouble;
+import dev.assay.labs.transactions.testbed.Sweeps;
 import dev.assay.labs.transactions.testbed.TransactionSystem;
 import dev.assay.simulator.service.Fault;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** State that has to survive a move of its shard, or a restore from a snapshot. */
@@ -39,15 +42,16 @@ final class MoveChecks {
             keeps = "It tests moves without snapshots, and without groups that are switched off.")
     void movesAtEveryCall(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
+            Sweeps sweeps = new Sweeps(schedule, Trouble.values());
             for (Conflict conflict : Conflict.basic(schedule, solution)) {
-                conflict.sweep(schedule, new Fault.CrashAfter(), system -> {
+                conflict.sweep(sweeps, new Fault.CrashAfter(), system -> {
                     moveAll(system);
                     conflict.runRivals(system);
                     system.groups().moveTo(conflict.deployment().owners());
                     Conflict.retry(system);
                 });
                 for (Fault fault : List.of(new Fault.Pause(100), new Fault.LostReply())) {
-                    conflict.sweep(schedule, fault, system -> {
+                    conflict.sweep(sweeps, fault, system -> {
                         moveAll(system);
                         system.awaitAll();
                         conflict.runNext(system);
@@ -55,13 +59,13 @@ final class MoveChecks {
                 }
             }
             Conflict overlap = Conflict.overlap(schedule, solution);
-            overlap.sweep(schedule, TransactionSystem.LONG_PAUSE, system -> {
+            overlap.sweep(sweeps, TransactionSystem.LONG_PAUSE, system -> {
                 moveAll(system);
                 overlap.runRivals(system);
                 system.groups().moveTo(overlap.deployment().owners());
             });
-            Duplicates.afterwards(schedule, overlap, MoveChecks::moveAwayAndBack);
-            Duplicates.afterwards(schedule, Conflict.blindWrites(schedule, solution), MoveChecks::moveAwayAndBack);
+            Duplicates.afterwards(sweeps, overlap, MoveChecks::moveAwayAndBack);
+            Duplicates.afterwards(sweeps, Conflict.blindWrites(schedule, solution), MoveChecks::moveAwayAndBack);
             Conflict swaps = Conflict.readDuringSwaps(schedule, solution);
             swaps.betweenCalls(schedule, system -> {
                 swaps.runRivals(system);
@@ -75,9 +79,10 @@ final class MoveChecks {
     @AlsoRuns(stress = "TransactionsStress#repeatedMoves", schedules = 1)
     void retiredGroups(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
+            Sweeps sweeps = new Sweeps(schedule, Trouble.values());
             Conflict conflict = Conflict.overlap(schedule, solution);
             for (Fault fault : List.of(new Fault.CrashAfter(), new Fault.LostReply())) {
-                conflict.sweep(schedule, fault, system -> {
+                conflict.sweep(sweeps, fault, system -> {
                     system.groups().moveTo(List.of(400, 500, 500, 400, 600, 600));
                     system.disconnect(List.of(1, 2, 3));
                     conflict.runRivals(system);
@@ -86,6 +91,9 @@ final class MoveChecks {
             int shard = schedule.stream("large shard").nextInt(Shards.COUNT);
             TransactionSystem.run(
                     schedule, conflict.deployment(), system -> MemoryLimits.requireFreedByRelease(system, shard));
+            if (schedule.isRevised("more leaks")) {
+                TransactionSystem.run(schedule, conflict.deployment(), MemoryLimits::requireBoundedWithMoves);
+            }
         });
     }
 
@@ -95,11 +103,15 @@ final class MoveChecks {
             title = "Replicas are restored from snapshots while keys are locked and shards move",
             points = 4,
             keeps = "It is the only test that restores a replica after every operation.")
+    @AlsoRuns(stress = "TransactionsStress#handedOverInEveryState", schedules = 1)
     void restoredReplicas(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            for (int interval = 1; interval <= 3; interval++) {
-                Conflict conflict = Conflict.twoShards(schedule, solution).withSnapshots(interval);
-                conflict.sweep(schedule, new Fault.CrashAfter(), system -> {
+            Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES, Trouble.PAUSES, Trouble.MOVES);
+            Stream<Conflict> conflicts = Stream.concat(
+                    Stream.of(1, 2, 3).map(Conflict.twoShards(schedule, solution)::withSnapshots),
+                    Conflict.shortcuts(schedule, solution).stream().map(one -> one.withSnapshots(3)));
+            for (Conflict conflict : conflicts.toList()) {
+                conflict.sweep(sweeps, new Fault.CrashAfter(), system -> {
                     conflict.runRivals(system);
                     int requests = system.groups().requestCount();
                     moveAll(system);

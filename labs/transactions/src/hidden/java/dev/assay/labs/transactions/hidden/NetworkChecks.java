@@ -11,6 +11,8 @@ import dev.assay.labs.transactions.TransactionsSolution;
 import dev.assay.labs.transactions.testbed.CallSweep;
 import dev.assay.labs.transactions.testbed.Deployment;
 import dev.assay.labs.transactions.testbed.ProgressLimits;
+import dev.assay.labs.transactions.testbed.StartingState.Trouble;
+import dev.assay.labs.transactions.testbed.Sweeps;
 import dev.assay.labs.transactions.testbed.TransactionSystem;
 import dev.assay.simulator.service.Fault;
 import java.util.List;
@@ -27,9 +29,10 @@ final class NetworkChecks {
             keeps = "It is the only test that tries every network fault at every call.")
     void oneFailedCall(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
+            Sweeps sweeps = new Sweeps(schedule, Trouble.FAILED_CALLS);
             for (Conflict conflict : Conflict.basic(schedule, solution)) {
                 for (Fault fault : TransactionSystem.NETWORK_FAULTS) {
-                    conflict.sweep(schedule, fault, system -> {
+                    conflict.sweep(sweeps, fault, system -> {
                         conflict.runRivals(system);
                         system.awaitAll();
                         conflict.runNext(system);
@@ -47,9 +50,10 @@ final class NetworkChecks {
             keeps = "It tests duplicates without needing a solution that survives pauses and crashes.")
     void oldRequests(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
+            Sweeps sweeps = new Sweeps(schedule);
             for (Conflict conflict : Conflict.basic(schedule, solution)) {
-                Duplicates.afterwards(schedule, conflict, system -> {});
-                Duplicates.afterwards(schedule, conflict, conflict::runNext);
+                Duplicates.afterwards(sweeps, conflict, system -> {});
+                Duplicates.afterwards(sweeps, conflict, conflict::runNext);
             }
         });
     }
@@ -62,9 +66,10 @@ final class NetworkChecks {
             keeps = "It repeats old requests at every call; F1 does so by chance.")
     void oldRequestsMeetNewLocks(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
+            Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES, Trouble.PAUSES);
             Conflict conflict = Conflict.twoShards(schedule, solution);
-            Duplicates.duringNextTransaction(schedule, conflict);
-            Duplicates.duringRetry(schedule, conflict);
+            Duplicates.duringNextTransaction(sweeps, conflict);
+            Duplicates.duringRetry(sweeps, conflict);
         });
     }
 
@@ -78,9 +83,13 @@ final class NetworkChecks {
     void longOutage(TransactionsSolution solution, Schedules schedules) {
         Program program = update("red", "a", "b");
         schedules.forEach(schedule -> {
+            Sweeps sweeps = new Sweeps(schedule, Trouble.FAILED_CALLS);
             for (Fault fault : List.of(new Fault.LostRequest(), new Fault.Refused())) {
-                new CallSweep(schedule, Deployment.of(solution), 3, 3)
-                        .run((system, call) -> ProgressLimits.requireRecoveryFromOutage(system, program, fault, call));
+                sweeps.run(
+                        new CallSweep(schedule, Deployment.of(solution), 3, 3),
+                        "teller",
+                        List.of("a", "b"),
+                        (system, call) -> ProgressLimits.requireRecoveryFromOutage(system, program, fault, call));
             }
         });
     }

@@ -39,7 +39,7 @@ final class NoFaultChecks {
             id = "A2",
             title = "A transaction does not wait for transactions that have been answered",
             points = 3,
-            keeps = "It is the only test of the time limit after a transaction on the same keys.",
+            keeps = "It tests the time limit after every kind of transaction on the same keys.",
             schedules = 3)
     void noNeedlessWaiting(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> TransactionSystem.run(
@@ -54,6 +54,7 @@ final class NoFaultChecks {
         schedules.forEach(schedule -> {
             ProgressLimits.requireIndependence(schedule, Deployment.of(solution), List.of(0, 2, 4));
             ProgressLimits.requireIndependence(schedule, Deployment.of(solution), List.of(1, 5));
+            ProgressLimits.requireIndependenceWhenBusy(schedule, solution);
         });
     }
 
@@ -64,7 +65,9 @@ final class NoFaultChecks {
             points = 3,
             keeps = "It reports a memory leak without needing a solution that survives crashes.")
     void boundedMemory(TransactionsSolution solution, Schedules schedules) {
-        schedules.forEach(schedule ->
-                TransactionSystem.run(schedule, Deployment.of(solution), MemoryLimits::requireBoundedWithoutFaults));
+        schedules.forEach(schedule -> {
+            TransactionSystem.run(schedule, Deployment.of(solution), MemoryLimits::requireBoundedWithoutFaults);
+            MemoryLimits.requireBoundedOnShortcuts(schedule, Deployment.of(solution));
+        });
     }
 }

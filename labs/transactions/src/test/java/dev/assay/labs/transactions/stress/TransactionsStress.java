@@ -14,10 +14,13 @@ import dev.assay.labs.transactions.testbed.Execution;
 import dev.assay.labs.transactions.testbed.LargeWorkloads;
 import dev.assay.labs.transactions.testbed.LastingFaults;
 import dev.assay.labs.transactions.testbed.MemoryLimits;
+import dev.assay.labs.transactions.testbed.OverlapWorkload;
 import dev.assay.labs.transactions.testbed.PooledWorkload;
 import dev.assay.labs.transactions.testbed.Programs;
 import dev.assay.labs.transactions.testbed.ProgressLimits;
 import dev.assay.labs.transactions.testbed.SerialWorkload;
+import dev.assay.labs.transactions.testbed.StartingState.Trouble;
+import dev.assay.labs.transactions.testbed.StateSweeps;
 import dev.assay.labs.transactions.testbed.TransactionClient;
 import dev.assay.labs.transactions.testbed.TransactionSystem;
 import dev.assay.simulator.Draw;
@@ -94,6 +97,7 @@ final class TransactionsStress {
                 system.disconnect(List.of(1, 2));
                 system.client("teller").run(update("blue", "a", "b"));
             });
+            ProgressLimits.requireIndependenceWhenBusy(schedule, solution);
         });
     }
 
@@ -105,6 +109,10 @@ final class TransactionsStress {
             int shard = schedule.stream("shard").nextInt(Shards.COUNT);
             TransactionSystem.run(schedule, deployment, MemoryLimits::requireBoundedWithCrashes);
             TransactionSystem.run(schedule, deployment, system -> MemoryLimits.requireFreedByRelease(system, shard));
+            MemoryLimits.requireBoundedOnShortcuts(schedule, deployment);
+            if (schedule.isRevised("more leaks")) {
+                TransactionSystem.run(schedule, deployment, MemoryLimits::requireBoundedWithMoves);
+            }
         });
     }
 
@@ -174,14 +182,14 @@ final class TransactionsStress {
     @Test
     @Check(id = "X9", title = "An outage begins at each call in turn, and then the client moves on")
     void outages(TransactionsSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> new LastingFaults(schedule, solution).outages());
+        schedules.forEach(schedule -> new LastingFaults(schedule, solution, Trouble.FAILED_CALLS).outages());
     }
 
     @Test
     @Check(id = "X10", title = "The recovery from a crash meets an outage, or another crash")
     void troubledRecovery(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            LastingFaults faults = new LastingFaults(schedule, solution);
+            LastingFaults faults = new LastingFaults(schedule, solution, Trouble.CRASHES, Trouble.PAUSES);
             faults.apparentCrashes();
             faults.outagesInRecovery();
             faults.repeatedCrashes();
@@ -198,7 +206,7 @@ final class TransactionsStress {
     @Check(id = "X12", title = "Shards move back and forth between the calls of a transaction")
     void repeatedMoves(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            LastingFaults faults = new LastingFaults(schedule, solution);
+            LastingFaults faults = new LastingFaults(schedule, solution, Trouble.values());
             faults.repeatedMoves();
             faults.retirements();
         });
@@ -218,6 +226,24 @@ final class TransactionsStress {
     @Check(id = "X14", title = "Clients share long-lived coordinators under random faults", schedules = 25)
     void pooled(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> PooledWorkload.run(schedule, solution));
+    }
+
+    @Test
+    @Check(id = "X15", title = "A paused coordinator is overtaken, in every starting state")
+    void overtakenInEveryState(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new StateSweeps(schedule, solution).overtake());
+    }
+
+    @Test
+    @Check(id = "X16", title = "Shards move and replicas are replaced during a pause, in every starting state")
+    void handedOverInEveryState(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new StateSweeps(schedule, solution).handOver());
+    }
+
+    @Test
+    @Check(id = "X17", title = "Several readers and writers stall on the same keys under random faults", schedules = 40)
+    void overlaps(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> OverlapWorkload.run(schedule, solution));
     }
 
     private static List<String> keysOfTwoShards(RandomStream random) {

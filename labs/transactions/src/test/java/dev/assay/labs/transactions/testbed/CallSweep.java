@@ -36,9 +36,13 @@ public record CallSweep(Schedule schedule, Deployment deployment, int first, int
 
     /** Runs the scenario without its fault, and then with the fault at each call. */
     public void run(Scenario scenario) {
+        run(scenario, calls(scenario));
+    }
+
+    void run(Scenario scenario, List<Integer> calls) {
         Explorer.everyCase(
                 schedule,
-                calls(scenario),
+                calls,
                 call -> TransactionSystem.run(schedule, deployment, system -> scenario.run(system, call)));
     }
 

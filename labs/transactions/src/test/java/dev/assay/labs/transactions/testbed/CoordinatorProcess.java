@@ -18,6 +18,7 @@ import dev.assay.simulator.service.Service;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -30,6 +31,8 @@ final class CoordinatorProcess {
     private final Instance instance;
     private final Coordinator coordinator;
     private boolean hasCrashed;
+    /** Empty unless the latest call of the current execution has failed. */
+    private OptionalLong failedAtMillis = OptionalLong.empty();
 
     CoordinatorProcess(TransactionSystem system, String name) {
         this.system = system;
@@ -55,6 +58,7 @@ final class CoordinatorProcess {
     Request<?> begin(int index) {
         TransactionHistory history = system.history();
         Transaction transaction = history.transaction(index);
+        failedAtMillis = OptionalLong.empty();
         return instance.begin("#" + transaction.number() + " " + Programs.describe(transaction.program()), () -> {
             try {
                 Map<String, String> result = coordinator.execute(transaction);
@@ -124,7 +128,15 @@ final class CoordinatorProcess {
         }
 
         private <R> R call(String service, String operation, Supplier<R> effect) {
-            return system.world().call(new Service(service), operation, TIMEOUT_MILLIS, effect);
+            failedAtMillis.ifPresent(failed ->
+                    system.checkRetryPause(instance.name(), system.world().nowMillis() - failed));
+            failedAtMillis = OptionalLong.empty();
+            try {
+                return system.world().call(new Service(service), operation, TIMEOUT_MILLIS, effect);
+            } catch (PortException failure) {
+                failedAtMillis = OptionalLong.of(system.world().nowMillis());
+                throw failure;
+            }
         }
     }
 }

@@ -26,6 +26,9 @@ public final class Execution {
     private final Request<?> request;
     private final Map<Integer, Fault> plannedFaults = new HashMap<>();
     private final boolean isRetry;
+    private final int keyCount;
+    private final int earlierMoves;
+    private boolean hasRunAlone = true;
     private int calls;
     private int failedCalls;
     private boolean isInDoubt;
@@ -38,6 +41,8 @@ public final class Execution {
         this.transaction = transaction;
         this.request = request;
         this.isRetry = isRetry;
+        keyCount = transaction.keys().size();
+        earlierMoves = system.groups().moveCount();
     }
 
     /**
@@ -104,21 +109,62 @@ public final class Execution {
     /** Requires that it ends within the contract's limit for a transaction that has nothing to wait for. */
     public Execution awaitUncontended() {
         return awaitWithin(
-                UNCONTENDED_MILLIS_PER_KEY * (transaction.keys().size() + 1),
+                uncontendedMillis(),
                 "slow",
                 "A transaction that had nothing to wait for took more than 200 ms for each key plus 200 ms.");
     }
 
     /** Requires that it ends within the contract's limit for the coordinators that have crashed or paused so far. */
     public Execution awaitDespiteStalls() {
-        long stalls = system.world().injectedFaults().stream()
-                .filter(Execution::isStall)
-                .count();
         return awaitWithin(
-                RECOVERY_MILLIS_PER_KEY * transaction.keys().size() * Math.max(1, stalls),
+                RECOVERY_MILLIS_PER_KEY * keyCount * Math.max(1, stalls()),
                 "blocked",
                 "A transaction was blocked for more than 5 s for each key, although all groups were reachable and no"
                         + " other coordinator was active.");
+    }
+
+    /** Requires that it ends while only the directory and its own groups are reachable. It may try to call others. */
+    void awaitWithOwnGroups() {
+        awaitWithin(
+                TransactionSystem.PROGRESS_MILLIS,
+                "slow",
+                "A transaction on unused keys did not end while only the directory and its own groups were reachable.");
+    }
+
+    /** Records that another execution runs at the same time. */
+    void noteCompany() {
+        hasRunAlone = false;
+    }
+
+    /** Any failed call may be the last of its outage, so the pause after it must fit into the limit for recovery. */
+    void requireShortPause(long pauseMillis) {
+        if (pauseMillis <= RECOVERY_MILLIS_PER_KEY
+                || !hasRunAlone
+                || system.groups().moveCount() > earlierMoves) {
+            return;
+        }
+        long limitMillis = uncontendedMillis() + RECOVERY_MILLIS_PER_KEY * keyCount * (1 + stalls());
+        if (pauseMillis > limitMillis) {
+            throw Violation.of(
+                            "blocked",
+                            "After a failed call, a coordinator that ran alone waited more than 5 s for each key before its next call.",
+                            instance.name() + " waited " + pauseMillis
+                                    + " ms after a failed call. An outage can end at any moment, and ["
+                                    + Programs.describe(transaction.program()) + "] must then end within " + limitMillis
+                                    + " ms.")
+                    .withHint("Limit the pause between two tries to a second or two.")
+                    .about(instance.name());
+        }
+    }
+
+    private long uncontendedMillis() {
+        return UNCONTENDED_MILLIS_PER_KEY * (keyCount + 1);
+    }
+
+    private long stalls() {
+        return system.world().injectedFaults().stream()
+                .filter(Execution::isStall)
+                .count();
     }
 
     private static boolean isStall(Fault fault) {

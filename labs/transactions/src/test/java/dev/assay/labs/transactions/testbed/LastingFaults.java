@@ -8,13 +8,16 @@ import static dev.assay.labs.transactions.testbed.Programs.update;
 import dev.assay.labs.transactions.Program;
 import dev.assay.labs.transactions.Shards;
 import dev.assay.labs.transactions.TransactionsSolution;
+import dev.assay.labs.transactions.testbed.StartingState.Trouble;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Outage;
 import dev.assay.simulator.service.PortCall;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -25,6 +28,9 @@ import java.util.function.Predicate;
 public final class LastingFaults {
     static final long DAYS_MILLIS = 200_000_000;
 
+    /** Calls of student code may nest 9,000 deep. */
+    private static final int LONG_STREAK = 9_100;
+
     private static final Fault CRASH = new Fault.CrashAfter();
     private static final Outage REFUSALS = new Outage(Outage.Scope.LINK, new Fault.Refused(), 15_000);
     private static final Outage SILENCE = new Outage(Outage.Scope.LINK, new Fault.LostRequest(), 70_000);
@@ -32,11 +38,13 @@ public final class LastingFaults {
 
     private final Schedule schedule;
     private final Deployment deployment;
+    private final Sweeps sweeps;
     private final CallSweep sweep;
     private final String[] keys;
 
-    /** The schedule chooses the shards. */
-    public LastingFaults(Schedule schedule, TransactionsSolution solution) {
+    /** The schedule chooses the shards, and starting states that have no other trouble than this. */
+    public LastingFaults(Schedule schedule, TransactionsSolution solution, Trouble... allowed) {
+        sweeps = new Sweeps(schedule, allowed);
         this.schedule = schedule;
         deployment = Deployment.of(solution);
         sweep = new CallSweep(schedule, deployment, 4, 8);
@@ -72,6 +80,31 @@ public final class LastingFaults {
                 new CallSweep(schedule, deployment, 0, 1),
                 (system, call) ->
                         begin(system).outageAt(call, minutes).awaitOutage().awaitDespiteStalls());
+        if (schedule.isRevised("long streaks")) {
+            // A transaction on one key has the shortest time limit, and may have a protocol of its own.
+            sweep(
+                    sweep,
+                    (system, call) ->
+                            teller(system).begin(update("red", keys[0])).outageAt(call, SILENCE));
+            Explorer.tryOne(schedule, this::refuseForLong);
+        }
+    }
+
+    /** Refuses enough calls to exhaust a generous retry limit, or the stack of a coordinator that retries by recursion. */
+    private void refuseForLong() {
+        TransactionSystem.run(schedule, deployment, system -> {
+            Predicate<PortCall> isToGroup = isToOwnerOf(keys[1]);
+            AtomicInteger left = new AtomicInteger(schedule.size("refusals", LONG_STREAK));
+            system.setNetwork(
+                    call -> isToGroup.test(call) && left.getAndDecrement() > 0 ? new Fault.Refused() : Faults.NONE);
+            Execution execution = teller(system).begin(update("red", keys));
+            system.world()
+                    .runUntilPure(
+                            () -> execution.hasEnded() || left.get() <= 0 || execution.calls() > 4 * LONG_STREAK,
+                            DAYS_MILLIS);
+            system.setNetwork(Faults.none());
+            moveOn(system);
+        });
     }
 
     /** A coordinator crashes at each call. The next one, a rival's or the teller's, cannot reach one of the groups. */
@@ -110,7 +143,7 @@ public final class LastingFaults {
                 (system, call) -> begin(system).failAt(call, CRASH).await();
         for (int first : sweep.calls(crash)) {
             for (boolean movesOn : List.of(false, true)) {
-                new CallSweep(schedule, deployment, 0, 5).run((system, call) -> {
+                sweeps.run(new CallSweep(schedule, deployment, 0, 5), "teller", List.of(keys), (system, call) -> {
                     crash.run(system, first);
                     updateEachKey(system, "blue");
                     if (movesOn) {
@@ -194,7 +227,7 @@ public final class LastingFaults {
     }
 
     private void sweep(CallSweep calls, CallSweep.Scenario scenario) {
-        calls.run((system, call) -> {
+        sweeps.run(calls, "teller", List.of(keys), (system, call) -> {
             Execution execution = scenario.run(system, call);
             moveOn(system);
             return execution;

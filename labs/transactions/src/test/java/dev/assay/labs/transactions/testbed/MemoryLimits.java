@@ -1,13 +1,18 @@
 package dev.assay.labs.transactions.testbed;
 
+import static dev.assay.labs.transactions.testbed.Programs.get;
 import static dev.assay.labs.transactions.testbed.Programs.put;
 import static dev.assay.labs.transactions.testbed.Programs.update;
 
 import dev.assay.labs.transactions.Group;
 import dev.assay.labs.transactions.Program.Copy;
 import dev.assay.labs.transactions.Program.Update;
+import dev.assay.labs.transactions.Shards;
+import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
+import java.util.List;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -41,6 +46,36 @@ public final class MemoryLimits {
         });
     }
 
+    /** Repeats the kinds of transaction for which a solution may have a shorter protocol. Nothing goes wrong. */
+    public static void requireBoundedOnShortcuts(Schedule schedule, Deployment deployment) {
+        if (schedule.isRevised("more leaks")) {
+            Explorer.everyCase(
+                    schedule,
+                    List.of(List.of(get("a", "b"), get("a")), List.of(update("red", "a"), put("blue", "a"))),
+                    programs -> TransactionSystem.run(
+                            schedule,
+                            deployment,
+                            system -> requireBounded(system, _ -> programs.forEach(system.client("teller")::run))));
+        }
+    }
+
+    /** In every round, a rival overtakes a paused coordinator, a shard moves away and back, and requests arrive again. */
+    public static void requireBoundedWithMoves(TransactionSystem system) {
+        ShardedGroups groups = system.groups();
+        requireBounded(system, round -> {
+            int requests = groups.requestCount();
+            system.client("teller")
+                    .begin(update("red", "a", "b"))
+                    .failAt(1 + round % 5, TransactionSystem.LONG_PAUSE)
+                    .awaitFault();
+            groups.move(Shards.of("a"), 2);
+            system.client("rival").run(update("blue", "a"));
+            groups.moveTo(system.deployment().owners());
+            system.awaitAll();
+            groups.repeat(requests, Math.min(requests + 6, groups.requestCount()));
+        });
+    }
+
     private static void requireBounded(TransactionSystem system, IntConsumer twoTransactions) {
         IntStream.range(0, FEW_TRANSACTIONS / 2).forEach(twoTransactions);
         long few = system.groups().totalMemory();
@@ -65,6 +100,16 @@ public final class MemoryLimits {
         String padding = "-".repeat(400);
         TransactionClient teller = system.client("teller");
         Programs.keysIn(shard, padding).limit(40).forEach(key -> teller.run(put("red", key)));
+        requireFreed(system, shard, owner, empty);
+        if (system.schedule().isRevised("more leaks")) {
+            // A group may also hold on to what it has adopted, or to what was read.
+            system.groups().move(shard, owner);
+            Programs.keysIn(shard, padding).limit(40).forEach(key -> teller.run(get(key)));
+            requireFreed(system, shard, owner, empty);
+        }
+    }
+
+    private static void requireFreed(TransactionSystem system, int shard, int owner, long empty) {
         system.groups().move(shard, owner == 1 ? 2 : 1);
         long left = system.groups().memory(owner) - empty;
         if (left > MAX_SLOTS_LEFT) {
@@ -73,7 +118,8 @@ public final class MemoryLimits {
                             "A group still kept the keys or values of a shard after it had released the shard.",
                             "release must free the shard's memory, but the group keeps " + left
                                     + " words more than when the shard was empty.")
-                    .withHint("After release, no field of the group may refer to the shard's keys or values.");
+                    .withHint("After release, no field of the group may refer to the shard's keys or values.")
+                    .about(ShardedGroups.name(owner));
         }
     }
 }

@@ -1,11 +1,15 @@
 package dev.assay.labs.transactions.testbed;
 
+import static dev.assay.labs.transactions.testbed.Programs.get;
 import static dev.assay.labs.transactions.testbed.Programs.keyIn;
+import static dev.assay.labs.transactions.testbed.Programs.put;
 import static dev.assay.labs.transactions.testbed.Programs.update;
 
 import dev.assay.labs.transactions.Coordinator;
 import dev.assay.labs.transactions.Program;
+import dev.assay.labs.transactions.TransactionsSolution;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import java.util.List;
@@ -47,10 +51,51 @@ public final class ProgressLimits {
      */
     public static Execution requireRecoveryFromOutage(
             TransactionSystem system, Program program, Fault fault, int firstCall) {
-        system.setNetwork(call -> call.index() >= firstCall ? fault : Faults.NONE);
         Execution execution = system.client("teller").begin(program);
+        system.setNetwork(_ -> execution.calls() > firstCall ? fault : Faults.NONE);
         system.world().runFor(OUTAGE_MILLIS);
         system.setNetwork(Faults.none());
         return execution.awaitDespiteStalls();
+    }
+
+    /** Requires that neither earlier transactions, nor waiting ones, nor those on similar keys hold up a transaction. */
+    public static void requireIndependenceWhenBusy(Schedule schedule, TransactionsSolution solution) {
+        if (!schedule.isRevised("busy shards")) {
+            return;
+        }
+        Deployment deployment = Deployment.of(solution);
+        Explorer.everyCase(
+                schedule,
+                List.of(update("red", "a", "b"), get("a", "b"), put("red", "a")),
+                earlier -> TransactionSystem.run(schedule, deployment, system -> {
+                    system.client("teller").run(earlier);
+                    system.disconnect(List.of(1));
+                    system.client("teller").begin(update("blue", "c", "e")).awaitWithOwnGroups();
+                    system.disconnect(List.of());
+                }));
+        // Both clients write the same values, so that mistakes in isolation do not show here.
+        Program same = put("red", "Aa", "b");
+        for (String similar : List.of("BB", "Aa0")) {
+            new CallSweep(schedule, deployment).run((system, call) -> {
+                Execution paused = system.client("teller").begin(same);
+                paused.failAt(call, new Fault.Pause(700)).awaitFault();
+                system.client("rival").begin(same);
+                system.world().runFor(50);
+                system.client("bystander").begin(update("blue", similar)).awaitUncontended();
+                return paused;
+            });
+        }
+        Explorer.everyCase(
+                schedule,
+                List.of(5, 15, 25, 35),
+                delayMillis -> TransactionSystem.run(schedule, deployment, system -> {
+                    system.client("teller").begin(same);
+                    system.world().runFor(delayMillis);
+                    system.client("rival").begin(put("red", "b"));
+                    system.awaitAll();
+                    for (String name : List.of("bystander", "rival", "teller")) {
+                        system.client(name).begin(update(name, "b")).awaitUncontended();
+                    }
+                }));
     }
 }

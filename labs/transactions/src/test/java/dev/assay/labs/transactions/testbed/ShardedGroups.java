@@ -56,6 +56,10 @@ public final class ShardedGroups {
         return List.copyOf(owners);
     }
 
+    int moveCount() {
+        return moves;
+    }
+
     /** Whether a call goes to a group that owns no shard. */
     boolean isToRetiredGroup(PortCall call) {
         return moves > 0
@@ -99,6 +103,23 @@ public final class ShardedGroups {
                     Replicas.restore(replicas.leader(), replicas.leader());
                     return id;
                 })));
+    }
+
+    /** Replaces the replicas of each group with new ones, which know only the old leader's snapshot. */
+    void replaceReplicas() {
+        for (int id : List.copyOf(groups.keySet())) {
+            world.outside(
+                    "operator",
+                    () -> "restarts " + name(id) + " from a snapshot",
+                    () -> guarded(() -> {
+                        trace(id, () -> "restore");
+                        Group old = groups.put(id, create(id)).leader();
+                        return groups.get(id).applyWithoutComparing(replica -> {
+                            Replicas.restore(replica, old);
+                            return id;
+                        });
+                    }));
+        }
     }
 
     private void adopt(int shard, Optional<Record> state) {
@@ -156,8 +177,13 @@ public final class ShardedGroups {
 
     Record apply(int group, Record request) {
         trace(group, () -> RecordValues.asOperation(request));
-        return guarded(() ->
-                groups.get(group).apply(request, replica -> copyOfResult("apply", replica.apply(request))));
+        return guarded(() -> {
+            try {
+                return groups.get(group).apply(request, replica -> copyOfResult("apply", replica.apply(request)));
+            } catch (Violation violation) {
+                throw violation.about(name(group));
+            }
+        });
     }
 
     /**

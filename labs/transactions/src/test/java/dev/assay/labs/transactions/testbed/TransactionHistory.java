@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -95,6 +96,7 @@ final class TransactionHistory {
                         "execute returned values that no serial order of the transactions explains:\n  "
                                 + summary(wrong) + "\n" + expected(wrong)
                                 + "The latest other transactions on its keys:\n  " + others)
+                .at(TimeUnit.NANOSECONDS.toMillis(wrong.answeredAt()))
                 .withHistory(Stream.concat(shown.stream(), Stream.of(wrong))
                         .filter(one -> one.output().isPresent())
                         .sorted(Comparator.comparingLong(Operation::calledAt))

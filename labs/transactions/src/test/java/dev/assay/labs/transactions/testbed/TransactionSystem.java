@@ -1,5 +1,7 @@
 package dev.assay.labs.transactions.testbed;
 
+import static dev.assay.labs.transactions.testbed.Programs.update;
+
 import dev.assay.kit.port.Ids;
 import dev.assay.labs.transactions.Program.MultiGet;
 import dev.assay.simulator.CallOutcome;
@@ -40,7 +42,8 @@ public final class TransactionSystem {
     public static final List<Fault> NETWORK_FAULTS =
             List.of(new Fault.LostRequest(), new Fault.LostReply(), new Fault.Refused(), new Fault.LateEffect(4_000));
 
-    private static final long PROGRESS_MILLIS = 60_000;
+    static final long PROGRESS_MILLIS = 60_000;
+
     private static final int MAX_FAULTS_SHOWN = 6;
 
     private final Schedule schedule;
@@ -54,6 +57,7 @@ public final class TransactionSystem {
     private final Map<String, Execution> running = new HashMap<>();
 
     private final List<String> plannedFaultsInjected = new ArrayList<>();
+    private final boolean checksRetryPauses;
     private Faults network = Faults.none();
     /** When the latest execution ended or the latest fault ends, whichever is later. */
     private long quietSinceMillis;
@@ -64,6 +68,7 @@ public final class TransactionSystem {
         world = new World(World.Setup.quiet(schedule, deployment.studentPackage())
                 .withLatency(deployment.latency())
                 .withFaults(this::faultAt));
+        checksRetryPauses = schedule.isRevised("retry pauses");
         ids = new SimulatedIds(schedule);
         groups = new ShardedGroups(world, deployment, schedule.trial().isRecorded());
         history = new TransactionHistory(world);
@@ -106,6 +111,12 @@ public final class TransactionSystem {
             client("auditor").run(new MultiGet(keys));
         }
         history.requireSerializable();
+    }
+
+    /** Waits for all coordinators, and updates the keys. The final read would not notice a read lock that stays. */
+    void requireWritable(String... keys) {
+        awaitAll();
+        client("writer").run(update("final", keys));
     }
 
     /** The simulated world, for letting time pass. */
@@ -168,11 +179,21 @@ public final class TransactionSystem {
 
     Execution track(Execution execution) {
         running.put(execution.coordinatorName(), execution);
+        if (running.size() > 1) {
+            running.values().forEach(Execution::noteCompany);
+        }
         execution.request().whenEnded(() -> {
             running.remove(execution.coordinatorName());
             restartProgressTimer(0);
         });
         return execution;
+    }
+
+    /** Judges how long a coordinator has waited between a failed call and its next call. */
+    void checkRetryPause(String coordinator, long pauseMillis) {
+        if (checksRetryPauses) {
+            running.get(coordinator).requireShortPause(pauseMillis);
+        }
     }
 
     private Fault faultAt(PortCall call) {
