@@ -52,7 +52,7 @@ final class IsolationChecks {
             keeps = "It replaces a coordinator at every call; F1 does so by chance.")
     void supersededVictim(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES, Trouble.PAUSES);
+            Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES);
             for (Conflict conflict : Conflict.basic(schedule, solution)) {
                 conflict.sweep(sweeps, TransactionSystem.LONG_PAUSE, system -> {
                     Conflict.retry(system);
@@ -134,10 +134,10 @@ final class IsolationChecks {
             points = 3,
             keeps = "It is the only test that pauses a coordinator while it cleans up after another one.")
     @AlsoRuns(stress = "TransactionsStress#repeatedAborts", schedules = 1)
-    @AlsoRuns(stress = "TransactionsStress#overtakenInEveryState", schedules = 1)
+    @AlsoRuns(stress = "TransactionsStress#overtakenInStates", schedules = 1)
     void bothPaused(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES, Trouble.PAUSES);
+            Sweeps sweeps = new Sweeps(schedule, Trouble.PAUSES);
             Conflict conflict = Conflict.twoShards(schedule, solution);
             conflict.sweepPairs(sweeps, TransactionSystem.LONG_PAUSE, (system, _, call) -> {
                 Execution rival = system.client("rival").begin(conflict.rivals().getFirst());

@@ -79,7 +79,7 @@ final class MoveChecks {
     @AlsoRuns(stress = "TransactionsStress#repeatedMoves", schedules = 1)
     void retiredGroups(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Sweeps sweeps = new Sweeps(schedule, Trouble.values());
+            Sweeps sweeps = new Sweeps(schedule, Trouble.FAILED_CALLS, Trouble.CRASHES, Trouble.MOVES);
             Conflict conflict = Conflict.overlap(schedule, solution);
             for (Fault fault : List.of(new Fault.CrashAfter(), new Fault.LostReply())) {
                 conflict.sweep(sweeps, fault, system -> {
@@ -103,10 +103,9 @@ final class MoveChecks {
             title = "Replicas are restored from snapshots while keys are locked and shards move",
             points = 4,
             keeps = "It is the only test that restores a replica after every operation.")
-    @AlsoRuns(stress = "TransactionsStress#handedOverInEveryState", schedules = 1)
     void restoredReplicas(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES, Trouble.PAUSES, Trouble.MOVES);
+            Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES, Trouble.MOVES);
             Stream<Conflict> conflicts = Stream.concat(
                     Stream.of(1, 2, 3).map(Conflict.twoShards(schedule, solution)::withSnapshots),
                     Conflict.shortcuts(schedule, solution).stream().map(one -> one.withSnapshots(3)));

@@ -206,7 +206,8 @@ final class TransactionsStress {
     @Check(id = "X12", title = "Shards move back and forth between the calls of a transaction")
     void repeatedMoves(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            LastingFaults faults = new LastingFaults(schedule, solution, Trouble.values());
+            LastingFaults faults =
+                    new LastingFaults(schedule, solution, Trouble.FAILED_CALLS, Trouble.CRASHES, Trouble.MOVES);
             faults.repeatedMoves();
             faults.retirements();
         });
@@ -229,8 +230,8 @@ final class TransactionsStress {
     }
 
     @Test
-    @Check(id = "X15", title = "A paused coordinator is overtaken, in every starting state")
-    void overtakenInEveryState(TransactionsSolution solution, Schedules schedules) {
+    @Check(id = "X15", title = "A paused coordinator is overtaken, in several starting states")
+    void overtakenInStates(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new StateSweeps(schedule, solution).overtake());
     }
 

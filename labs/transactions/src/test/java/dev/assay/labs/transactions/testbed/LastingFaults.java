@@ -42,6 +42,11 @@ public final class LastingFaults {
     private final CallSweep sweep;
     private final String[] keys;
 
+    /** The schedule chooses the shards, and starting states without faults. */
+    public LastingFaults(Schedule schedule, TransactionsSolution solution) {
+        this(schedule, solution, Trouble.NONE);
+    }
+
     /** The schedule chooses the shards, and starting states that have no other trouble than this. */
     public LastingFaults(Schedule schedule, TransactionsSolution solution, Trouble... allowed) {
         sweeps = new Sweeps(schedule, allowed);

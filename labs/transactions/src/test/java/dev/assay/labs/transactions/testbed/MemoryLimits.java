@@ -64,12 +64,13 @@ public final class MemoryLimits {
         ShardedGroups groups = system.groups();
         requireBounded(system, round -> {
             int requests = groups.requestCount();
+            // Both clients write the same value, so that mistakes in isolation do not show here.
             system.client("teller")
-                    .begin(update("red", "a", "b"))
+                    .begin(put("red", "a", "b"))
                     .failAt(1 + round % 5, TransactionSystem.LONG_PAUSE)
                     .awaitFault();
             groups.move(Shards.of("a"), 2);
-            system.client("rival").run(update("blue", "a"));
+            system.client("rival").run(put("red", "a"));
             groups.moveTo(system.deployment().owners());
             system.awaitAll();
             groups.repeat(requests, Math.min(requests + 6, groups.requestCount()));

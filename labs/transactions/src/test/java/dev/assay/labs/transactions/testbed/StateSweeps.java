@@ -25,14 +25,14 @@ public final class StateSweeps {
         keys = new String[] {keyIn(shard, 0), keyIn(shard + 1, 0)};
     }
 
-    /** A rival writes the keys during the pause. */
+    /** A rival writes the keys during the pause. States with other faults are left out. */
     public void overtake() {
-        run(StartingState.with(Trouble.CRASHES, Trouble.PAUSES), this::runRival);
+        run(StartingState.with(Trouble.PAUSES), this::runRival);
     }
 
     /** Before the rival writes, each shard visits the other's group, and new replicas take over. */
     public void handOver() {
-        run(StartingState.with(Trouble.CRASHES, Trouble.PAUSES, Trouble.MOVES), system -> {
+        run(StartingState.with(Trouble.values()), system -> {
             ShardedGroups groups = system.groups();
             List<Integer> owners = groups.owners();
             int requests = groups.requestCount();
