@@ -35,6 +35,15 @@ final class FaultFreeRuns {
                 steady.requireFewMessages(100);
                 steady.requireFewMessages(0);
             }
+            for (int size = 1; size <= 7; size++) {
+                if (schedule.includes("steady size", size)) {
+                    SteadyState steady = new SteadyState(new PaxosCluster(solution, size, schedule));
+                    steady.requireFewMessages(10);
+                    if (size == 3) {
+                        steady.requireLongRest();
+                    }
+                }
+            }
         });
     }
 
@@ -48,6 +57,11 @@ final class FaultFreeRuns {
                 for (int burst = 0; burst < 3; burst++) {
                     steady.requireQuickDecisions(50);
                     cluster.world().runFor(1_130);
+                }
+            }
+            for (int size = 1; size <= 7; size++) {
+                if (schedule.includes("steady size", size)) {
+                    new SteadyState(new PaxosCluster(solution, size, schedule)).requireQuickDecisions(50);
                 }
             }
         });

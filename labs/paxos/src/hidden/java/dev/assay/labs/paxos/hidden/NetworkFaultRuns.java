@@ -261,7 +261,19 @@ final class NetworkFaultRuns {
             steering.campaign(3, 2, 4).reachOnly(2, 4).loseAnswers().propose();
             steering.campaign(0, 1).reachOnly().repeatAll(0).propose();
             cluster.awaitRecovery("old promises arrived");
+            if (schedule.includes("refused campaign")) {
+                campaignIsRefused(new PaxosCluster(solution, 5, schedule));
+            }
         });
+    }
+
+    /** S4 has missed a command and two ballots. Its first ballot lies between them, so S2 must refuse it. */
+    private static void campaignIsRefused(PaxosCluster cluster) {
+        Steering steering = new Steering(cluster);
+        steering.campaign(0, 1, 2).reachOnly(1, 2).propose();
+        steering.campaign(1, 0, 2).reachOnly(0, 2);
+        steering.campaign(4, 2, 3).reachOnly(2, 3).propose();
+        cluster.awaitRecovery("a server campaigned with a low ballot");
     }
 
     @Test

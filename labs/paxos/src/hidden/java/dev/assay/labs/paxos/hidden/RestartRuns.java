@@ -5,6 +5,7 @@ import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.paxos.PaxosSolution;
 import dev.assay.labs.paxos.testbed.PaxosCluster;
+import dev.assay.labs.paxos.testbed.Start;
 import dev.assay.labs.paxos.testbed.Steering;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Schedule;
@@ -42,11 +43,17 @@ final class RestartRuns {
                 solution, schedule, 0, steering -> steering.campaign(0, 2).reachOnly(2)));
     }
 
-    /** Runs once to find the victim's handlers that write, and then once for each point in those handlers. */
     private static void crashAtEveryWrite(
             PaxosSolution solution, Schedule schedule, int victim, Consumer<Steering> nextLeader) {
+        Start.emptyAndDrawn(schedule)
+                .forEach(start -> crashAtEveryWrite(solution, schedule, start, victim, nextLeader));
+    }
+
+    /** Runs once to find the victim's handlers that write, and then once for each point in those handlers. */
+    private static void crashAtEveryWrite(
+            PaxosSolution solution, Schedule schedule, Start start, int victim, Consumer<Steering> nextLeader) {
         PaxosCluster probe = new PaxosCluster(solution, 3, schedule);
-        Steering probeSteering = leaveChosenCommands(probe);
+        Steering probeSteering = prepare(probe, start);
         Map<Long, Integer> effectsByHandler = watchWritingHandlers(probe, victim);
         takeOverWithoutS2(probeSteering);
         if (effectsByHandler.isEmpty()) {
@@ -56,7 +63,7 @@ final class RestartRuns {
         effectsByHandler.forEach((handler, effects) -> {
             for (int done = 0; done <= Math.min(effects, MAX_EFFECTS); done++) {
                 PaxosCluster cluster = new PaxosCluster(solution, 3, schedule);
-                Steering steering = leaveChosenCommands(cluster);
+                Steering steering = prepare(cluster, start);
                 cluster.world().crashInHandler(victim, handler, done);
                 takeOverWithoutS2(steering);
                 cluster.restart(victim);
@@ -67,13 +74,16 @@ final class RestartRuns {
         });
     }
 
-    private static Steering leaveChosenCommands(PaxosCluster cluster) {
-        return new Steering(cluster)
-                .campaign(2, 1)
-                .reachOnly(1)
-                .loseAnswers()
-                .propose()
-                .propose();
+    /** S2 leads, and leaves work for its successor. */
+    private static Steering prepare(PaxosCluster cluster, Start start) {
+        Steering steering = new Steering(cluster).campaign(2, 1);
+        if (start == Start.EMPTY) {
+            return steering.reachOnly(1).loseAnswers().propose().propose();
+        }
+        steering.reachOnly(0, 1).propose();
+        cluster.world().calm();
+        start.reach(cluster);
+        return steering;
     }
 
     private static void takeOverWithoutS2(Steering steering) {

@@ -7,7 +7,9 @@ import dev.assay.labs.paxos.PaxosSolution;
 import dev.assay.labs.paxos.testbed.Absences;
 import dev.assay.labs.paxos.testbed.Churn;
 import dev.assay.labs.paxos.testbed.Depositions;
+import dev.assay.labs.paxos.testbed.Failovers;
 import dev.assay.labs.paxos.testbed.PaxosCluster;
+import dev.assay.labs.paxos.testbed.Start;
 import dev.assay.labs.paxos.testbed.SteadyState;
 import dev.assay.labs.paxos.testbed.Steering;
 import dev.assay.labs.paxos.testbed.Takeovers;
@@ -27,6 +29,7 @@ final class PaxosStress {
     void takeovers(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, Math.max(2, size(schedule)), schedule);
+            Start.draw(schedule).reach(cluster);
             new Takeovers(cluster, schedule).run(7);
             cluster.awaitRecovery("the faults ended");
         });
@@ -37,6 +40,7 @@ final class PaxosStress {
     void churn(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, size(schedule), schedule);
+            Start.draw(schedule).reach(cluster);
             new Churn(cluster, schedule).run(40);
             cluster.awaitRecovery("the faults ended");
         });
@@ -47,6 +51,7 @@ final class PaxosStress {
     void swarm(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, size(schedule), schedule);
+            Start.draw(schedule).reach(cluster);
             Workloads.runSwarm(cluster, schedule);
             recover(cluster);
         });
@@ -126,6 +131,10 @@ final class PaxosStress {
             for (boolean isReplaced : List.of(false, true)) {
                 new Absences(new PaxosCluster(solution, 3, schedule), schedule).runOpenSlots(slots / 2, isReplaced);
             }
+            if (schedule.includes("far behind")) {
+                new Absences(new PaxosCluster(solution, 3, schedule), schedule)
+                        .runFarBehind(schedule.size("missed slots", 1_100));
+            }
         });
     }
 
@@ -135,6 +144,7 @@ final class PaxosStress {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("majority");
             PaxosCluster cluster = new PaxosCluster(solution, Draw.oneOf(random, 3, 3, 3, 4, 5), schedule);
+            Start.draw(schedule).reach(cluster);
             if (random.chance(300)) {
                 new Churn(cluster, schedule).run(4 + random.nextInt(8));
             } else {
@@ -144,7 +154,7 @@ final class PaxosStress {
             recover(cluster);
 
             PaxosCluster interrupted = new PaxosCluster(solution, 3, schedule.part("absence"));
-            new Absences(interrupted, schedule).runShort();
+            new Absences(interrupted, schedule, Start.draw(schedule)).runShort();
             interrupted.awaitGarbageCollection("the faults ended");
         });
     }
@@ -161,6 +171,15 @@ final class PaxosStress {
             SteadyState steady = new SteadyState(cluster, "the faults ended");
             steady.requireFewMessages(2);
             steady.requireQuickDecisions(50);
+        });
+    }
+
+    @Test
+    @Check(id = "X10", title = "A leader stays, fails or returns while the logs have gaps and backlogs")
+    void failovers(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Failovers.sweep(solution, schedule);
+            Failovers.runLongLife(solution, schedule);
         });
     }
 }

@@ -31,9 +31,14 @@ public final class Absences {
 
     /** Prepares outages in a connected cluster of at least three servers. */
     public Absences(PaxosCluster cluster, Schedule schedule) {
-        this.cluster = cluster;
+        this(cluster, schedule, Start.EMPTY);
+    }
+
+    /** The same in a cluster that first has to recover from a starting state. */
+    public Absences(PaxosCluster cluster, Schedule schedule, Start start) {
+        this.cluster = start.reach(cluster);
         random = schedule.stream("absences");
-        cluster.awaitAgreement("the servers booted");
+        cluster.awaitAgreement(start == Start.EMPTY ? "the servers booted" : "messages were lost");
     }
 
     /** The leader and a follower each suffer every kind of outage, for long enough to exhaust retries and backoffs. */
@@ -57,7 +62,10 @@ public final class Absences {
         SituationLog.everyCase(List.of(Interruption.values()), interruption -> {
             for (int messages = 1; messages <= 4; messages++) {
                 Schedule part = schedule.part(interruption.name(), messages);
-                new Absences(new PaxosCluster(solution, 3, part), part).interruptCatchUp(interruption, messages);
+                for (Start start : Start.emptyAndDrawn(part)) {
+                    new Absences(new PaxosCluster(solution, 3, part), part, start)
+                            .interruptCatchUp(interruption, messages);
+                }
             }
         });
     }
@@ -184,6 +192,19 @@ public final class Absences {
                 .reachOnly(others[1], others[2])
                 .propose();
         cluster.awaitBareMajority(new BareMajority(5, List.of(others[1], others[2], others[3])));
+    }
+
+    /** A follower misses more slots, and a longer command, than the usual limits of a buffer or a message allow. */
+    public void runFarBehind(int slots) {
+        String after = "a follower was cut off";
+        int absent = follower();
+        cluster.world().holdTimers(absent);
+        cluster.partition(absent);
+        Workloads.awaitSlots(cluster, after, slots, cluster.allBut(absent));
+        cluster.awaitAgreement(after, List.of("long".repeat(17_000)), cluster.allBut(absent));
+        cluster.network().heal();
+        cluster.world().runFor(Steering.HEARTBEAT_MILLIS);
+        cluster.awaitRecovery("a follower missed many slots");
     }
 
     private int follower() {

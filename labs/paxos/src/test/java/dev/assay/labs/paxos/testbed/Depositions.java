@@ -7,6 +7,7 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.SentMessages;
 import dev.assay.simulator.SituationLog;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -37,8 +38,8 @@ public final class Depositions {
     private final int second;
     private final int rival;
 
-    private Depositions(PaxosSolution solution, Schedule schedule) {
-        cluster = new PaxosCluster(solution, 3, schedule);
+    private Depositions(PaxosSolution solution, Schedule schedule, Start start) {
+        cluster = start.reach(new PaxosCluster(solution, 3, schedule));
         steering = new Steering(cluster);
         sent = cluster.world().keepMessages();
         List<Integer> ids = Draw.shuffled(schedule.stream("roles"), List.of(0, 1, 2));
@@ -52,11 +53,15 @@ public final class Depositions {
         for (Role role : Role.values()) {
             SituationLog.everyCase(
                     List.of(News.values()),
-                    news -> new Depositions(solution, schedule.part(role + " " + news)).run(role, news));
+                    news -> runCase(solution, schedule.part(role + " " + news), one -> one.run(role, news)));
         }
         SituationLog.everyCase(
                 List.of(1, 2, 3, 4),
-                messages -> new Depositions(solution, schedule.part("decision", messages)).abandonSlot(messages));
+                messages -> runCase(solution, schedule.part("decision", messages), one -> one.abandonSlot(messages)));
+    }
+
+    private static void runCase(PaxosSolution solution, Schedule schedule, Consumer<Depositions> faults) {
+        Start.emptyAndDrawn(schedule).forEach(start -> faults.accept(new Depositions(solution, schedule, start)));
     }
 
     /** The rival leads, and fails after so many messages about a command that only one of the two hears of. */
@@ -66,7 +71,7 @@ public final class Depositions {
         long target = cluster.activity().deliveries(rival) + messages;
         cluster.submit(rival, cluster.newCommand());
         cluster.world().runUntil(() -> cluster.activity().deliveries(rival) >= target, CAMPAIGN_MILLIS);
-        loseMessages();
+        cluster.loseMessages();
         cluster.awaitBareMajority(new BareMajority(3, List.of(first, second)));
     }
 
@@ -80,7 +85,7 @@ public final class Depositions {
         cluster.submit(rival, cluster.newCommand());
         cluster.world().runUntil(() -> cluster.presumedLeader() == rival, CAMPAIGN_MILLIS);
         cluster.world().holdTimers(rival);
-        loseMessages();
+        cluster.loseMessages();
         if (news == News.CAMPAIGN) {
             tell(first, news);
         }
@@ -96,7 +101,7 @@ public final class Depositions {
         if (role == Role.BUSY_LEADER) {
             steering.reachOnly().propose();
         }
-        loseMessages();
+        cluster.loseMessages();
     }
 
     private void tell(int id, News news) {
@@ -119,7 +124,7 @@ public final class Depositions {
             }
         }
         cluster.world().runFor(2 * Steering.HOP_MILLIS);
-        loseMessages();
+        cluster.loseMessages();
     }
 
     private void repeatLatest(int from, int to) {
@@ -127,10 +132,5 @@ public final class Depositions {
                 .filter(message -> message.from() == from)
                 .findFirst()
                 .ifPresent(sent::deliverAgain);
-    }
-
-    private void loseMessages() {
-        IntStream.of(cluster.everybody()).forEach(cluster.network()::isolate);
-        cluster.world().runFor(Steering.HOP_MILLIS);
     }
 }

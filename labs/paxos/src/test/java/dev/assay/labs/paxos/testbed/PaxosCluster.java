@@ -28,7 +28,7 @@ public final class PaxosCluster {
     public static final long TIME_LIMIT_MILLIS = 5_000;
 
     private static final long MILLIS_PER_OPEN_SLOT = 25;
-    private static final long CLIENT_RETRY_MILLIS = 100;
+    static final long CLIENT_RETRY_MILLIS = 100;
     private static final int AWAITED_COMMANDS = 3;
     private static final String NOT_PROPOSED_HINT =
             "Either no server leads, or the leader does not propose the command. A server must campaign after about 1"
@@ -132,6 +132,12 @@ public final class PaxosCluster {
         }
     }
 
+    /** Cuts off every server, and waits until the messages in flight are lost. */
+    void loseMessages() {
+        IntStream.of(everybody()).forEach(network()::isolate);
+        world.runFor(Steering.HOP_MILLIS);
+    }
+
     /** A command that has not been used before: c1, c2 and so on. */
     public String newCommand() {
         issued.add("c" + (issued.size() + 1));
@@ -141,6 +147,15 @@ public final class PaxosCluster {
     /** Several new commands. */
     public List<String> newCommands(int count) {
         return IntStream.range(0, count).mapToObj(index -> newCommand()).toList();
+    }
+
+    /** The oldest, the middle and the newest of the commands that no server has applied, with or without a vote. */
+    List<String> someUnappliedCommands() {
+        List<String> open =
+                issued.stream().filter(command -> !activity.isApplied(command)).toList();
+        return open.size() <= AWAITED_COMMANDS
+                ? open
+                : List.of(open.getFirst(), open.get(open.size() / 2), open.getLast());
     }
 
     /** Offers a command to one server, once. Nothing happens if the server is down. */
@@ -231,7 +246,8 @@ public final class PaxosCluster {
                                         after,
                                         (hasVote ? "A" : "No") + " connected server has a vote for it.",
                                         describeStall(group)))
-                .withHint(hasVote ? NOT_CHOSEN_HINT : NOT_PROPOSED_HINT);
+                .withHint(hasVote ? NOT_CHOSEN_HINT : NOT_PROPOSED_HINT)
+                .about(names(group));
     }
 
     /** Requires that the members of a connected majority apply what any of them has applied, without a new command. */
@@ -268,11 +284,15 @@ public final class PaxosCluster {
         if (!world.runUntil(() -> firstExcept(group, hasDiscarded) < 0, TIME_LIMIT_MILLIS)) {
             int late = firstExcept(group, hasDiscarded);
             throw Violation.of(
-                    "garbage",
-                    FixedText.of("A server did not discard in time what all servers had applied, after ", after, "."),
-                    ("All servers have applied slot %d, but %,d ms later S%d has discarded only up to slot %d"
-                                    + " (after %s). It must call Stable.discard.")
-                            .formatted(target, TIME_LIMIT_MILLIS, late, disks[late].discarded(), after));
+                            "garbage",
+                            FixedText.of(
+                                    "A server did not discard in time what all servers had applied, after ",
+                                    after,
+                                    "."),
+                            ("All servers have applied slot %d, but %,d ms later S%d has discarded only up to slot %d"
+                                            + " (after %s). It must call Stable.discard.")
+                                    .formatted(target, TIME_LIMIT_MILLIS, late, disks[late].discarded(), after))
+                    .about(names(group));
         }
     }
 
@@ -346,6 +366,11 @@ public final class PaxosCluster {
             }
         }
         return -1;
+    }
+
+    /** The servers' names in traces. */
+    static String[] names(int... group) {
+        return IntStream.of(group).distinct().mapToObj(id -> "S" + id).toArray(String[]::new);
     }
 
     String describe(int[] group) {

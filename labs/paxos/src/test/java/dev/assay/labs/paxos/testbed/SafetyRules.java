@@ -15,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Checks the rules of {@link Stable} on every write. It remembers votes that disks have replaced since, so it reports a
@@ -61,10 +62,11 @@ final class SafetyRules implements Monitor<Record> {
     private void promise(int id, Ballot ballot) {
         if (ballot.compareTo(promised[id]) < 0) {
             throw Violation.of(
-                    "promise",
-                    "A server replaced its promise with a lower ballot.",
-                    "Stable.promise: S%d promises ballot %s, but it has already promised ballot %s."
-                            .formatted(id, ballot, promised[id]));
+                            "promise",
+                            "A server replaced its promise with a lower ballot.",
+                            "Stable.promise: S%d promises ballot %s, but it has already promised ballot %s."
+                                    .formatted(id, ballot, promised[id]))
+                    .about(PaxosCluster.names(id));
         }
         promised[id] = ballot;
     }
@@ -73,9 +75,10 @@ final class SafetyRules implements Monitor<Record> {
         requirePromises(id, vote);
         if (!vote.command().equals(Vote.NO_OP) && !submitted.contains(vote.command())) {
             throw Violation.of(
-                    "command",
-                    "A server voted for a command that no client had submitted.",
-                    describe(id, vote) + ", but no client has submitted that command.");
+                            "command",
+                            "A server voted for a command that no client had submitted.",
+                            describe(id, vote) + ", but no client has submitted that command.")
+                    .about(everybody());
         }
         if (vote.slot() <= appliedByAll) {
             Situation.LATE_VOTE.reached();
@@ -90,10 +93,11 @@ final class SafetyRules implements Monitor<Record> {
             ballots.put(vote.ballot(), tally);
         } else if (!tally.command().equals(vote.command())) {
             throw Violation.of(
-                    "proposal",
-                    "Two different commands got votes for the same slot in the same ballot.",
-                    "%s, but %s voted for %s in the same slot and ballot."
-                            .formatted(describe(id, vote), names(tally.voters()), quote(tally.command())));
+                            "proposal",
+                            "Two different commands got votes for the same slot in the same ballot.",
+                            "%s, but %s voted for %s in the same slot and ballot."
+                                    .formatted(describe(id, vote), names(tally.voters()), quote(tally.command())))
+                    .about(involved(id, vote, tally));
         }
         tally.voters().set(id);
     }
@@ -111,7 +115,8 @@ final class SafetyRules implements Monitor<Record> {
                             order < 0
                                     ? "Refuse a proposal below your promise. A leader that has promised a higher ballot must"
                                             + " stop proposing."
-                                    : "A vote in a higher ballot is also a promise. Call promise first, and then accept.");
+                                    : "A vote in a higher ballot is also a promise. Call promise first, and then accept.")
+                    .about(PaxosCluster.names(id, vote.ballot().server()));
         }
         BitSet supporters = new BitSet();
         for (int server = 0; server < promised.length; server++) {
@@ -120,10 +125,11 @@ final class SafetyRules implements Monitor<Record> {
         }
         if (!isMajority(supporters)) {
             throw Violation.of(
-                    "phase1",
-                    "A server voted in a ballot before a majority had promised that ballot on their disks.",
-                    "%s, but no majority of the %d servers has promised that ballot or a higher one (promised by %s)."
-                            .formatted(describe(id, vote), promised.length, names(supporters)));
+                            "phase1",
+                            "A server voted in a ballot before a majority had promised that ballot on their disks.",
+                            "%s, but no majority of the %d servers has promised that ballot or a higher one (promised by %s)."
+                                    .formatted(describe(id, vote), promised.length, names(supporters)))
+                    .about(everybody());
         }
     }
 
@@ -140,34 +146,40 @@ final class SafetyRules implements Monitor<Record> {
         }
         if (isMajority(possible)) {
             throw Violation.of(
-                    "recovery",
-                    "A server voted for a command although another command was chosen for that slot in a lower ballot,"
-                            + " or could still be chosen there.",
-                    "%s, but %s %s chosen there in ballot %s (votes from %s)."
-                            .formatted(
-                                    describe(id, vote),
-                                    quote(earlier.command()),
-                                    isMajority(earlier.voters()) ? "was" : "can still be",
-                                    lower,
-                                    names(earlier.voters())));
+                            "recovery",
+                            "A server voted for a command although another command was chosen for that slot in a lower ballot,"
+                                    + " or could still be chosen there.",
+                            "%s, but %s %s chosen there in ballot %s (votes from %s)."
+                                    .formatted(
+                                            describe(id, vote),
+                                            quote(earlier.command()),
+                                            isMajority(earlier.voters()) ? "was" : "can still be",
+                                            lower,
+                                            names(earlier.voters())))
+                    .about(involved(id, vote, earlier));
         }
     }
 
     private void apply(int id, long slot, String command) {
         if (slot != applied[id] + 1) {
             throw Violation.of(
-                    "order",
-                    slot <= applied[id] ? "A server applied a slot again." : "A server skipped a slot when applying.",
-                    "Stable.apply: S%d applies slot %d, but its next slot is %d.".formatted(id, slot, applied[id] + 1));
+                            "order",
+                            slot <= applied[id]
+                                    ? "A server applied a slot again."
+                                    : "A server skipped a slot when applying.",
+                            "Stable.apply: S%d applies slot %d, but its next slot is %d."
+                                    .formatted(id, slot, applied[id] + 1))
+                    .about(PaxosCluster.names(id));
         }
         Map<Ballot, Tally> ballots = tallies.getOrDefault(slot, Collections.emptyNavigableMap());
         if (!isChosen(command, ballots)) {
             throw Violation.of(
-                    "chosen",
-                    "A server applied a command that no majority had voted for in that slot in one ballot.",
-                    ("Stable.apply: S%d applies %s in slot %d, but no majority of the %d servers has voted for it in"
-                                    + " one ballot. %s")
-                            .formatted(id, quote(command), slot, promised.length, describe(ballots)));
+                            "chosen",
+                            "A server applied a command that no majority had voted for in that slot in one ballot.",
+                            ("Stable.apply: S%d applies %s in slot %d, but no majority of the %d servers has voted for it in"
+                                            + " one ballot. %s")
+                                    .formatted(id, quote(command), slot, promised.length, describe(ballots)))
+                    .about(everybody());
         }
         applied[id] = slot;
         if (slot == appliedByAll + 1 && firstServerBefore(slot) < 0) {
@@ -180,10 +192,11 @@ final class SafetyRules implements Monitor<Record> {
         if (upTo > appliedByAll) {
             int behind = firstServerBefore(upTo);
             throw Violation.of(
-                    "discard",
-                    "A server discarded a slot that not all servers had applied.",
-                    "Stable.discard: S%d discards up to slot %d, but S%d has applied only up to slot %d."
-                            .formatted(id, upTo, behind, applied[behind]));
+                            "discard",
+                            "A server discarded a slot that not all servers had applied.",
+                            "Stable.discard: S%d discards up to slot %d, but S%d has applied only up to slot %d."
+                                    .formatted(id, upTo, behind, applied[behind]))
+                    .about(PaxosCluster.names(id, behind, promised[id].server()));
         }
     }
 
@@ -204,6 +217,17 @@ final class SafetyRules implements Monitor<Record> {
             }
         }
         return false;
+    }
+
+    /** For a rule that any server can break with a false message. */
+    private String[] everybody() {
+        return PaxosCluster.names(IntStream.range(0, promised.length).toArray());
+    }
+
+    private static String[] involved(int id, DiskWrite.Accept vote, Tally other) {
+        return PaxosCluster.names(
+                IntStream.concat(IntStream.of(id, vote.ballot().server()), other.voters().stream())
+                        .toArray());
     }
 
     private boolean isMajority(BitSet servers) {

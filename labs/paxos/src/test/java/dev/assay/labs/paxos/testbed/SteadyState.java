@@ -4,10 +4,12 @@ import dev.assay.labs.paxos.Ballot;
 import dev.assay.labs.paxos.PaxosNode;
 import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.Violation;
+import java.util.function.LongSupplier;
 
 /** Checks the limits that {@link PaxosNode} sets for a cluster without faults, on links that always take 10 ms. */
 public final class SteadyState {
     private static final long MAX_LATENCY_MILLIS = 500;
+    private static final int MAX_BURST = 50;
     private static final long MESSAGES_PER_COMMAND_AND_SERVER = 15;
     private static final long MESSAGES_PER_SECOND_AND_LINK = 100;
 
@@ -43,11 +45,40 @@ public final class SteadyState {
 
     /** Submits commands one after the other, then stays idle for a second, and limits the messages of that period. */
     public void requireFewMessages(int commands) {
+        limitMessages(() -> {
+            for (int i = 0; i < commands; i++) {
+                requireQuickDecisions(1);
+            }
+            return commands;
+        });
+    }
+
+    /** Checks single commands and bursts, the last of them on links whose messages overtake each other. */
+    public void requireAllLimits() {
+        requireFewMessages(2);
+        limitMessages(() -> {
+            long beginMillis = cluster.world().nowMillis();
+            requireQuickDecisions(MAX_BURST);
+            // A server need not detect duplicates, so each retry of a client counts as a command.
+            return MAX_BURST * (1 + (cluster.world().nowMillis() - beginMillis) / PaxosCluster.CLIENT_RETRY_MILLIS);
+        });
+        cluster.network().options(LinkOptions.LAN);
+        requireQuickDecisions(MAX_BURST);
+    }
+
+    /** Requires that the leader stays during two idle minutes, and is as quick afterwards. */
+    public void requireLongRest() {
+        cluster.world()
+                .runUntil(() -> !cluster.highestPromise(cluster.everybody()).equals(ballot), 125_000);
+        requireSameBallot();
+        requireQuickDecisions(1);
+    }
+
+    /** Runs a workload, which returns its number of commands, and then an idle second. */
+    private void limitMessages(LongSupplier workload) {
         long startMillis = cluster.world().nowMillis();
         long before = cluster.activity().messages();
-        for (int i = 0; i < commands; i++) {
-            requireQuickDecisions(1);
-        }
+        long commands = workload.getAsLong();
         cluster.world().runFor(1_000);
         requireSameBallot();
         long millis = cluster.world().nowMillis() - startMillis;
@@ -72,10 +103,11 @@ public final class SteadyState {
         Ballot highest = cluster.highestPromise(cluster.everybody());
         if (!highest.equals(ballot)) {
             throw Violation.of(
-                    "leader",
-                    "In the steady state, a server promised a higher ballot although there was no fault.",
-                    "Without a fault, the leader must stay, but Stable.promise raised the highest ballot from %s to %s."
-                            .formatted(ballot, highest));
+                            "leader",
+                            "In the steady state, a server promised a higher ballot although there was no fault.",
+                            "Without a fault, the leader must stay, but Stable.promise raised the highest ballot from %s to %s."
+                                    .formatted(ballot, highest))
+                    .about(PaxosCluster.names(ballot.server(), highest.server()));
         }
     }
 }

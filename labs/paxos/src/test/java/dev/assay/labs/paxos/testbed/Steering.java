@@ -22,6 +22,9 @@ public final class Steering {
     /** Slightly longer than the slowest link of {@link dev.assay.simulator.LinkOptions#LAN}. */
     static final long HOP_MILLIS = 11;
 
+    /** Long enough for a heartbeat of most designs. No rule depends on it. */
+    static final long HEARTBEAT_MILLIS = 220;
+
     private static final long CAMPAIGN_MILLIS = 1_200;
     private static final int CAMPAIGN_ATTEMPTS = 3;
     private static final long PROPOSAL_MILLIS = 300;

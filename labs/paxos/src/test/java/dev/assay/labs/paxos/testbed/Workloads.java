@@ -10,7 +10,7 @@ import java.util.List;
 /** Client workloads that several tests share. */
 public final class Workloads {
     private static final int SWARM_COMMANDS = 20;
-    private static final int BURST = 20;
+    static final int BURST = 20;
 
     private Workloads() {}
 
