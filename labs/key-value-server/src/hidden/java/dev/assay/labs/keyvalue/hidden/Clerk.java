@@ -31,7 +31,9 @@ final class Clerk {
     static final List<Fault> OUTAGES = List.of(new Fault.Refused(), new Fault.LostRequest());
 
     private static KeyValueSystem system(KeyValueSolution solution, World world, Schedule schedule) {
-        return new KeyValueSystem(world, schedule, Submission.reference(KeyValueSolution.class), solution);
+        KeyValueSystem system =
+                new KeyValueSystem(world, schedule, Submission.reference(KeyValueSolution.class), solution);
+        return schedule.isRevised("calls of every operation") ? system.checkingRetries() : system;
     }
 
     @Test

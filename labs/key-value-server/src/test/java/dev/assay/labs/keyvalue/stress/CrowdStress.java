@@ -63,6 +63,9 @@ final class CrowdStress {
                     read(server, key, 1);
                     write(server, key, 1);
                 }
+                if (schedule.includes("second visit")) {
+                    revisited(others).forEach(key -> read(server, key, 2));
+                }
             });
             Explorer.tryOne(schedule, () -> {
                 KeyValueServer server = solution.server();
@@ -114,6 +117,9 @@ final class CrowdStress {
                     server.send(client, 1, false);
                     server.send(client, 2, true);
                 }
+                if (schedule.includes("second visit")) {
+                    revisited(others).forEach(client -> server.send(client, 2, false));
+                }
             });
             Explorer.tryOne(schedule, () -> {
                 EchoServer server = new EchoServer(solution);
@@ -121,7 +127,32 @@ final class CrowdStress {
                 repeat(schedule.size("commands", MANY), number -> server.send("a", number, true));
                 server.send(LONG_NAME, 1, false);
             });
+            if (schedule.includes("gaps")) {
+                sendWithGaps(new EchoServer(solution));
+            }
         });
+    }
+
+    /** Client "a" skips numbers, and its old commands return. Its command 11 resembles command 1 of client "a1". */
+    private static void sendWithGaps(EchoServer server) {
+        server.send("a1", 1, true);
+        MemoryGrowth.requireBounded(
+                server.server,
+                1_100,
+                "The server's memory grew with the number of commands that skip a number or arrive late.",
+                round -> {
+                    long number = 2L * round + 1;
+                    server.send("a", number, true);
+                    int before = server.executions;
+                    server.server.execute(new Command("a", round, "a"));
+                    Require.that(
+                            "once",
+                            server.executions == before,
+                            "A command was executed although its client had already sent one with a larger number.",
+                            "execute ran command " + round + " of client a after its command " + number + ".");
+                    server.send("a", number, false);
+                    server.send("a1", 1, false);
+                });
     }
 
     /** Adds up to {@code count} new names to a server, and returns them. */

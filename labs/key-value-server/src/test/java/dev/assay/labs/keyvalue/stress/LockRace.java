@@ -3,6 +3,7 @@ package dev.assay.labs.keyvalue.stress;
 import dev.assay.exam.Require;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.Lock;
+import dev.assay.labs.keyvalue.testbed.FailedAttempts;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.LockHolder;
 import dev.assay.labs.keyvalue.testbed.Situation;
@@ -59,6 +60,38 @@ final class LockRace {
     private User user(KeyValueSolution solution, String name) {
         KeyValueSystem.Client client = system.client(name);
         return new User(client, client.lock(solution, "door"));
+    }
+
+    /** Client a uses the lock alone, once for each earlier operation. The faults strike its writes. */
+    void reach(StartingState start) {
+        FailedAttempts attempts = new FailedAttempts();
+        faults = call -> isWrite(call) ? attempts.at(call) : Faults.NONE;
+        a.client().begin("uses the lock alone", client -> {
+            for (List<Fault> earlier : start.operations()) {
+                attempts.inject(earlier);
+                holder.take(a.lock(), client);
+                attempts.inject(earlier);
+                release(a);
+            }
+        });
+        system.await(DEADLINE_MILLIS);
+        world.runFor(start.idleMillis());
+    }
+
+    /** Client a loses a race through this fault, and waits for the winner. The reply to its next write is lost. */
+    void waitAfterLostRace(Fault fault) {
+        AtomicInteger writes = new AtomicInteger();
+        faults = call -> {
+            if (!isWrite(call) || writes.incrementAndGet() > 1) {
+                return isWrite(call) && b.client().machine().isIdle() && writes.get() <= 3
+                        ? new Fault.LostReply()
+                        : Faults.NONE;
+            }
+            compete(b, List.of(8_000));
+            return fault;
+        };
+        a.client().begin("competes for the lock", client -> holder.hold(a.lock(), client, 1));
+        system.await(DEADLINE_MILLIS);
     }
 
     /** Client a uses the lock twice under this interference. Afterwards the lock must be free. */

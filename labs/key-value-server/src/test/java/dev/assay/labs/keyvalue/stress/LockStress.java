@@ -38,16 +38,37 @@ final class LockStress {
             Explorer.everyCase(schedule, scenarios(), scenario -> scenario.accept(new LockRace(solution, schedule)));
             Explorer.tryOne(schedule, () -> holdSimilarLocks(solution, schedule));
             cutOffAtEveryCall(solution, schedule);
+            for (StartingState start : StartingState.values()) {
+                Explorer.everyCase(schedule, shortScenarios(), scenario -> {
+                    LockRace race = new LockRace(solution, schedule);
+                    race.reach(start);
+                    scenario.accept(race);
+                });
+            }
+            Explorer.tryOne(schedule, () -> new LockRace(solution, schedule).waitForHolder(5_100, 1));
         });
     }
 
-    private static List<Consumer<LockRace>> scenarios() {
+    private static List<Interference> interferences() {
         List<Interference> all = new ArrayList<>(List.of(new Interference(Faults.NONE, List.of())));
         all.add(new Interference(new Fault.LostReply(), List.of()));
         for (Fault fault : List.of(new Fault.LostRequest(), new Fault.LostReply(), new Fault.Pause(100))) {
             Stream.of(List.of(0), List.of(550), List.of(0, 550))
                     .forEach(holds -> all.add(new Interference(fault, holds)));
         }
+        return all;
+    }
+
+    private static List<Consumer<LockRace>> shortScenarios() {
+        List<Consumer<LockRace>> scenarios = new ArrayList<>();
+        interferences().forEach(each -> scenarios.add(race -> race.contest(each, each)));
+        scenarios.add(race -> race.waitAfterLostRace(new Fault.LostRequest()));
+        scenarios.add(race -> race.waitAfterLostRace(new Fault.Pause(100)));
+        return scenarios;
+    }
+
+    private static List<Consumer<LockRace>> scenarios() {
+        List<Interference> all = interferences();
         List<Consumer<LockRace>> scenarios = new ArrayList<>();
         for (Interference atAcquire : all) {
             for (Interference atRelease : all) {

@@ -3,19 +3,28 @@ package dev.assay.labs.keyvalue.stress;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
+import dev.assay.kit.port.Ids;
 import dev.assay.kit.port.KeyValues;
+import dev.assay.labs.keyvalue.CommandServer;
 import dev.assay.labs.keyvalue.KeyValueSolution;
+import dev.assay.labs.keyvalue.Session;
 import dev.assay.labs.keyvalue.testbed.FailedAttempts;
 import dev.assay.labs.keyvalue.testbed.Inputs;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.ObservedSession;
+import dev.assay.labs.keyvalue.testbed.SentCommands;
 import dev.assay.labs.keyvalue.testbed.Situation;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.Instance;
+import dev.assay.simulator.service.Request;
+import dev.assay.simulator.service.SimulatedIds;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -29,19 +38,19 @@ final class RetryStress {
     private static final List<List<String>> RIVAL_WRITES =
             List.of(List.of(), List.of("mine"), List.of("other"), List.of("other", "mine"));
 
-    /** An operation on the key "k", which has version 2. The clerk has only seen version 1. */
+    /** An operation on the key "k", which has version 2. The clerk has only seen version 1. Both count from a base. */
     private enum Operation {
         READ,
         WRITE,
         OUTDATED_WRITE,
         EARLY_WRITE;
 
-        void run(KeyValues store) {
+        void run(KeyValues store, long base) {
             switch (this) {
                 case READ -> store.get("k");
-                case WRITE -> store.put("k", "mine", 2);
-                case OUTDATED_WRITE -> store.put("k", "mine", 1);
-                case EARLY_WRITE -> store.put("k", "mine", 3);
+                case WRITE -> store.put("k", "mine", base + 2);
+                case OUTDATED_WRITE -> store.put("k", "mine", base + 1);
+                case EARLY_WRITE -> store.put("k", "mine", base + 3);
             }
         }
     }
@@ -51,37 +60,63 @@ final class RetryStress {
     @Test
     @Check(id = "X10", title = "A clerk is used before, during and after a series of failures")
     void clerk(KeyValueSolution solution, Schedules schedules) {
-        List<Case> cases = new ArrayList<>();
-        for (List<Fault> faults : FailedAttempts.combinations()) {
-            RIVAL_WRITES.forEach(writes -> cases.add(new Case(faults, Operation.WRITE, writes)));
-            Stream.of(Operation.READ, Operation.OUTDATED_WRITE, Operation.EARLY_WRITE)
-                    .forEach(operation -> cases.add(new Case(faults, operation, List.of())));
-        }
+        List<Case> cases = everyOperation(FailedAttempts.combinations());
         for (List<Fault> faults : FailedAttempts.outages()) {
             cases.add(new Case(faults, Operation.READ, List.of()));
             cases.add(new Case(faults, Operation.WRITE, List.of()));
         }
         schedules.forEach(schedule -> {
-            Explorer.everyCase(schedule, cases, one -> play(solution, schedule, one));
+            Explorer.everyCase(schedule, cases, one -> play(solution, schedule, StartingState.FRESH, one));
             Explorer.tryOne(schedule, () -> writeUnusualTexts(solution, schedule));
+            for (StartingState start : StartingState.values()) {
+                Explorer.everyCase(
+                        schedule,
+                        everyOperation(FailedAttempts.singles()),
+                        one -> play(solution, schedule, start, one));
+            }
+            Explorer.everyCase(
+                    schedule,
+                    List.of(Operation.READ, Operation.WRITE),
+                    operation -> play(
+                            solution,
+                            schedule,
+                            StartingState.FRESH,
+                            new Case(FailedAttempts.longestOutage(), operation, List.of())));
         });
     }
 
-    private static void play(KeyValueSolution solution, Schedule schedule, Case one) {
+    private static List<Case> everyOperation(List<List<Fault>> failures) {
+        List<Case> cases = new ArrayList<>();
+        for (List<Fault> faults : failures) {
+            RIVAL_WRITES.forEach(writes -> cases.add(new Case(faults, Operation.WRITE, writes)));
+            Stream.of(Operation.READ, Operation.OUTDATED_WRITE, Operation.EARLY_WRITE)
+                    .forEach(operation -> cases.add(new Case(faults, operation, List.of())));
+        }
+        return cases;
+    }
+
+    private static void play(KeyValueSolution solution, Schedule schedule, StartingState start, Case one) {
         FailedAttempts attempts = new FailedAttempts();
         World world = new World(KeyValueSystem.setup(solution, schedule).withFaults(attempts));
         KeyValueSystem system = new KeyValueSystem(world, schedule, solution, solution).checkingRetries();
         KeyValueSystem.Client a = system.client("a");
         KeyValueSystem.Client b = system.client("b");
         long deadlineMillis = FailedAttempts.deadlineMillis(one.faults());
+        List<List<Fault>> earlier = start.operations();
+        int base = earlier.size();
         a.begin("writes and reads", _ -> {
-            a.store().put("k", "first", 0);
+            for (int version = 0; version < base; version++) {
+                attempts.inject(earlier.get(version));
+                a.store().put("k", "earlier", version);
+            }
+            a.store().put("k", "first", base);
             a.store().get("k");
         });
+        system.await(deadlineMillis
+                + earlier.stream().mapToLong(FailedAttempts::deadlineMillis).sum());
+        b.begin("writes", _ -> b.store().put("k", "mine", base + 1L));
         system.await(deadlineMillis);
-        b.begin("writes", _ -> b.store().put("k", "mine", 1));
-        system.await(deadlineMillis);
-        world.runFor(1); // operations that share an instant would count as concurrent
+        world.runFor(1 + start.idleMillis());
 
         attempts.inject(one.faults());
         b.begin("writes meanwhile", _ -> {
@@ -90,7 +125,7 @@ final class RetryStress {
         });
         a.begin("retries an operation, and then continues", _ -> {
             long beganMillis = world.nowMillis();
-            one.operation().run(a.store());
+            one.operation().run(a.store(), base);
             Situation.OUTDATED_READER.reachedIf(
                     one.operation() == Operation.READ && world.nowMillis() - beganMillis > 1_000);
             a.store().put("k", "outdated", 0);
@@ -134,6 +169,48 @@ final class RetryStress {
                 IntStream.range(0, schedule.size("commands", 1_100))
                         .forEach(number -> session.execute("command " + number, List.of()));
             });
+            for (StartingState start : StartingState.values()) {
+                Explorer.everyCase(
+                        schedule, FailedAttempts.singles(), faults -> sendAfter(solution, schedule, start, faults));
+            }
+            Explorer.tryOne(
+                    schedule, () -> sendAfter(solution, schedule, StartingState.FRESH, FailedAttempts.longestOutage()));
+            Explorer.tryOne(schedule, () -> sendWithoutNetwork(solution, schedule, schedule.size("sessions", 500), 1));
+            Explorer.tryOne(
+                    schedule, () -> sendWithoutNetwork(solution, schedule, 1, schedule.size("numbers", 66_000)));
         });
+    }
+
+    private static void sendAfter(
+            KeyValueSolution solution, Schedule schedule, StartingState start, List<Fault> faults) {
+        ObservedSession session = new ObservedSession(solution, schedule);
+        start.operations().forEach(earlier -> session.execute("same", earlier));
+        session.idle(start.idleMillis());
+        session.execute("same", faults);
+        session.execute("after", List.of());
+    }
+
+    /** Finds names that collide and numbers that wrap around. */
+    private static void sendWithoutNetwork(KeyValueSolution solution, Schedule schedule, int sessions, int commands) {
+        World world = new World(KeyValueSystem.setup(solution, schedule));
+        Ids ids = new SimulatedIds(schedule);
+        Set<String> names = new HashSet<>();
+        for (int client = 0; client < sessions; client++) {
+            Instance machine = world.instance("c" + client);
+            SentCommands sent = new SentCommands(names);
+            CommandServer server = command -> {
+                sent.check(command);
+                return "done";
+            };
+            Session session = solution.session(server, machine.clock(), ids);
+            Request<String> request = machine.begin("sends " + commands + " command(s)", () -> {
+                for (int number = 0; number < commands; number++) {
+                    sent.beginCommand();
+                    session.execute("text");
+                }
+                return "";
+            });
+            world.await(request, 2 * DAY_MILLIS);
+        }
     }
 }

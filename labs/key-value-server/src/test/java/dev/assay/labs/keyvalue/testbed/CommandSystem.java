@@ -17,8 +17,10 @@ import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Sessions that append to one text, whose server executes commands at most once. */
@@ -38,6 +40,8 @@ public final class CommandSystem {
     private final List<String> wanted = new ArrayList<>();
     private final List<Request<?>> running = new ArrayList<>();
     private final Map<String, String> senders = new HashMap<>();
+    private final Set<String> names = new HashSet<>();
+    private final boolean isRevised;
     private boolean checksRetries;
 
     /**
@@ -47,6 +51,7 @@ public final class CommandSystem {
      */
     public CommandSystem(World world, Schedule schedule, KeyValueSolution solution, int repeatedPermille) {
         this.world = world;
+        this.isRevised = schedule.isRevised(RetryMonitor.REVISION);
         this.solution = solution;
         this.repeatedPermille = repeatedPermille;
         this.ids = new SimulatedIds(schedule);
@@ -58,7 +63,7 @@ public final class CommandSystem {
         world.show("commands", () -> server);
     }
 
-    /** Also checks how long the sessions of clients created from now on sleep between two tries. */
+    /** Checks the sleeps of new sessions even in the replay of a trace from before 0.7.0. Other runs always do. */
     public CommandSystem checkingRetries() {
         checksRetries = true;
         return this;
@@ -68,14 +73,19 @@ public final class CommandSystem {
     private final class Calls implements CommandServer {
         private final String client;
         private final RetryMonitor retries;
+        private final SentCommands sent;
 
-        Calls(String client, RetryMonitor retries) {
+        Calls(String client, RetryMonitor retries, SentCommands sent) {
             this.client = client;
             this.retries = retries;
+            this.sent = sent;
         }
 
         @Override
         public String execute(Command command) {
+            if (isRevised) {
+                sent.check(command);
+            }
             if (repetitions.chance(repeatedPermille)) {
                 long late = LEAST_LATE_MILLIS + repetitions.nextLong(0, MOST_LATE_MILLIS - LEAST_LATE_MILLIS);
                 world.after(late, () -> {
@@ -94,12 +104,13 @@ public final class CommandSystem {
     public final class Client {
         private final Instance machine;
         private final Session session;
+        private final SentCommands sent = new SentCommands(names);
         private int commands;
 
         private Client(String name) {
             machine = world.instance(name);
-            RetryMonitor retries = new RetryMonitor(machine, checksRetries);
-            session = solution.session(new Calls(name, retries), retries, ids);
+            RetryMonitor retries = new RetryMonitor(machine, checksRetries, isRevised);
+            session = solution.session(new Calls(name, retries, sent), retries, ids);
         }
 
         /** Whether none of its commands is in flight. */
@@ -127,6 +138,7 @@ public final class CommandSystem {
         }
 
         private void execute(String text) {
+            sent.beginCommand();
             String answer = session.execute(text);
             if (answer == null || !answer.endsWith(" after " + text)) {
                 throw Violation.of("answer", "A session did not return the application's answer to its command.",

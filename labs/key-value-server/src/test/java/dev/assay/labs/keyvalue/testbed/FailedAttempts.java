@@ -34,6 +34,16 @@ public final class FailedAttempts implements Faults {
                 streak(new Fault.LostReply(), new Fault.LostRequest(), 1_550));
     }
 
+    /** Each kind of failure by itself. */
+    public static List<List<Fault>> singles() {
+        return KINDS.stream().map(List::of).toList();
+    }
+
+    /** A lost reply, followed by over 10,000 timeouts, which take more than half an hour. */
+    public static List<Fault> longestOutage() {
+        return streak(new Fault.LostReply(), new Fault.LostRequest(), 10_100);
+    }
+
     private static List<Fault> streak(Fault first, Fault rest, int length) {
         List<Fault> faults = new ArrayList<>(Collections.nCopies(length, rest));
         faults.addFirst(first);

@@ -32,6 +32,7 @@ public final class KeyValueSystem {
     private final Ids ids;
     private final KeyValueHistory history;
     private final List<Request<?>> running = new ArrayList<>();
+    private final boolean isRevised;
     private boolean checksRetries;
 
     /**
@@ -42,6 +43,7 @@ public final class KeyValueSystem {
      */
     public KeyValueSystem(World world, Schedule schedule, KeyValueSolution servers, KeyValueSolution clerks) {
         this.world = world;
+        this.isRevised = schedule.isRevised(RetryMonitor.REVISION);
         history = new KeyValueHistory(world::nowNanos);
         this.clerks = clerks;
         this.server = servers.server();
@@ -54,7 +56,7 @@ public final class KeyValueSystem {
         return World.Setup.quiet(schedule, solution.getClass().getPackageName()).withLatency(Latency.millis(1, 20));
     }
 
-    /** Also checks how often the clerks of clients created from now on call the server, and how long they sleep. */
+    /** Also checks how often the clerks of clients created from now on call the server. Sleeps are always checked. */
     public KeyValueSystem checkingRetries() {
         checksRetries = true;
         return this;
@@ -69,11 +71,12 @@ public final class KeyValueSystem {
     public final class Client {
         private final Instance machine;
         private final KeyValues store;
+        private final StoreCalls calls;
 
         private Client(String name) {
             machine = world.instance(name);
-            RetryMonitor retries = new RetryMonitor(machine, checksRetries);
-            StoreCalls calls = new StoreCalls(world, wire, server, retries);
+            RetryMonitor retries = new RetryMonitor(machine, checksRetries, isRevised);
+            calls = new StoreCalls(world, wire, server, retries, isRevised);
             store = new ObservedStore(machine, calls, retries, clerks.clerk(calls, retries), history);
         }
 
@@ -89,7 +92,9 @@ public final class KeyValueSystem {
 
         /** Its view of a lock, by a solution. */
         public Lock lock(KeyValueSolution solution, String name) {
-            return solution.lock(store, name, machine.clock(), ids);
+            return isRevised
+                    ? new ObservedLock(solution, name, this, calls, ids)
+                    : solution.lock(store, name, machine.clock(), ids);
         }
 
         /** Begins something now, as one request. It has to end before {@link KeyValueSystem#await} gives up. */

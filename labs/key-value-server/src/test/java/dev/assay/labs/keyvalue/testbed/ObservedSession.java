@@ -25,6 +25,7 @@ public final class ObservedSession {
     private final Session session;
     private final Set<String> names = new HashSet<>();
     private final List<String> executed = new ArrayList<>();
+    private final SentCommands sent = new SentCommands(new HashSet<>());
     private long latestNumber;
 
     /** Creates the session in a new world. */
@@ -32,12 +33,16 @@ public final class ObservedSession {
         world = new World(KeyValueSystem.setup(solution, schedule).withFaults(attempts));
         machine = world.instance("a");
         Service wire = new Service("commands");
-        RetryMonitor retries = new RetryMonitor(machine, true);
+        boolean isRevised = schedule.isRevised(RetryMonitor.REVISION);
+        RetryMonitor retries = new RetryMonitor(machine, true, isRevised);
         CommandServer server = solution.onceOnly(text -> {
             executed.add(text);
             return text;
         });
         CommandServer remote = command -> retries.call("execute", () -> {
+            if (isRevised) {
+                sent.check(command);
+            }
             names.add(command.client());
             latestNumber = command.number();
             return world.call(wire, "execute " + command, StoreCalls.TIMEOUT_MILLIS, () -> {
@@ -51,6 +56,7 @@ public final class ObservedSession {
     /** Sends a command whose first attempts fail. It must be the only one executed since the previous command. */
     public void execute(String text, List<Fault> faults) {
         attempts.inject(faults);
+        sent.beginCommand();
         String call = "Session.execute(" + Values.text(text) + ")";
         Request<String> request = machine.begin("a command", () -> session.execute(text));
         long deadlineMillis = FailedAttempts.deadlineMillis(faults);

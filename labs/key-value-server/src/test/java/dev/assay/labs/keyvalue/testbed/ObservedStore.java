@@ -46,6 +46,7 @@ final class ObservedStore implements KeyValues {
             throw Violation.of("API", "The clerk's put returned null.");
         }
         requireTrue(key, version, operation, result);
+        operation.endsWith(result);
         recorded.accept(result);
         return result;
     }

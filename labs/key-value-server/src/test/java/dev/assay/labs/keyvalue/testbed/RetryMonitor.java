@@ -4,6 +4,7 @@ import dev.assay.kit.port.PortException;
 import dev.assay.kit.port.Time;
 import dev.assay.kit.port.Unavailable;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.service.Instance;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,12 +12,20 @@ import java.util.function.Supplier;
 
 /** The clock of a clerk or a session. It also sees their calls, and checks how they are spaced. */
 final class RetryMonitor implements Time {
+    /** Names the rules that traces from before 0.7.0 replay without. */
+    static final String REVISION = "rules at every call";
+
+    /** Far more nested calls than a retry loop needs, and fewer than the attempts during a long outage. */
+    private static final int MAX_DEPTH = 500;
+
     private static final long MIN_PAUSE_MILLIS = 10;
     private static final long MAX_PAUSE_MILLIS = 1_000;
 
     private final String client;
     private final Time clock;
     private final boolean isEnforced;
+    private final boolean countsCalls;
+    private final boolean isRevised;
     /** For each method whose latest try found the server unavailable, the time slept since. */
     private final Map<String, Long> sleptSinceUnavailableMillis = new HashMap<>();
 
@@ -25,11 +34,13 @@ final class RetryMonitor implements Time {
     private boolean hasAnyCallFailed;
     private int calls;
 
-    /** @param isEnforced whether a broken rule fails the test */
-    RetryMonitor(Instance machine, boolean isEnforced) {
+    /** @param countsCalls whether {@link #operation} is checked too */
+    RetryMonitor(Instance machine, boolean countsCalls, boolean isRevised) {
         this.client = machine.name();
         this.clock = machine.clock();
-        this.isEnforced = isEnforced;
+        this.isEnforced = countsCalls || isRevised;
+        this.countsCalls = countsCalls;
+        this.isRevised = isRevised;
     }
 
     @Override
@@ -61,6 +72,9 @@ final class RetryMonitor implements Time {
                     "After Unavailable, client " + client + " retried " + method + " after " + slept
                             + " ms; it must sleep for at least 10 ms.");
         }
+        if (isRevised) {
+            requireNoRecursion();
+        }
         calls++;
         sleptSinceCallMillis = 0;
         try {
@@ -78,11 +92,14 @@ final class RetryMonitor implements Time {
         }
     }
 
-    /** Runs one operation of a clerk, which must make exactly one call as long as none has failed. */
+    /** Runs one operation of a clerk, which must make exactly one call if that call is answered. */
     <R> R operation(String method, Supplier<R> operation) {
         int callsBefore = calls;
+        if (isRevised) {
+            hasAnyCallFailed = false;
+        }
         R result = operation.get();
-        if (isEnforced && !hasAnyCallFailed && calls != callsBefore + 1) {
+        if (countsCalls && !hasAnyCallFailed && calls != callsBefore + 1) {
             throw Violation.of(
                     "calls",
                     "No call was lost, but a clerk's operation did not make exactly one call.",
@@ -90,5 +107,16 @@ final class RetryMonitor implements Time {
                             + method + ", although no call was lost; it must call it once.");
         }
         return result;
+    }
+
+    private void requireNoRecursion() {
+        if (Fuel.depth() > MAX_DEPTH) {
+            throw Violation.of(
+                            "gives up",
+                            "A client retries by recursion, so its stack overflows if it has to wait long enough.",
+                            "Client " + client + " called the server from more than " + MAX_DEPTH
+                                    + " nested calls. Its stack overflows if it has to wait long enough.")
+                    .withHint("Retry in a loop. A method that calls itself uses more of the stack for each attempt.");
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.assay.labs.keyvalue.testbed;
 
 import dev.assay.kit.port.OutcomeUnknown;
+import dev.assay.kit.port.PutResult;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.keyvalue.KeyValueServer;
 import dev.assay.simulator.Violation;
@@ -20,6 +21,8 @@ final class StoreCalls implements KeyValueServer {
     private final Service wire;
     private final KeyValueServer server;
     private final RetryMonitor retries;
+    private final boolean checksLateWrites;
+    private long writes;
     private Operation operation = new Operation();
 
     /** What the server has done for one call of a clerk, by all of its tries, those that come late included. */
@@ -27,6 +30,12 @@ final class StoreCalls implements KeyValueServer {
         private int writes;
         private boolean isUnanswered;
         private boolean isRefused;
+        private PutResult result;
+
+        /** Notes what the clerk returned, which attempts that arrive later must not contradict. */
+        void endsWith(PutResult returned) {
+            result = returned;
+        }
 
         /** How often it was written. */
         int writes() {
@@ -39,11 +48,17 @@ final class StoreCalls implements KeyValueServer {
         }
     }
 
-    StoreCalls(World world, Service wire, KeyValueServer server, RetryMonitor retries) {
+    StoreCalls(World world, Service wire, KeyValueServer server, RetryMonitor retries, boolean checksLateWrites) {
         this.world = world;
         this.wire = wire;
         this.server = server;
         this.retries = retries;
+        this.checksLateWrites = checksLateWrites;
+    }
+
+    /** How many of this client's writes the server has accepted. */
+    long writes() {
+        return writes;
     }
 
     /** From now on what happens belongs to a new operation. */
@@ -69,6 +84,12 @@ final class StoreCalls implements KeyValueServer {
                 world.attemptsWrite("server", key, written);
                 mine.writes += written ? 1 : 0;
                 Situation.WRITE_AFTER_REFUSAL.reachedIf(written && mine.isRefused);
+                writes += written ? 1 : 0;
+                if (checksLateWrites && written && mine.result == PutResult.REFUSED) {
+                    throw Violation.of("truth", "A clerk returned REFUSED, but one of its attempts wrote the value later.",
+                            "A put of \"" + key + "\" over version " + version
+                                    + " returned REFUSED, but one of its attempts wrote the value later.").about(key);
+                }
                 return written;
             });
             mine.isRefused |= !isWritten;
