@@ -81,6 +81,7 @@ final class GroupCosts {
     @AlsoRuns(stress = "KeyValueStress#replicas", schedules = 8, submitted = "replica")
     @AlsoRuns(stress = "KeyValueStress#store", schedules = 3, submitted = "replica")
     @AlsoRuns(stress = "KeyValueStress#costsAcrossTerms", schedules = 1, submitted = "replica")
+    @AlsoRuns(stress = "KeyValueStress#costsAfterBursts", schedules = 1, submitted = "replica")
     void memory(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Costs.requireBoundedMemory(RunningTotal.group(solution, schedule), Plus::new);

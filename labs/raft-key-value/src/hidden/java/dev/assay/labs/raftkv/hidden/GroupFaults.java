@@ -40,6 +40,7 @@ final class GroupFaults {
             KeyValueWorkload workload = new KeyValueWorkload(solution, 5, schedule);
             ReplicaGroup<KeyCommand, KeyAnswer> group = workload.group();
             RandomStream random = schedule.stream("cuts");
+            workload.drawStartingState();
             workload.start(4, 120);
             for (int cut = 0; cut < 4; cut++) {
                 int leader = group.awaitLeader();
@@ -65,6 +66,7 @@ final class GroupFaults {
             KeyValueWorkload workload = new KeyValueWorkload(solution, 3, schedule);
             ReplicaGroup<KeyCommand, KeyAnswer> group = workload.group();
             RandomStream random = schedule.stream("crashes");
+            workload.drawStartingState();
             workload.start(4, 100);
             for (int crash = 0; crash < 8; crash++) {
                 int leader = group.boot();
@@ -86,6 +88,7 @@ final class GroupFaults {
         schedules.forEach(schedule -> {
             int servers = 3 + 2 * schedule.stream("size").nextInt(2);
             KeyValueWorkload workload = new KeyValueWorkload(solution, servers, schedule);
+            workload.drawStartingState();
             workload.start(4, 120);
             LinkOptions lossy = LinkOptions.delay(1_000, 27_000).withLoss(50).withDuplicates(50, 50_000);
             workload.group().network().options(lossy);

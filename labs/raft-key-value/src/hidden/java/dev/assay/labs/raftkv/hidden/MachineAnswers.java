@@ -120,7 +120,7 @@ final class MachineAnswers {
             hint = "Keep a value and a version for each key that was written. Reads and refused writes must store"
                     + " nothing.",
             hintFor = {"size"})
-    @AlsoRuns(stress = "KeyValueStress#machine", schedules = 6)
+    @AlsoRuns(stress = "KeyValueStress#machine", schedules = 15)
     void size(RaftKeyValueSolution solution) {
         Costs.requireBoundedMemory(solution.keyValues());
     }

@@ -144,6 +144,8 @@ final class ReplicaScenes {
             points = 5,
             keeps = "Under every seed a snapshot covers a request that waits; others see that by chance.")
     @AlsoRuns(stress = "KeyValueStress#comebacksFromSnapshots", schedules = 1, submitted = "replica")
+    @AlsoRuns(stress = "KeyValueStress#comebacksFromEveryState", schedules = 1, submitted = "replica")
+    @AlsoRuns(stress = "KeyValueStress#costsAfterBursts", schedules = 1, submitted = "replica")
     void overtaken(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule).judgeSnapshots();

@@ -4,6 +4,7 @@ import dev.assay.labs.raftkv.RaftKeyValueSolution;
 import dev.assay.labs.raftkv.open.RunningTotal;
 import dev.assay.labs.raftkv.open.RunningTotal.Plus;
 import dev.assay.labs.raftkv.testbed.ReplicaGroup;
+import dev.assay.labs.raftkv.testbed.StartingState;
 import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -50,6 +51,22 @@ final class Comebacks {
                 RandomStream random = schedule.stream("scene", index);
                 new Comebacks(RunningTotal.group(solution, schedule.part("scene", index)), random)
                         .play(scene, random.nextInt(maxEarlierCommands + 1));
+            }
+        });
+    }
+
+    /** Runs a comeback with a replaced entry, without any entry, and with a snapshot, from each starting state. */
+    static void runFromEveryState(RaftKeyValueSolution solution, Schedule schedule) {
+        List<Scene> scenes = List.of(new Scene(2, 3, 1, true), new Scene(0, 3, 0, false), new Scene(2, 34, 32, true));
+        SituationLog.everyCase(List.of(StartingState.values()), start -> {
+            for (int index = 0; index < scenes.size(); index++) {
+                if (schedule.includes(start.name(), index)) {
+                    ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule.part(start.name(), index))
+                            .judgeSnapshots();
+                    Comebacks comebacks = new Comebacks(group, schedule.stream(start.name(), index));
+                    start.establish(group, Plus::new);
+                    comebacks.play(scenes.get(index), 4 * index);
+                }
             }
         });
     }

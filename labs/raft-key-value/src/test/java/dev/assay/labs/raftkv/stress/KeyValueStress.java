@@ -16,11 +16,14 @@ import dev.assay.labs.raftkv.testbed.Costs;
 import dev.assay.labs.raftkv.testbed.KeyValueWorkload;
 import dev.assay.labs.raftkv.testbed.Plays;
 import dev.assay.labs.raftkv.testbed.ReplicaGroup;
+import dev.assay.labs.raftkv.testbed.StartingState;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.Plan;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Swarm;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A randomized search for mistakes in the replica, the machine and the clerk. */
@@ -50,6 +53,7 @@ final class KeyValueStress {
     void replicas(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<Plus, Long> group = totals(solution, schedule);
+            StartingState.draw(schedule).establish(group, Plus::new);
             new LeaderChanges(group, schedule, (random, server) -> {
                         int client = Draw.oneOf(random, 1, 1, 2, Integer.MAX_VALUE);
                         group.ask(server, client, new Plus(1 + random.nextInt(2)));
@@ -75,6 +79,7 @@ final class KeyValueStress {
         schedules.forEach(schedule -> {
             ReplicaGroup<KeyCommand, KeyAnswer> group =
                     new ReplicaGroup<>(solution, solution::keyValues, KeyAnswer.class, 3, schedule).judgeSnapshots();
+            StartingState.draw(schedule).establish(group, _ -> new Get("x"));
             new LeaderChanges(group, schedule, (random, server) -> {
                         KeyCommand command = random.chance(500) ? new Get("x") : new Put("x", "v", random.nextInt(8));
                         group.ask(server, 1 + random.nextInt(3), command);
@@ -97,6 +102,7 @@ final class KeyValueStress {
             ReplicaGroup<KeyCommand, KeyAnswer> group = workload.group().judgeSnapshots();
             ClientMoves moves = ClientMoves.unattended();
             Plays.offer(workload, moves);
+            workload.drawStartingState();
             group.boot();
             group.network().options(swarm.links());
             Plan plan = swarm.plan(schedule, group.size());
@@ -155,7 +161,10 @@ final class KeyValueStress {
     @Test
     @Check(id = "X9", title = "Up to 1,100 requests wait at once")
     void crowds(RaftKeyValueSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> Comebacks.runCrowds(solution, schedule));
+        schedules.forEach(schedule -> {
+            Comebacks.runCrowds(solution, schedule);
+            SimilarIds.run(solution, schedule);
+        });
     }
 
     @Test
@@ -167,6 +176,9 @@ final class KeyValueStress {
     void costsAcrossTerms(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule);
+            if (schedule.isRevised("snapshots across terms")) {
+                group.judgeSnapshots();
+            }
             Costs.requireBoundedMemoryAcrossTerms(group, Plus::new);
             group.elect(0);
             group.settle(new Plus(1));
@@ -177,13 +189,59 @@ final class KeyValueStress {
     @Test
     @Check(id = "X11", title = "Snapshots carry many keys, long texts and high versions")
     void largeStores(RaftKeyValueSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> LargeStores.run(solution, schedule));
+        schedules.forEach(schedule -> {
+            LargeStores.run(solution, schedule);
+            for (int keys : List.of(2, 20, 150)) {
+                if (schedule.includes("random commands", keys)) {
+                    List<String> names =
+                            IntStream.range(0, keys).mapToObj(key -> "k" + key).toList();
+                    new RandomCommands(solution, schedule.stream("random commands", keys), names)
+                            .run(600 / keys, schedule.size("commands", 2_000));
+                }
+            }
+        });
     }
 
     @Test
     @Check(id = "X12", title = "One server fails for a while, and then becomes the leader")
     void serverOutages(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> ServerOutages.run(solution, schedule));
+    }
+
+    @Test
+    @Check(id = "X13", title = "A leader is replaced and leads again, after restarts, backlogs and snapshots")
+    void comebacksFromEveryState(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> Comebacks.runFromEveryState(solution, schedule));
+    }
+
+    @Test
+    @Check(id = "X14", title = "Replicas stay small and fast after bursts, restarts and snapshots")
+    @GradedIn(part = "A", others = true)
+    @GradedIn(
+            part = "D",
+            rules = {"log", "size", "speed"})
+    void costsAfterBursts(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            if (schedule.includes("bursts")) {
+                ReplicaGroup<KeyCommand, KeyAnswer> group = new KeyValueWorkload(solution, 3, schedule)
+                        .group()
+                        .scrambleIds()
+                        .judgeSnapshots();
+                int leader = group.boot();
+                // With this many keys, a replica that keeps its old snapshots grows measurably.
+                IntStream.range(0, 20).forEach(key -> group.execute(leader, new Put("k" + key, "v", 0)));
+                Costs.requireBoundedMemoryInBursts(group, _ -> new Get("k0"));
+            }
+            for (StartingState start : StartingState.values()) {
+                if (schedule.includes("speed from " + start)) {
+                    ReplicaGroup<Plus, Long> group =
+                            RunningTotal.group(solution, schedule).judgeSnapshots();
+                    start.establish(group, Plus::new);
+                    group.settle(new Plus(1));
+                    Costs.requireSpeed(group, 2, Plus::new);
+                }
+            }
+        });
     }
 
     /** Three to five replicas of a machine that adds numbers. */

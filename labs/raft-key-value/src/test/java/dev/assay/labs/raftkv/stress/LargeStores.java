@@ -19,8 +19,12 @@ import java.util.List;
 final class LargeStores {
     private record Size(int keys, int textLength, int writesPerKey) {}
 
-    private static final List<Size> SIZES =
-            List.of(new Size(40, 300, 2), new Size(1_100, 0, 1), new Size(2, 70_000, 1), new Size(1, 0, 1_100));
+    private static final List<Size> SIZES = List.of(
+            new Size(40, 300, 2),
+            new Size(1_100, 0, 1),
+            new Size(2, 70_000, 1),
+            new Size(1, 0, 1_100),
+            new Size(1, 0, 66_000));
 
     private LargeStores() {}
 

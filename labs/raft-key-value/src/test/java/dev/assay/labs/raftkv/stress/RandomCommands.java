@@ -28,15 +28,22 @@ final class RandomCommands {
     private final List<String> keys;
 
     RandomCommands(RaftKeyValueSolution solution, RandomStream random) {
+        this(solution, random, Draw.shuffled(random, TEXTS).subList(0, Draw.scaled(random, 1, TEXTS.size())));
+    }
+
+    RandomCommands(RaftKeyValueSolution solution, RandomStream random, List<String> keys) {
         this.random = random;
-        this.keys = Draw.shuffled(random, TEXTS).subList(0, Draw.scaled(random, 1, TEXTS.size()));
+        this.keys = keys;
         machines.add(new Traced<>(solution.keyValues(), new ArrayList<>()));
         machines.add(new Traced<>(solution.keyValues(), new ArrayList<>()));
     }
 
     void run() {
-        int snapshotPermille = Draw.oneOf(random, 0, 50, 300);
-        for (int steps = Draw.scaled(random, 10, 1_200); steps > 0; steps--) {
+        run(Draw.oneOf(random, 0, 50, 300), Draw.scaled(random, 10, 1_200));
+    }
+
+    void run(int snapshotPermille, int steps) {
+        for (int step = 0; step < steps; step++) {
             Traced<StateMachine<KeyCommand, KeyAnswer>> machine = Draw.from(random, machines);
             if (!random.chance(snapshotPermille)) {
                 execute(machine.subject(), machine.writes());

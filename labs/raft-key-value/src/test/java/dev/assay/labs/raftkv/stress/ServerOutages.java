@@ -47,6 +47,10 @@ final class ServerOutages {
             }
         }
         scenes.add(new Scene(1, TryOutcome.UNAVAILABLE, 1_100));
+        scenes.add(new Scene(1, TryOutcome.ELSEWHERE, 1_100));
+        scenes.add(new Scene(1, TryOutcome.UNKNOWN_DROPPED, 1_100));
+        scenes.add(new Scene(1, TryOutcome.SILENT_DROPPED, 10_100));
+        scenes.add(new Scene(7, TryOutcome.UNAVAILABLE, 140));
         Explorer.everyCase(schedule, scenes, scene -> {
             ServerOutages run =
                     new ServerOutages(solution, schedule, scene, schedule.stream("scene", scenes.indexOf(scene)));

@@ -26,7 +26,9 @@ import dev.assay.simulator.service.World;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -43,6 +45,7 @@ public final class ClerkBench {
     private final RaftKeyValueSolution solution;
     private final StateMachine<KeyCommand, KeyAnswer> machine;
     private final World world;
+    private final boolean isRevised;
     private final List<Service> servers;
     private final List<Request<?>> clients = new ArrayList<>();
     private final List<ClerkOperation> operations = new ArrayList<>();
@@ -55,6 +58,7 @@ public final class ClerkBench {
             RaftKeyValueSolution solution, StateMachine<KeyCommand, KeyAnswer> machine, int size, Schedule schedule) {
         this.solution = solution;
         this.machine = machine;
+        this.isRevised = schedule.isRevised("rules at every attempt");
         this.servers = IntStream.range(0, size).mapToObj(id -> new Service("S" + id)).toList();
         this.world = new World(World.Setup.quiet(schedule, solution.getClass().getPackageName())
                 .withLatency(Latency.millis(1, 10))
@@ -95,7 +99,8 @@ public final class ClerkBench {
 
     /** Lets time pass until all clients have ended, and late requests have arrived. */
     public void finish() {
-        world.runUntil(() -> clients.stream().noneMatch(one -> one.state() == Request.State.RUNNING), PATIENCE_MILLIS);
+        world.runUntilPure(
+                () -> clients.stream().noneMatch(one -> one.state() == Request.State.RUNNING), PATIENCE_MILLIS);
         for (Request<?> client : clients) {
             if (client.state() == Request.State.RUNNING) {
                 String statement = "The clerk slept indefinitely instead of retrying.";
@@ -131,6 +136,7 @@ public final class ClerkBench {
 
     private final class ObservedClerk implements KeyValues {
         private final KeyValues clerk;
+        private final Map<String, Long> seenVersions = new HashMap<>();
         private ClerkOperation operation;
         private int lastLeader = ClerkOperation.NOBODY;
 
@@ -152,8 +158,12 @@ public final class ClerkBench {
         @Override
         public PutResult put(String key, String value, long version) {
             begin(new Put(key, value, version));
+            boolean isKnownOutdated = version < seenVersions.getOrDefault(key, 0L);
             PutResult result = clerk.put(key, value, version);
             operation.endsWith(result);
+            if (isRevised && !isKnownOutdated) {
+                operation.requireNoGuess(result);
+            }
             return result;
         }
 
@@ -168,6 +178,9 @@ public final class ClerkBench {
                 throw Violation.of("tries", "A clerk asks a server before it has been given an operation.");
             }
             present.tries(server, command);
+            if (isRevised) {
+                present.requireNoRecursion();
+            }
             TryOutcome outcome = script.apply(server);
             nextFault = outcome.fault();
             String what = command instanceof Put put
@@ -178,6 +191,7 @@ public final class ClerkBench {
                         world.call(servers.get(server), what, TIMEOUT_MILLIS, () -> serve(present, command, outcome));
                 if (reply.status() == ReplyStatus.DONE) {
                     lastLeader = server;
+                    seenVersions.put(command.key(), reply.answer().current().version());
                     present.answered(reply.answer());
                 }
                 return reply;

@@ -4,7 +4,10 @@ import dev.assay.kit.port.PutResult;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.raftkv.KeyAnswer;
 import dev.assay.labs.raftkv.KeyCommand;
+import dev.assay.labs.raftkv.KeyCommand.Put;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.World;
 
@@ -14,6 +17,9 @@ final class ClerkOperation {
 
     /** A clerk that draws among 7 servers misses one so often in a row once in 10^13 times. */
     private static final int MOST_TRIES_WITHOUT_A_SERVER = 200;
+    /** Far more nested calls than a retry loop needs, and fewer than the rounds of a long outage. */
+    private static final int MAX_DEPTH = 500;
+
     private static final long SHORTEST_PAUSE_MILLIS = 10;
     private static final long LONGEST_PAUSE_MILLIS = 1_000;
 
@@ -69,6 +75,13 @@ final class ClerkOperation {
                         "A clerk has made more than " + MOST_TRIES_WITHOUT_A_SERVER
                                 + " attempts in a row without asking S" + other + ".");
             }
+        }
+    }
+
+    void requireNoRecursion() {
+        if (Fuel.depth() > MAX_DEPTH) {
+            throw Violation.of("tries", "The clerk retries by recursion, so a long enough outage overflows its stack.")
+                    .withHint("Retry in a loop. A method that calls itself uses more of the stack for each attempt.");
         }
     }
 
@@ -140,6 +153,19 @@ final class ClerkOperation {
         }
         isCalledRefused = result == PutResult.REFUSED;
         requireRefusalHolds();
+    }
+
+    /** A result that happens to be true is still wrong if the same replies could have hidden the opposite outcome. */
+    void requireNoGuess(PutResult result) {
+        if (command instanceof Put put && isInDoubt && !answer.written() && result != PutResult.MAYBE) {
+            Versioned<String> current = answer.current();
+            boolean hasRivalWon = current.version() == put.version() + 1 && !current.value().equals(put.value());
+            if (!hasRivalWon) {
+                throw Violation.of("truth", FixedText.of("put() returned ", result.name(),
+                        " instead of MAYBE. The write was refused after UNKNOWN or a timeout, and the replies do not"
+                                + " show whether that earlier attempt takes effect.")).about(put.key());
+            }
+        }
     }
 
     /** Also asked when the run is over: a try may arrive after its operation has ended. */

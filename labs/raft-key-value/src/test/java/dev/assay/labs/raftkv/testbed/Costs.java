@@ -36,13 +36,15 @@ public final class Costs {
             ClientRequest<C, A> request = group.ask(leader, 1, commands.apply(number));
             group.world().runFor(3L * oneWayMillis);
             if (!request.is(ReplyStatus.DONE)) {
-                throw Violation.of("speed", "An idle leader took more than one round trip to reply DONE.");
+                throw Violation.of("speed", "An idle leader took more than one round trip to reply DONE.")
+                        .about("S" + leader);
             }
             group.world().runFor(10L * oneWayMillis);
             long length = group.lastIndex(leader);
             group.world().runFor(10L * oneWayMillis);
             if (group.lastIndex(leader) > length) {
-                throw Violation.of("log", "The log grew although there was neither a request nor an election.");
+                throw Violation.of("log", "The log grew although there was neither a request nor an election.")
+                        .about("S" + leader);
             }
         }
     }
@@ -76,6 +78,28 @@ public final class Costs {
         requireNoGrowth(group, () -> abandonRequests(group, REQUESTS, commands));
     }
 
+    /** Like {@link #requireBoundedMemory(ReplicaGroup, IntFunction)}, for bursts, and for requests that a snapshot covers. */
+    public static <C, A> void requireBoundedMemoryInBursts(ReplicaGroup<C, A> group, IntFunction<C> commands) {
+        group.boot();
+        sendBursts(group, 3, commands);
+        requireNoGrowth(group, () -> sendBursts(group, 5, commands));
+    }
+
+    private static <C, A> void sendBursts(ReplicaGroup<C, A> group, int terms, IntFunction<C> commands) {
+        for (int term = 0; term < terms; term++) {
+            int old = group.elect(0);
+            for (int burst = 0; burst < 20; burst++) {
+                IntStream.range(0, 4).forEach(number -> group.ask(old, number % 2, commands.apply(number)));
+                group.awaitReplies();
+            }
+            int next = group.replaceLeader(old);
+            IntStream.range(0, 32).forEach(number -> group.execute(next, commands.apply(number)));
+            IntStream.range(0, 40).forEach(number -> group.ask(old, 0, commands.apply(number)));
+            group.depose(old, next);
+        }
+        passSnapshots(group, commands);
+    }
+
     private static <C, A> void abandonRequests(ReplicaGroup<C, A> group, int count, IntFunction<C> commands) {
         int perTerm = 30;
         for (int term = 0; term < count / perTerm; term++) {
@@ -85,7 +109,11 @@ public final class Costs {
             group.execute(next, commands.apply(term));
             group.depose(old, next);
         }
-        // A replica may forget a request only when a snapshot covers its index.
+        passSnapshots(group, commands);
+    }
+
+    /** A replica may forget a request only when a snapshot covers its index. */
+    private static <C, A> void passSnapshots(ReplicaGroup<C, A> group, IntFunction<C> commands) {
         int leader = group.awaitLeader();
         IntStream.range(0, 100).forEach(number -> group.execute(leader, commands.apply(number)));
     }
@@ -99,10 +127,11 @@ public final class Costs {
             long growth = slots(group, id) - before[id];
             if (growth >= REQUESTS) {
                 throw Violation.of(
-                        "size",
-                        "A replica or its snapshot grew with the number of requests, although all were answered.",
-                        "All requests have their replies, but the replica of S" + id
-                                + " and its snapshot have grown by " + growth + " fields and elements.");
+                                "size",
+                                "A replica or its snapshot grew with the number of requests, although all were answered.",
+                                "All requests have their replies, but the replica of S" + id
+                                        + " and its snapshot have grown by " + growth + " fields and elements.")
+                        .about("S" + id);
             }
         }
     }

@@ -37,6 +37,11 @@ public final class KeyValueWorkload {
         return group;
     }
 
+    /** Before the boot, brings the group into a {@link StartingState} that the schedule chooses. */
+    public void drawStartingState() {
+        StartingState.draw(schedule).establish(group, number -> number == 1 ? new Put("x", "early", 0) : new Get("w"));
+    }
+
     /** Boots the servers, and starts clients that wait up to so many milliseconds, at least 1, between requests. */
     public void start(int clients, long mostPauseMillis) {
         group.boot();

@@ -1,6 +1,8 @@
 package dev.assay.labs.raftkv.testbed;
 
 import dev.assay.kit.StateMachine;
+import java.util.HashSet;
+import java.util.Set;
 
 /** The machine that a replica is given. It tells the monitors what it executes, and counts that across snapshots. */
 final class ObservedMachine<C, A> implements StateMachine<C, A> {
@@ -9,6 +11,10 @@ final class ObservedMachine<C, A> implements StateMachine<C, A> {
     private final ReplicaGroup<C, A> group;
     private final ServerContext server;
     private final StateMachine<C, A> machine;
+
+    /** The command counts of the initial state, and of every snapshot that it has taken or restored. */
+    private final Set<Integer> snapshotted = new HashSet<>(Set.of(0));
+
     private int commands;
 
     ObservedMachine(ReplicaGroup<C, A> group, ServerContext server, StateMachine<C, A> machine) {
@@ -20,6 +26,11 @@ final class ObservedMachine<C, A> implements StateMachine<C, A> {
     /** How many commands have led to its state. */
     int commands() {
         return commands;
+    }
+
+    /** How many commands can have led to a replica's snapshot. Its own record may wrap any of the machine's. */
+    Set<Integer> possibleCommandsIn(Record snapshot) {
+        return snapshot instanceof CountedState counted ? Set.of(counted.commands()) : Set.copyOf(snapshotted);
     }
 
     @Override
@@ -37,6 +48,7 @@ final class ObservedMachine<C, A> implements StateMachine<C, A> {
     @Override
     public Record snapshot() {
         server.requireAlive();
+        snapshotted.add(commands);
         return new CountedState(commands, server.copyOf(machine.snapshot()));
     }
 
@@ -48,5 +60,6 @@ final class ObservedMachine<C, A> implements StateMachine<C, A> {
         }
         machine.restore(server.copyOf(counted.state()));
         commands = counted.commands();
+        snapshotted.add(commands);
     }
 }

@@ -39,6 +39,9 @@ public final class ReplicaGroup<C, A> {
     /** What a recording shows of a server: its Raft's role and term, its replica's index and latest reply. */
     public record ReplicaState(Role role, long term, long index, String replied) {}
 
+    /** False in the replay of a trace from before 0.7.0, which was recorded under fewer rules. */
+    final boolean isRevised;
+
     final Class<A> answerType;
     final ClientRequests<C, A> requests = new ClientRequests<>();
     final Payloads entries = new Payloads("e");
@@ -63,6 +66,7 @@ public final class ReplicaGroup<C, A> {
             int size,
             Schedule schedule) {
         this.answerType = answerType;
+        this.isRevised = schedule.isRevised("rules at every action");
         this.isRecorded = schedule.trial().isRecorded();
         for (int id = 0; id < size; id++) {
             disks.add(new RaftDisk());
@@ -165,9 +169,14 @@ public final class ReplicaGroup<C, A> {
 
     /** A request reaches a server now; if the server does not run, it is lost. */
     public ClientRequest<C, A> ask(int server, int client, C command) {
+        return ask(server, requests.nextId(client), command);
+    }
+
+    /** Like {@link #ask(int, int, Object)}, with an id that no other request of the run has. */
+    public ClientRequest<C, A> ask(int server, RequestId id, C command) {
         boolean arrives = world.isAlive(server);
         ClientRequest<C, A> request = new ClientRequest<>(
-                requests.nextId(client), server, command, world.nowNanos(), arrives ? process(server).ledTerm() : 0);
+                id, server, command, world.nowNanos(), arrives ? process(server).ledTerm() : 0);
         if (arrives) {
             requests.add(request);
             replies.arrives(request);
@@ -196,7 +205,7 @@ public final class ReplicaGroup<C, A> {
                 "reply",
                 "A leader that reaches a majority did not reply to a request within 30 s.",
                 "S" + request.server + " leads and reaches a majority, but request " + request.id
-                        + " has no reply after 30 s."));
+                        + " has no reply after 30 s.").about("S" + request.server));
     }
 
     private String describe(int id) {

@@ -26,10 +26,12 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
 
     private ServerContext server;
     private ObservedMachine<C, A> observed;
+    private ExactSnapshots snapshots;
     private RaftStatus status;
     /** The term that the replica believes its server to lead; 0 for none. */
     private long toldTerm;
     private long index;
+    private long submittedIndex;
     private boolean isInCommitted;
     private ClientRequest<C, A> lastReplied;
 
@@ -68,6 +70,11 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
         return new ReplicaGroup.ReplicaState(status.role(), status.term(), index, replied);
     }
 
+    /** Whether an entry that the replica has submitted in the term that it leads is still to be committed. */
+    boolean hasEntryInFlight() {
+        return submittedIndex > index;
+    }
+
     boolean isInCommitted() {
         return isInCommitted;
     }
@@ -76,6 +83,7 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
     public void start(ServerContext context) {
         server = context;
         observed = new ObservedMachine<>(group, server, machine);
+        snapshots = new ExactSnapshots(server.self(), observed);
         tellRaft(() -> raft.start(server));
         replica.start(new ContextOfReplica(), observed);
         informReplica();
@@ -121,11 +129,13 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
     /** Entries and snapshots come first, then the news of who leads. */
     private void informReplica() {
         while (true) {
+            snapshots.check(index);
             ServerContext.Handover next = server.nextHandover();
             if (next != null) {
                 handOver(next);
             } else if (toldTerm != ledTerm()) {
                 boolean leads = toldTerm == 0;
+                submittedIndex = leads ? submittedIndex : 0;
                 toldTerm = leads ? ledTerm() : 0;
                 server.announce(new ServerEffect.Leadership(status.term(), leads));
                 replica.leadership(status.term(), leads);
@@ -159,6 +169,7 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
             server.requireAlive();
             String name = group.entries.add(server.copyOf(entry));
             Submitted place = askRaft(() -> raft.submit(name));
+            submittedIndex = place.accepted() ? place.index() : 0;
             return place.accepted() ? Optional.of(new LogPosition(place.index(), place.term())) : Optional.empty();
         }
 
@@ -193,6 +204,9 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
             }
             String name = group.snapshots.add(server.copyOf(snapshot));
             server.announce(new ServerEffect.SnapshotTaken(upTo));
+            if (group.isRevised && upTo > server.stable().snapshot().index()) {
+                snapshots.saved(upTo, snapshot);
+            }
             tellRaft(() -> raft.compact(upTo, name));
         }
     }

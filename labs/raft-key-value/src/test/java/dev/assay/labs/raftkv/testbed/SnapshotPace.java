@@ -43,7 +43,7 @@ final class SnapshotPace implements Monitor<RaftMessage> {
                         "log",
                         "A replica took more than one snapshot for every 5 entries, on average.",
                         "S" + id + " called compact() more than once per " + FEWEST_ENTRIES
-                                + " entries, on average. Each snapshot writes the whole state.");
+                                + " entries, on average. Each snapshot writes the whole state.").about("S" + id);
             }
         }
     }
@@ -60,7 +60,7 @@ final class SnapshotPace implements Monitor<RaftMessage> {
                     "log",
                     "When committed() returned, its index was more than 30 beyond the server's latest snapshot.",
                     "S" + id + " is " + entries + " entries beyond its latest snapshot. It must call compact() after"
-                            + " at most " + MOST_ENTRIES + " entries.");
+                            + " at most " + MOST_ENTRIES + " entries.").about("S" + id);
         }
     }
 }

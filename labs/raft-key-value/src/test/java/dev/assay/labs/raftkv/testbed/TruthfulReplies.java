@@ -51,7 +51,8 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
                         "A command was executed after its request had been answered with ELSEWHERE. An entry can"
                                 + " outlive its leader.",
                         "S" + id + " executed request " + request.id + ", to which S" + request.server
-                                + " had replied ELSEWHERE. That reply guarantees that it is never executed.");
+                                + " had replied ELSEWHERE. That reply guarantees that it is never executed.")
+                        .about("S" + id, "S" + request.server);
             }
             Situation.EXECUTED_AFTER_UNKNOWN.reachedIf(request.is(ReplyStatus.UNKNOWN));
             if (request.server == id) {
@@ -68,7 +69,8 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
                             + " come to another server or boot.",
                     "S" + id + " replied to request " + request.id
                             + ", which is not waiting there. It was already answered, or it arrived at another server"
-                            + " or before a restart.");
+                            + " or before a restart.")
+                    .about("S" + id, "S" + request.server);
         }
         if (request.is(ReplyStatus.DONE)) {
             requireExecuted(id, request);
@@ -82,13 +84,15 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
                     "reply",
                     "A replica that did not lead when a request came replied UNKNOWN. It has to reply ELSEWHERE.",
                     "S" + id + " replied UNKNOWN to request " + request.id
-                            + ", but it was not the leader when the request arrived. It must reply ELSEWHERE.");
+                            + ", but it was not the leader when the request arrived. It must reply ELSEWHERE.")
+                    .about("S" + id);
         } else if (request.ledTerm != 0 && request.ledTerm == group.process(id).ledTerm()) {
             throw Violation.of(
                     "reply",
                     "A replica replied ELSEWHERE or UNKNOWN although it still leads. A leader's only reply is DONE.",
                     "S" + id + " replied " + request.reply.status() + " to request " + request.id
-                            + " although it still leads. A leader's only reply is DONE.");
+                            + " although it still leads. A leader's only reply is DONE.")
+                    .about("S" + id);
         }
     }
 
@@ -118,6 +122,17 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
                 requireMayWait(id, request);
             }
         }
+        if (group.isRevised && group.leads(id) && !group.process(id).hasEntryInFlight() && waitsAt(id)) {
+            throw Violation.of(
+                    "reply",
+                    "A leader left a request waiting with none of its entries in flight, so no commit will answer it.",
+                    "Requests " + waiting.stream().filter(one -> one.server == id).limit(3).map(one -> one.id).toList()
+                            + " wait at the leader S" + id
+                            + ", but it has no entry in flight, so no commit will answer them.")
+                    .withHint("Submit each command when it arrives. If you queue requests, submit the next ones after"
+                            + " each commit, and reset the queue and its counters when the server steps down.")
+                    .about("S" + id);
+        }
         due.clear();
     }
 
@@ -127,20 +142,21 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
                     "reply",
                     "A replica that does not lead did not reply ELSEWHERE at once.",
                     "S" + id + " is not the leader, but request() returned without replying ELSEWHERE to request "
-                            + request.id + ".");
+                            + request.id + ".").about("S" + id);
         }
         if (request.ledTerm != group.process(id).ledTerm()) {
             throw Violation.of(
                     "reply",
                     "A replica was told that it no longer leads, and left a request waiting.",
                     "S" + id + " is no longer the leader, but leadership() returned without replying to request "
-                            + request.id + ".");
+                            + request.id + ".").about("S" + id);
         }
         if (due.contains(request)) {
             throw Violation.of(
                     "reply",
                     "A replica executed the command of a request that was waiting there, and did not reply.",
-                    "S" + id + " executed request " + request.id + ", but committed() returned without replying DONE.");
+                    "S" + id + " executed request " + request.id + ", but committed() returned without replying DONE.")
+                    .about("S" + id);
         }
     }
 }
