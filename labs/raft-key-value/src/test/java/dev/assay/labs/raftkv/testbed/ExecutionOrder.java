@@ -88,5 +88,6 @@ final class ExecutionOrder<C, A> implements Monitor<RaftMessage> {
                             + process.commands() + " commands, but a machine had the effects of " + known
                             + " commands at that index before. The numbers must be equal.");
         }
+        process.requireExactSnapshots();
     }
 }

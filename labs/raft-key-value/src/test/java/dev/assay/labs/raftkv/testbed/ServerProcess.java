@@ -75,6 +75,11 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
         return submittedIndex > index;
     }
 
+    /** Only a monitor may call this, or a violation would count as an exception from the student's code. */
+    void requireExactSnapshots() {
+        snapshots.check(index);
+    }
+
     boolean isInCommitted() {
         return isInCommitted;
     }
@@ -129,7 +134,6 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
     /** Entries and snapshots come first, then the news of who leads. */
     private void informReplica() {
         while (true) {
-            snapshots.check(index);
             ServerContext.Handover next = server.nextHandover();
             if (next != null) {
                 handOver(next);
