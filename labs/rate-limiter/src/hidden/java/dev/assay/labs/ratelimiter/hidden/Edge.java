@@ -84,7 +84,29 @@ final class Edge {
                 edge.request(random.nextInt(3), "k" + random.nextInt(20));
                 edge.runFor(random.nextInt(25));
             }
+            if (schedule.isRevised("requests at the deadline")) {
+                askWhenReportsAreDue(edge);
+            }
         });
+    }
+
+    /** Region 0 uses up one key after another. The others are asked 1,111 ms later, just after the last stale report. */
+    private static void askWhenReportsAreDue(EdgeMonitor edge) {
+        int roundsUntilDue = 11;
+        edge.runFor(6_000 - edge.now() % 6_000);
+        for (int key = 0; key < 20; key++) {
+            edge.request(0, "k" + key);
+        }
+        for (int round = 0; round < 20 + roundsUntilDue; round++) {
+            for (int i = 0; i < 11 && round < 20; i++) {
+                edge.request(0, "k" + round);
+            }
+            if (round >= roundsUntilDue) {
+                edge.request(1, "k" + (round - roundsUntilDue));
+                edge.request(2, "k" + (round - roundsUntilDue));
+            }
+            edge.runFor(101);
+        }
     }
 
     @Test
