@@ -3,6 +3,8 @@ package dev.assay.grader.explore;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
+import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonSerializer;
 import com.google.gson.TypeAdapter;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonWriter;
@@ -23,6 +25,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
@@ -45,6 +48,7 @@ public final class PlayServer implements AutoCloseable {
             "explore.css", new Resource("explore.css", "text/css"),
             "picture.css", new Resource("picture.css", "text/css"));
     private static final Gson JSON = new GsonBuilder()
+            .registerTypeAdapter(OptionalInt.class, (JsonSerializer<OptionalInt>) (id, _, _) -> new JsonPrimitive(id.orElse(-1)))
             .registerTypeAdapter(String.class, new LegibleText().nullSafe())
             .create();
 

@@ -40,8 +40,10 @@ record ScriptedRunner(String breaking) implements PlayRunner {
                 .limit(broken < 0 ? Long.MAX_VALUE : broken + 2)
                 .map(move -> new PlayView.Step(0, move.equals("impossible") ? "No." : "", move))
                 .toList();
+        Traced.Event boot = new Traced.Event(
+                0, 0, Traced.id(0), Traced.EventKind.BOOT, "", Traced.id(-1), List.of(), List.of(), List.of(), false);
         Traced run = new Traced(
-                "", broken < 0 ? "" : "M1", "", 0, -1, List.of(), List.of(), List.of(), 0,
+                "", broken < 0 ? "" : "M1", "", 0, -1, List.of(), List.of(), List.of(boot), 0,
                 new ReplayOrder(0, List.of()), 0, "");
         List<String> found = order.search().firstRun() == 20 ? List.of("x", breaking) : List.of();
         return new PlayView(
