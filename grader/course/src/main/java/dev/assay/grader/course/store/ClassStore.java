@@ -205,7 +205,7 @@ public final class ClassStore implements AutoCloseable {
     /** Deletes a student's data and rewrites the database. This cannot be undone. */
     public void erase(Erasure.Request request, String reason) {
         new Erasure(database, readings, request).erase(history, reason);
-        database.compact();
+        database.compact(Erasure.TABLES);
     }
 
     /** Renames assignments. */

@@ -33,6 +33,13 @@ public final class Erasure {
             "github_branch",
             "left_out");
     private static final List<String> BY_SUBMISSION = List.of("grade", "failure", "recordings");
+    private static final List<String> OTHER_TABLES =
+            List.of("student", "similarity", "run", "action", "submission", "revision", "setting", "reported_grade");
+
+    /** The tables from which an erasure removes data. */
+    static final List<String> TABLES = Stream.of(BY_STUDENT, BY_ACCOUNT, BY_SUBMISSION, OTHER_TABLES)
+            .flatMap(List::stream)
+            .toList();
 
     private final StoreDatabase database;
     private final Readings readings;

@@ -432,12 +432,10 @@ final class StoreDatabase implements AutoCloseable {
         return writes.get();
     }
 
-    /** Rewrites the database, so that deleted rows do not remain in free pages or in SQLite's log. */
-    void compact() {
+    /** Rewrites at least these tables, so that deleted rows do not remain in free pages or in SQLite's log. */
+    void compact(List<String> tables) {
         if (file.isEmpty()) {
-            update("vacuum full student, handin, latest, correction, similarity, run, fact, delivery, action,"
-                    + " submission, grade, failure, recordings, delivery_place, revision, setting, reported_grade,"
-                    + " github_repository, github_push, left_out");
+            update("vacuum full " + String.join(", ", tables));
             return;
         }
         update("vacuum");

@@ -11,6 +11,7 @@ import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.update.Gradebook;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Instant;
 import java.util.List;
@@ -73,6 +74,15 @@ class PushesTest {
 
                 assertEquals(List.of(), pushes.all("kv"));
                 assertEquals(List.of(), pushes.repositories("kv"));
+                if (course.place.startsWith("jdbc:postgresql:")) {
+                    try (Connection connection = store.source().getConnection();
+                            Statement statement = connection.createStatement();
+                            ResultSet bytes = statement.executeQuery(
+                                    "select pg_relation_size('github_pusher') + pg_relation_size('github_branch')")) {
+                        assertTrue(bytes.next());
+                        assertEquals(0, bytes.getLong(1), "deleted rows remain on the disk");
+                    }
+                }
                 assertEquals(
                         List.of(70_00),
                         Fixtures.ledger(store).attempts("kv").stream()
