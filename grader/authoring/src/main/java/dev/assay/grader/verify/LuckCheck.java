@@ -26,18 +26,29 @@ record LuckCheck(Lab lab, SolutionExaminer examiner, SortedMap<String, byte[]> r
     /** Of the bugs that half of all seeds miss, 93% are first caught after this share of the schedules. */
     private static final double EARLY_SHARE = 0.05;
 
+    /** A catch after this many schedules is checked even if the test has hundreds. */
+    private static final int EARLY_SCHEDULES = 5;
+
     private static final int SEEDS = 8;
     private static final int MIN_MISSES = 2;
 
-    /** A catch, and the share of the test's schedules that passed before it. */
-    private record Catch(KnownSolution solution, LabManifest.Test test, double passedShare) {}
+    /** A catch, and how many of the test's schedules passed before it. */
+    private record Catch(KnownSolution solution, LabManifest.Test test, int passed, int schedules) {
+        double passedShare() {
+            return (double) passed / schedules;
+        }
+
+        boolean isLate() {
+            return passed >= EARLY_SCHEDULES || passedShare() >= EARLY_SHARE;
+        }
+    }
 
     /** Checks the latest catch, and then earlier ones until the allowance is used up. */
     void run(Map<KnownSolution, SurpriseCheck.Graded> buggy, Duration allowance) {
         long begin = System.nanoTime();
         List<Catch> late = buggy.entrySet().stream()
                 .flatMap(one -> catchOf(one.getKey(), one.getValue().outcomes()))
-                .filter(one -> one.test().isHidden() && one.passedShare() >= EARLY_SHARE)
+                .filter(one -> one.test().isHidden() && one.isLate())
                 .sorted(Comparator.comparingDouble(Catch::passedShare).reversed())
                 .toList();
         int checked = 0;
@@ -62,7 +73,7 @@ record LuckCheck(Lab lab, SolutionExaminer examiner, SortedMap<String, byte[]> r
                 : test.schedules();
         return outcomes.stream()
                 .filter(one -> one.testId().equals(test.id()) && !one.hasPassed())
-                .map(one -> new Catch(solution, test.withoutNeeds(), (double) one.schedule() / schedules));
+                .map(one -> new Catch(solution, test.withoutNeeds(), one.schedule(), schedules));
     }
 
     private void check(Catch late) {
