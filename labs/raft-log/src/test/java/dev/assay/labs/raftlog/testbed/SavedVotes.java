@@ -58,7 +58,8 @@ final class SavedVotes implements Monitor<RaftMessage> {
                             "A server cleared or changed the vote on its disk without moving to a higher term.",
                             "S" + id + " voted for S" + before.votedFor() + " in term " + before.term()
                                     + ", and then saved " + saved + ". It could now vote twice in that term.")
-                    .withHint("Only a higher term frees the vote. Keep it when you become a follower in the same term.")
+                    .withHint(
+                            "Only a higher term frees the vote. Keep it when you become a follower in the same term, and load it again after a restart.")
                     .about("S" + id);
         }
     }
