@@ -1,18 +1,12 @@
 package gateway.hidden;
 
-import static gateway.hidden.Scenario.TOLERANCE_NANOS;
-
-import gateway.LoadingCache;
-import gateway.hidden.Scenario.Completed;
-import gateway.hidden.Scenario.Operation;
-import gateway.hidden.Scenario.Span;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Part B with random calls. Every get brings the load that the loader runs if that call misses. */
+/** Part B with a small scenario, whose fields released traces depend on, and a wide one. See {@link Scenario}. */
 final class CacheScenarios {
     private final SplittableRandom random = new SplittableRandom(new Random().nextLong());
     private final int capacity = random.nextInt(1, 3);
@@ -21,130 +15,16 @@ final class CacheScenarios {
     private final List<String> keys = random.nextInt(3) == 0 ? List.of("p", "q", "r") : List.of("p");
 
     @SuppressWarnings("ThreadLocalUsage") // Each scenario has its own threads.
-    private final ThreadLocal<Work> ownLoad = new ThreadLocal<>();
+    private final ThreadLocal<Supplier<String>> ownLoad = new ThreadLocal<>();
 
-    private final LoadingCache<String, String> cache = new LoadingCache<>(capacity, this::load);
+    private final CheckedCache<String> cache =
+            new CheckedCache<>(capacity, _ -> ownLoad.get().get());
     private final Scenario scenario = new Scenario(random, () -> "a capacity of " + capacity);
     private final History<CacheModel> history = new History<>(scenario, new CacheModel(capacity, List.of(), List.of()));
 
     @Test
     void randomCalls() throws Exception {
-        for (String key : keys.subList(1, keys.size())) {
-            scenario.call(get(key, newLoad(key, 0, false)));
-        }
-        for (int thread = 0; thread < 3; thread++) {
-            scenario.addThread(3, thread == 0 ? 1 : 2, this::operation);
-        }
-        if (random.nextInt(3) == 0) {
-            Work load = newLoad("p", 1, false);
-            scenario.runAndInterrupt(get("p", load), () -> !load.hasBegun());
-        } else {
-            scenario.run();
-        }
-        scenario.call(size());
-        for (String key : keys) {
-            scenario.call(get(key, newLoad(key, 0, false)));
-        }
-        scenario.checkCalls();
-        history.check();
-    }
-
-    private Operation operation() {
-        String key = keys.get(random.nextInt(keys.size()));
-        return switch (random.nextInt(10)) {
-            case 0 -> size();
-            case 1, 2, 3 -> invalidate(key);
-            default -> get(key, newLoad(key, random.nextInt(3), random.nextInt(5) < 2));
-        };
-    }
-
-    private Work newLoad(String key, int slots, boolean fails) {
-        return scenario.work("load", key + scenario.works().size(), slots, fails);
-    }
-
-    private String load(String key) {
-        Work load = ownLoad.get();
-        if (load == null || !load.name().startsWith(key)) {
-            throw scenario.callbacks()
-                    .violation("The loader ran for " + key + " in a thread that had not called get for it.");
-        }
-        return load.load();
-    }
-
-    private Operation size() {
-        return new Operation(
-                () -> "size()", cache::size, call -> history.addImmediate(call, model -> model.size(call.result())));
-    }
-
-    private Operation invalidate(String key) {
-        return new Operation(
-                () -> "invalidate(" + key + ")",
-                () -> {
-                    cache.invalidate(key);
-                    return null;
-                },
-                call -> history.addImmediate(call, model -> model.invalidate(key)));
-    }
-
-    private Operation get(String key, Work own) {
-        return new Operation(
-                () -> "get(" + key + ")",
-                () -> {
-                    ownLoad.set(own);
-                    return cache.get(key);
-                },
-                call -> checkGet(call, key, own));
-    }
-
-    private void checkGet(Completed call, String key, Work own) {
-        if (call.result() instanceof InterruptedException && !own.hasBegun()) {
-            history.add(() -> call + " after waiting", call.start(), call.soon(), model -> model.shareAnyLoad(key));
-            return;
-        }
-        Work source = sourceOf(call, key);
-        Span load = source.span().orElseThrow();
-        scenario.require(
-                call.end() - Math.max(call.start(), load.end()) <= TOLERANCE_NANOS,
-                call,
-                "it must not wait once that load has ended");
-        if (own.hasBegun()) {
-            scenario.require(source.equals(own), call, "it must report the result of the load that it ran");
-            scenario.require(load.start() <= call.soon(), call, "its load must begin at once");
-            history.add(
-                    () -> call.name() + " in " + load.thread() + " runs the loader",
-                    call.start(),
-                    load.start(),
-                    model -> model.beginLoad(key, own.name()));
-            history.add(call::toString, load.end(), call.end(), model -> model.endLoad(own.name(), own.fails()));
-            return;
-        }
-        history.add(call::toString, call.start(), call.soon(), model -> model.reuse(source.name()));
-        if (source.fails()) {
-            // The load is forgotten before any caller learns of its failure. Ending it again changes nothing.
-            history.add(call::toString, load.end(), call.end(), model -> model.endLoad(source.name(), true));
-        } else if (call.start() < load.end() + TOLERANCE_NANOS) {
-            history.add(
-                    call::toString,
-                    Math.max(call.start(), load.end()),
-                    call.end(),
-                    model -> model.maybeUse(source.name()));
-        }
-    }
-
-    /** The load whose value or failure a get reports. */
-    private Work sourceOf(Completed call, String key) {
-        boolean fails = call.result() instanceof ExecutionException;
-        Object name = call.result() instanceof ExecutionException e && e.getCause() instanceof Work.Failure cause
-                ? cause.getMessage()
-                : call.result();
-        for (Work load : scenario.works()) {
-            if (load.name().equals(name) && load.name().startsWith(key) && load.fails() == fails) {
-                return load;
-            }
-        }
-        throw scenario.failure(
-                call + ", but it must return a value that was loaded for " + key
-                        + ", or throw an ExecutionException whose cause is the loader's exception.",
-                call.end());
+        new CacheCalls(random, keys, ownLoad, cache, scenario, history, /* isWide= */ false).run();
+        CacheCalls.wide(random, StartingState.draw()).run();
     }
 }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import gateway.LoadingCache;
 import gateway.RateLimiter;
 import gateway.open.Origin;
 import java.util.ArrayList;
@@ -62,7 +61,7 @@ final class LongHistories {
 
     private void ofCache(int capacity) throws Exception {
         Origin origin = new Origin();
-        LoadingCache<String, String> cache = new LoadingCache<>(capacity, origin);
+        CheckedCache<String> cache = new CheckedCache<>(capacity, origin);
         List<String> leastRecentFirst = new ArrayList<>();
         for (int step = 0; step < 300 + 4 * capacity; step++) {
             String key = "key " + random.nextInt(capacity + capacity / 2 + 1) + ", load ";
@@ -89,5 +88,6 @@ final class LongHistories {
                 }
             }
         }
+        cache.assertNoViolation();
     }
 }

@@ -41,6 +41,7 @@ final class PoolChecks {
                 List.of("first", "last"),
                 done,
                 "Tasks that have run when close returns, in order, with a failing task among them");
+        Scenario.oneIn(12, () -> new PoolWaits(workers).largePool());
     }
 
     @Test
@@ -182,6 +183,7 @@ final class PoolChecks {
         assertTakes(0, producers::result);
         closing.result();
         assertEquals(List.of("queued"), done, "Tasks that have run when close returns");
+        Scenario.oneIn(8, () -> new PoolWaits(workers).closeUnused());
     }
 
     @AfterEach

@@ -12,11 +12,18 @@ import java.util.function.Predicate;
 
 /** The steps of a pool that parts C and D have in common: running tasks, waiting and closing. */
 final class PoolHistory {
+    /** How long a taken task may need to begin. Half a slot or more would let a lost worker pass as a busy one. */
+    private static final long MAX_START_NANOS = Scenario.TOLERANCE_NANOS * 3 / 2;
+
     private PoolHistory() {}
 
-    /** Adds a task that ran. A worker must have taken it from the queue by the given time. */
+    /** Adds a task that ran. A worker must have taken it from the queue shortly before the given time. */
     static void addRun(History<PoolModel> history, Work task, Span run, long takenBy) {
-        history.add(() -> "The " + task + " runs in " + run.thread(), 0, takenBy, model -> model.take(task.name()));
+        history.add(
+                () -> "The " + task + " runs in " + run.thread(),
+                takenBy - MAX_START_NANOS,
+                takenBy,
+                model -> model.take(task.name()));
         history.add(() -> "The " + task + " ends", run.end(), run.end(), model -> model.finish(task.name()));
     }
 

@@ -135,6 +135,43 @@ final class PoolWaits {
         return unused;
     }
 
+    /** With many workers and a long backlog, a worker that becomes free still takes exactly one task. */
+    void largePool() throws Exception {
+        int threads = 18;
+        int capacity = 140;
+        CheckedPool pool = new CheckedPool(threads, capacity, workers);
+        Gate gate = Gate.occupy(pool::execute, threads);
+        for (int i = 0; i < capacity; i++) {
+            int id = i;
+            assertTrue(
+                    pool.tryExecute(() -> {
+                        if (id < threads) {
+                            ran.add(id);
+                        }
+                        gate.run();
+                    }),
+                    "tryExecute with room in a long queue");
+        }
+        for (int i = 0; i < 2; i++) {
+            gate.releaseOne();
+            gate.assertEntered(threads + i + 1, "Tasks that have begun, after a worker of a large pool became free");
+            assertTrue(pool.tryExecute(gate), "tryExecute after a worker took a task from a long queue");
+            assertFalse(pool.tryExecute(gate), "tryExecute with a full queue");
+        }
+        assertEquals(List.of(0, 1), ran, "The first tasks that were taken from a long queue");
+        gate.open();
+        pool.close();
+        gate.assertEntered(threads + capacity + 2, "Tasks of a large pool that have run");
+    }
+
+    /** The workers may not have begun, or may not exist yet. */
+    void closeUnused() throws Exception {
+        CheckedPool pool = new CheckedPool(2, 1, workers);
+        pool.close();
+        assertFalse(pool.tryExecute(task(0)), "tryExecute after an unused pool was closed");
+        workers.assertAllEnded();
+    }
+
     /** One of two closing threads is interrupted. Whatever that call does, the tasks and the other call continue. */
     void interruptedClose() throws Exception {
         WorkerPool pool = workers.busyPool(1);

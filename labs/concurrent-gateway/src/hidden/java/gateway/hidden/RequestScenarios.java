@@ -1,48 +1,33 @@
 package gateway.hidden;
 
-import static gateway.hidden.History.onlyIf;
-import static gateway.hidden.Scenario.TOLERANCE_NANOS;
-
 import gateway.Gateway;
-import gateway.Gateway.Response;
 import gateway.LoadingCache;
 import gateway.RateLimiter;
 import gateway.WorkerPool;
-import gateway.hidden.Scenario.Completed;
-import gateway.hidden.Scenario.Operation;
-import gateway.hidden.Scenario.Span;
+import gateway.hidden.RequestCalls.Counts;
 import gateway.open.Workers;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/**
- * Part D with random calls. The tokens, the pool and the counts each have their own history. Every request has its own
- * key, so its load shows when a worker served it.
- */
+/** Part D with a small scenario, whose fields released traces depend on, and a wide one. See {@link Scenario}. */
 final class RequestScenarios {
-    private record Counts(List<Integer> statuses) {
-        @Override
-        public String toString() {
-            return "the responses so far had the statuses " + statuses;
-        }
-    }
-
     private final List<Integer> statuses = List.of(200, 429, 502, 503, 504);
     private final SplittableRandom random = new SplittableRandom(new Random().nextLong());
     private final int tokens = random.nextInt(2, 6);
     private final int threads = random.nextInt(3) == 0 ? 2 : 1;
     private final int capacity = random.nextInt(1, 3);
     private final Workers workers = new Workers();
-    private final Map<String, Work> loads = Collections.synchronizedMap(new HashMap<>());
+    private final Map<String, Supplier<String>> loads = Collections.synchronizedMap(new HashMap<>());
     private final Gateway gateway = new Gateway(
             new RateLimiter(tokens, LimiterModel.REFILL_MILLIS, () -> 0),
-            new LoadingCache<>(8, key -> loads.get(key).load()),
+            new LoadingCache<>(8, key -> loads.get(key).get()),
             new WorkerPool(threads, capacity, workers));
     private final Scenario scenario = new Scenario(
             random, () -> tokens + " tokens per client, workers = " + threads + " and queueCapacity = " + capacity);
@@ -52,109 +37,19 @@ final class RequestScenarios {
 
     @Test
     void randomCalls() throws Exception {
-        // A pool may create its threads only when it gets a task.
-        scenario.call(handle("w", 0, 10));
-        for (int thread = 0; thread < 3; thread++) {
-            scenario.addThread(2, thread == 0 ? 2 : 1, this::operation);
-        }
-        if (random.nextInt(3) == 0) {
-            scenario.runAndInterrupt(handle("u", 2, 10), () -> true);
-        } else {
-            scenario.run();
-        }
-        scenario.call(PoolHistory.close(pool, gateway::close, workers));
-        PoolHistory.addProgress(pool, scenario.now());
-        for (int status : statuses) {
-            scenario.call(count(status));
-        }
-        scenario.checkCalls();
-        limiter.check();
-        pool.check();
-        counts.check();
-    }
-
-    private Operation operation() {
-        return switch (random.nextInt(14)) {
-            case 0 -> PoolHistory.close(pool, gateway::close, workers);
-            case 1, 2 -> count(statuses.get(random.nextInt(statuses.size())));
-            default -> handle(random.nextInt(4) == 0 ? "w" : "u", random.nextInt(3), random.nextInt(1, 4));
-        };
-    }
-
-    private Operation count(int status) {
-        return new Operation(
-                () -> "count(" + status + ")",
-                () -> gateway.count(status),
-                call -> counts.addImmediate(
-                        call,
-                        model -> onlyIf(
-                                call.result().equals((long) Collections.frequency(model.statuses(), status)), model)));
-    }
-
-    private Operation handle(String client, int loadSlots, int timeoutSlots) {
-        Work load = scenario.work("load", "k" + scenario.works().size(), loadSlots, random.nextInt(4) == 0);
-        loads.put(load.name(), load);
-        long timeoutMillis = timeoutSlots * Scenario.SLOT_MILLIS;
-        return new Operation(
-                () -> "handle(" + client + ", " + load.name() + ", " + timeoutMillis + ")",
-                () -> gateway.handle(client, load.name(), timeoutMillis),
-                call -> checkRequest(call, client, load, call.start() + timeoutMillis * 1_000_000));
-    }
-
-    private void checkRequest(Completed call, String client, Work load, long deadline) {
-        if (call.result() instanceof Response response) {
-            checkResponse(call, response, load, deadline);
-            counts.add(
-                    call::toString,
-                    call.start(),
-                    call.end(),
-                    model -> List.of(new Counts(Lists.with(model.statuses(), response.status()))));
-        } else {
-            scenario.require(call.result() instanceof InterruptedException, call, "it must return a response");
-        }
-        boolean hasToken = !hasStatus(call, 429);
-        boolean isAccepted = hasToken && !hasStatus(call, 503);
-        limiter.add(call::toString, call.start(), call.soon(), model -> model.tryAcquire(client, 1, hasToken));
-        if (hasToken) {
-            pool.add(call::toString, call.start(), call.soon(), model -> model.offer(load.name(), isAccepted));
-        }
-        Optional<Span> run = load.span();
-        if (run.isPresent()) {
-            scenario.require(isAccepted, call, "a refused request must not be loaded");
-            scenario.require(
-                    run.get().start() <= call.end() + TOLERANCE_NANOS, call, "its load began after it had returned");
-            PoolHistory.addRun(pool, load, run.get(), Math.min(run.get().start(), call.end()));
-        } else if (isAccepted) {
-            pool.add(call::toString, call.start(), call.end(), model -> model.cancel(load.name(), true));
-        }
-    }
-
-    private void checkResponse(Completed call, Response response, Work load, long deadline) {
-        int status = response.status();
-        scenario.require(statuses.contains(status), call, "the contract has no such status");
-        scenario.require(
-                (status == 200 ? load.name() : "").equals(response.body()),
-                call,
-                "the body must be the value for status 200, and empty otherwise");
-        long loaded = load.span().map(Span::end).orElse(Long.MAX_VALUE);
-        if (status == 429 || status == 503) {
-            scenario.require(call.end() == call.soon(), call, "it must refuse a request at once");
-            return;
-        }
-        scenario.require(
-                call.end() - Math.min(loaded, deadline) <= TOLERANCE_NANOS,
-                call,
-                "it must return as soon as the load has ended or the timeout has passed");
-        if (status == 504) {
-            scenario.require(call.end() >= deadline - TOLERANCE_NANOS, call, "its timeout had not passed");
-        } else {
-            scenario.require(loaded <= call.end(), call, "its load had not ended");
-            scenario.require(
-                    load.fails() == (status == 502), call, load.fails() ? "its load failed" : "its load succeeded");
-        }
-    }
-
-    private static boolean hasStatus(Completed call, int status) {
-        return call.result() instanceof Response response && response.status() == status;
+        new RequestCalls(
+                        random,
+                        statuses,
+                        workers,
+                        new AtomicLong(),
+                        loads,
+                        new CheckedGateway(gateway, new CallRules(workers.callbacks())),
+                        scenario,
+                        limiter,
+                        pool,
+                        counts,
+                        /* isWide= */ false)
+                .run();
+        RequestCalls.wide(random, statuses, StartingState.draw()).run();
     }
 }

@@ -19,6 +19,10 @@ import java.util.function.Supplier;
  * Runs random calls in a few threads, and records when each began and ended. Calls begin and slow work ends only at
  * multiples of {@link #SLOT_MILLIS}, so that they compete. Recording uses no synchronization, which could hide a race.
  *
+ * <p>Each test runs a small scenario on a new object, and then a wide one, with more choices, from any {@link StartingState}.
+ * Released traces replay the small one, so its draws and its synchronization must not change. Nor must the length of a
+ * test's field initializers: the seed of a {@code new Random()} depends on the instructions so far, which a method pays in advance.
+ *
  * <p>The scenario tests avoid enums and static variables, because Assay would reload all classes for every schedule.
  */
 final class Scenario {
@@ -94,9 +98,14 @@ final class Scenario {
         }
     }
 
-    /** A second, or sometimes 11, to outlast a made-up timeout. More would exhaust the budget of code that polls. */
+    /** A second, or sometimes 11, to outlast a made-up timeout. Several threads may poll for that long. */
     static long longWaitMillis(Random random) {
         return random.nextInt(4) == 0 ? 11_000 : 1_000;
+    }
+
+    /** An equal string that is another object, as a name from a network request would be. */
+    static String copyOf(String name) {
+        return String.valueOf(name.toCharArray());
     }
 
     /** Whether a call returns rather than being interrupted. */

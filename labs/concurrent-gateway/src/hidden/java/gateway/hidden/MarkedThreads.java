@@ -1,0 +1,31 @@
+package gateway.hidden;
+
+import gateway.open.Workers;
+import java.util.concurrent.ThreadFactory;
+
+/** A thread factory that recognizes its threads, even if the pool renames them. */
+final class MarkedThreads implements ThreadFactory {
+    @SuppressWarnings("ThreadLocalUsage") // Each factory has its own threads.
+    private final ThreadLocal<Boolean> mark = new ThreadLocal<>();
+
+    private final Workers workers;
+
+    MarkedThreads(Workers workers) {
+        this.workers = workers;
+    }
+
+    @Override
+    public Thread newThread(Runnable work) {
+        return workers.newThread(() -> {
+            mark.set(true);
+            work.run();
+        });
+    }
+
+    void requireWorker() {
+        new CallRules(workers.callbacks())
+                .require(
+                        mark.get() != null,
+                        "Tasks and the loads of requests must run in threads from the pool's factory.");
+    }
+}
