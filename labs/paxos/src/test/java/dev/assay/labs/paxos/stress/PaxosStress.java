@@ -135,6 +135,17 @@ final class PaxosStress {
                 new Absences(new PaxosCluster(solution, 3, schedule), schedule)
                         .runFarBehind(schedule.size("missed slots", 1_100));
             }
+            for (int messages = 1; messages <= 2; messages++) {
+                for (boolean reachesBoth : List.of(false, true)) {
+                    String label = reachesBoth ? "report beside another" : "only report";
+                    if (schedule.includes(label, messages)) {
+                        Schedule part = schedule.part(label, messages);
+                        new Absences(new PaxosCluster(solution, 5, part), part)
+                                .runInterruptedReport(
+                                        part.size("reported slots", 140 / messages), messages, reachesBoth);
+                    }
+                }
+            }
         });
     }
 

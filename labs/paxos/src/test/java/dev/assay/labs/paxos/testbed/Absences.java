@@ -194,6 +194,36 @@ public final class Absences {
         cluster.awaitBareMajority(new BareMajority(5, List.of(others[1], others[2], others[3])));
     }
 
+    /**
+     * Two of five servers miss many slots. One campaigns, and is cut off from its only witness of these slots after this
+     * many messages, which may be only a part of the witness's report. The other then completes the majority.
+     *
+     * @param reachesBoth whether the campaign reaches both from its start, which a design with a pre-vote needs
+     */
+    public void runInterruptedReport(int slots, int messages, boolean reachesBoth) {
+        int leader = cluster.presumedLeader();
+        int[] others = cluster.allBut(leader);
+        int witness = others[1];
+        int uninformed = others[2];
+        int candidate = others[3];
+        int[] working = {leader, others[0], witness};
+        cluster.partition(working);
+        cluster.world().holdTimers(uninformed);
+        cluster.world().holdTimers(candidate);
+        Workloads.awaitSlots(cluster, "two followers were cut off", slots, working);
+        Steering steering = new Steering(cluster)
+                .campaign(candidate, reachesBoth ? new int[] {witness, uninformed} : new int[] {witness});
+        cluster.partition(candidate, witness);
+        long target = cluster.activity().deliveries(candidate) + messages;
+        cluster.world()
+                .runUntil(() -> cluster.activity().deliveries(candidate) >= target, 2 * Steering.HOP_MILLIS * messages);
+        cluster.partition(candidate, uninformed);
+        steering.repeatAll(uninformed);
+        cluster.world().runFor(2 * Steering.HOP_MILLIS);
+        steering.propose();
+        cluster.awaitBareMajority(new BareMajority(5, List.of(witness, uninformed, candidate)));
+    }
+
     /** A follower misses more slots, and a longer command, than the usual limits of a buffer or a message allow. */
     public void runFarBehind(int slots) {
         String after = "a follower was cut off";
