@@ -40,6 +40,7 @@ final class MoveChecks {
             title = "Shards move at each call of a transaction in turn",
             points = 6,
             keeps = "It tests moves without snapshots, and without groups that are switched off.")
+    @AlsoRuns(stress = "TransactionsStress#partialMoves", schedules = 1)
     void movesAtEveryCall(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Sweeps sweeps = new Sweeps(schedule, Trouble.values());

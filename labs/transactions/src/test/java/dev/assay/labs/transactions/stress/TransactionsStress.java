@@ -13,8 +13,10 @@ import dev.assay.labs.transactions.testbed.Deployment;
 import dev.assay.labs.transactions.testbed.Execution;
 import dev.assay.labs.transactions.testbed.LargeWorkloads;
 import dev.assay.labs.transactions.testbed.LastingFaults;
+import dev.assay.labs.transactions.testbed.LaterAttempts;
 import dev.assay.labs.transactions.testbed.MemoryLimits;
 import dev.assay.labs.transactions.testbed.OverlapWorkload;
+import dev.assay.labs.transactions.testbed.PartialMoves;
 import dev.assay.labs.transactions.testbed.PooledWorkload;
 import dev.assay.labs.transactions.testbed.Programs;
 import dev.assay.labs.transactions.testbed.ProgressLimits;
@@ -245,6 +247,22 @@ final class TransactionsStress {
     @Check(id = "X17", title = "Several readers and writers stall on the same keys under random faults", schedules = 40)
     void overlaps(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> OverlapWorkload.run(schedule, solution));
+    }
+
+    @Test
+    @Check(id = "X18", title = "Some shards of a transaction leave their common group at each call in turn")
+    void partialMoves(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> PartialMoves.run(schedule, solution));
+    }
+
+    @Test
+    @Check(id = "X19", title = "A later attempt meets the requests and the rival of an earlier one")
+    void laterAttempts(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            LaterAttempts attempts = new LaterAttempts(schedule, solution);
+            attempts.meetOldRequests();
+            attempts.meetSlowRival();
+        });
     }
 
     private static List<String> keysOfTwoShards(RandomStream random) {
