@@ -176,7 +176,10 @@ final class ShardsStress {
     @Test
     @Check(id = "X16", title = "The attempts of a clerk fail at the old owner and then at the new one")
     void clerkDetours(ShardsSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> Detours.sweep(schedule, own(solution)));
+        schedules.forEach(schedule -> {
+            Detours.sweep(schedule, own(solution));
+            Detours.sweepChases(schedule, own(solution));
+        });
     }
 
     private static ShardedSystem.Deployment own(ShardsSolution solution) {

@@ -20,6 +20,8 @@ public final class Detours {
     private static final List<Fault> OBSTACLES = List.of(
             Faults.NONE, new Fault.Refused(), new Fault.LostReply(), new Fault.LateEffect(ShardedSystem.LATEST_MILLIS));
 
+    private static final int FIRST_UNUSED_GROUP = 21;
+
     /** When the clerk was last used. */
     private enum LastUse {
         NEVER,
@@ -68,6 +70,55 @@ public final class Detours {
         }
     }
 
+    /** Moves a shard through several unreachable groups during one operation. The starting states take turns. */
+    public static void sweepChases(Schedule schedule, ShardedSystem.Deployment deployment) {
+        List<Start> starts = StartingState.all();
+        int runs = 0;
+        for (int moves : List.of(2, 3, 6)) {
+            for (Fault outage : ShardedSystem.OUTAGES) {
+                for (boolean isRedirected : List.of(false, true)) {
+                    for (boolean writes : List.of(false, true)) {
+                        Start start = starts.get((runs + moves) % starts.size());
+                        RandomStream random = schedule.stream("chase", runs++);
+                        Explorer.tryOne(
+                                schedule,
+                                () -> ShardedSystem.run(
+                                        schedule,
+                                        deployment,
+                                        system -> new Detours(system, start, random)
+                                                .chase(moves, outage, isRedirected, writes)));
+                    }
+                }
+            }
+        }
+    }
+
+    /**
+     * The last group that the shard leaves never answers. The clerk is not paused, because a paused call gets through.
+     *
+     * @param isRedirected whether the earlier groups answer again once the shard has left them
+     */
+    private void chase(int moves, Fault outage, boolean isRedirected, boolean writes) {
+        start.prepare(system, mover, () -> {});
+        readIf(random.chance(750));
+        applyOutages();
+        outages.put(owner(), outage);
+        Request<?> request = begin(writes, 0);
+        for (int move = 1; move <= moves; move++) {
+            int calls = client.calls() + Draw.oneOf(random, 4, 9, 24);
+            system.await(request, () -> client.calls() >= calls);
+            String former = owner();
+            int group = FIRST_UNUSED_GROUP + move - 1;
+            outages.put(ObservedGroups.name(group), outage);
+            Configuration next = Changes.withOwner(system.published(), start.shard(), group);
+            mover.run("change to " + next.text(), controller -> controller.change(next));
+            if (isRedirected && move < moves) {
+                outages.remove(former);
+            }
+        }
+        finish(request);
+    }
+
     private void run(Fault first, Fault second, boolean writes) {
         LastUse lastUse = Draw.oneOf(random, LastUse.values());
         start.prepare(system, mover, () -> readIf(lastUse == LastUse.FIRST_CONFIGURATION));
@@ -76,13 +127,10 @@ public final class Detours {
             rival.run("put", clerk -> clerk.put(key, "red", 0));
         }
         readIf(lastUse == LastUse.CURRENT_CONFIGURATION);
-        system.setNetwork(
-                call -> call.instance().equals("a") ? outages.getOrDefault(call.port(), Faults.NONE) : Faults.NONE);
+        applyOutages();
         obstruct(first);
         int over = Draw.oneOf(random, version, version, 0, version + 1);
-        Request<?> request = writes
-                ? client.begin("put over version " + over, clerk -> clerk.put(key, "red", over))
-                : client.begin("get", clerk -> clerk.get(key));
+        Request<?> request = begin(writes, over);
         letRetry(request);
         move();
         obstruct(second);
@@ -90,6 +138,22 @@ public final class Detours {
         if (isChanging || random.chance(500)) {
             move();
         }
+        finish(request);
+    }
+
+    private void applyOutages() {
+        system.setNetwork(
+                call -> call.instance().equals("a") ? outages.getOrDefault(call.port(), Faults.NONE) : Faults.NONE);
+    }
+
+    private Request<?> begin(boolean writes, int over) {
+        return writes
+                ? client.begin("put over version " + over, clerk -> clerk.put(key, "red", over))
+                : client.begin("get", clerk -> clerk.get(key));
+    }
+
+    /** The operation must end as soon as the current owner answers. */
+    private void finish(Request<?> request) {
         outages.remove(owner());
         system.await(request);
         outages.clear();
