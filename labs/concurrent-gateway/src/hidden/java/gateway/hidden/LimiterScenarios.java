@@ -1,6 +1,10 @@
 package gateway.hidden;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import gateway.RateLimiter;
+import gateway.open.Call;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,5 +24,22 @@ final class LimiterScenarios {
     void randomCalls() throws Exception {
         new LimiterCalls(random, capacity, clock, limiter, scenario, history, /* isWide= */ false).run();
         LimiterCalls.wide(random, StartingState.draw()).run();
+        Scenario.oneIn(6, LimiterScenarios::growWhileInUse);
+    }
+
+    /** A table that is resized or swept at some size must not lose a bucket that another thread is using. */
+    private static void growWhileInUse() throws Exception {
+        RateLimiter growing = new RateLimiter(1, LimiterModel.REFILL_MILLIS, () -> 0);
+        Call.together(
+                () -> drainClients(growing, 0), () -> drainClients(growing, 100), () -> drainClients(growing, 200));
+    }
+
+    private static boolean drainClients(RateLimiter growing, int first) {
+        for (int id = first; id < first + 45; id++) {
+            String client = Integer.toString(id);
+            assertTrue(growing.tryAcquire(client, 1), "tryAcquire of a new client, while other threads add clients");
+            assertEquals(0, growing.available(client), "Tokens of an emptied bucket, while other threads add clients");
+        }
+        return true;
     }
 }

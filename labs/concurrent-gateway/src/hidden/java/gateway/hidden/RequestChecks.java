@@ -15,6 +15,7 @@ import gateway.open.Origin;
 import gateway.open.Workers;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -110,6 +111,25 @@ final class RequestChecks {
                 racing.result().status(),
                 "Status of a request during close: 200 if its key was loaded, and otherwise 503");
         assertEquals(503, gateway.handle("u", "q", 5_000).status(), "Status from handle after close");
+        Scenario.oneIn(4, () -> closeTwice(new Random().nextBoolean()));
+    }
+
+    /** Whether the first call still waits or was interrupted, the second one waits for the workers. */
+    private void closeTwice(boolean interrupts) throws Exception {
+        Gateway gateway = gateway(9, 1, 2);
+        Call<Response> running = Call.start(() -> gateway.handle("u", "slow x", 5_000));
+        settle();
+        Call<Boolean> first = Call.start(() -> Scenario.completes(gateway::close));
+        settle();
+        if (interrupts) {
+            first.interrupt();
+            settle();
+        }
+        gateway.close();
+        workers.assertAllEnded();
+        first.result();
+        assertEquals(
+                200, running.result().status(), "Status of a request that was running when close was called twice");
     }
 
     @AfterEach
