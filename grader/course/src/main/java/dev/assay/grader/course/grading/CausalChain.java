@@ -3,6 +3,7 @@ package dev.assay.grader.course.grading;
 import dev.assay.exam.protocol.Traced;
 import dev.assay.exam.protocol.Traced.Event;
 import dev.assay.grader.trace.FailedRun;
+import dev.assay.grader.trace.ServiceEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,9 @@ final class CausalChain {
             case TIMER -> switch (event.what()) {
                 case "has slept" -> "sleep";
                 case "no answer, outcome unknown" -> "call times out";
-                default -> "timer " + event.what();
+                case "unavailable" -> "call is refused";
+                // Any other timer of a service ends a sleep, whose length differs between students.
+                default -> ServiceEvents.callsServices(run) ? "sleep" : "timer " + event.what();
             };
             case BOOT, CRASH, FAULT, CALL, REQUEST, REPLY -> event.kind().word();
         };

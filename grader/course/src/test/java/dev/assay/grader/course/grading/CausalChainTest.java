@@ -2,6 +2,7 @@ package dev.assay.grader.course.grading;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.assay.exam.protocol.Traced;
 import dev.assay.exam.protocol.Traced.Event;
 import dev.assay.exam.protocol.Traced.EventKind;
 import dev.assay.exam.protocol.Traced.Fate;
@@ -57,5 +58,16 @@ class CausalChainTest {
                 List.of(message(0, "get", 99), message(1, "answer", 0), message(2, "get", 1), message(3, "answer", 2));
         assertEquals("get", chain(OptionalInt.empty(), messages, events));
         assertEquals("", chain(OptionalInt.empty(), List.of(), List.of()));
+    }
+
+    @Test
+    @DisplayName("does not depend on how long a service sleeps")
+    void sleeps() {
+        List<Traced.Lane> lanes =
+                List.of(new Traced.Lane(0, "a", Traced.LaneKind.NODE), new Traced.Lane(1, "store", Traced.LaneKind.PUPPET));
+        List<Event> events =
+                List.of(event(0, 0, EventKind.TIMER, "unavailable", -1), event(1, 0, EventKind.TIMER, "slept 50 ms", -1));
+        FailedRun.Verdict verdict = new FailedRun.Verdict("truth", "", 0, OptionalInt.empty(), List.of());
+        assertEquals("call is refused → sleep", CausalChain.of(new FailedRun(verdict, lanes, List.of(), events, 0, Optional.empty())));
     }
 }
