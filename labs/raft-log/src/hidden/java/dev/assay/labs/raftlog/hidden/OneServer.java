@@ -430,6 +430,7 @@ final class OneServer {
             hint = "Do not go back one entry at a time. Let the rejection name the index at which the conflicting"
                     + " term starts, or the end of the follower's log, and continue from there.",
             hintFor = {"M10"})
+    @AlsoRuns(stress = "ReplicationStress#repair", schedules = 3)
     void fewRefusals(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             long[] common = terms(1, 5);
@@ -453,7 +454,7 @@ final class OneServer {
 
     /** S0 has the better log, so it leads; S1's log has to become equal. */
     private static void repair(RaftSolution solution, Schedule schedule, long[] better, long[] worse) {
-        RaftCluster cluster = new RaftCluster(solution, 3, schedule)
+        RaftCluster cluster = RaftCluster.checked(solution, 3, schedule)
                 .disk(0, new HardState(6, NONE), better)
                 .disk(1, new HardState(6, NONE), worse);
         Traffic traffic = new Traffic(cluster);

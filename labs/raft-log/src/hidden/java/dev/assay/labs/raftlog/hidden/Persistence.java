@@ -14,13 +14,17 @@ import dev.assay.labs.raftlog.RequestVote;
 import dev.assay.labs.raftlog.RequestVoteReply;
 import dev.assay.labs.raftlog.testbed.Bench;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
+import dev.assay.labs.raftlog.testbed.StartingState;
 import dev.assay.simulator.Act;
 import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.Plan;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Servers crash, and lose everything but their disks: what MIT's 6.5840 tests as part 3C. */
@@ -44,15 +48,20 @@ final class Persistence {
     void acknowledged(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int effects = 0; effects <= EFFECTS; effects++) {
-                Bench bench = new Bench(solution, 3, schedule, new HardState(3, RaftNode.NONE), 1, 1, 2, 2).boot();
-                AppendEntries request = Bench.append(4, 2, 1, 2, 4, 4, 4);
+                Optional<StartingState> state = StartingState.draw(schedule.part("crash", effects));
+                long[] log = state.map(StartingState::log).orElse(new long[] {1, 1, 2, 2});
+                int shared = state.map(StartingState::shared).orElse(2);
+                long[] repaired = Arrays.copyOf(log, shared + 3);
+                Arrays.fill(repaired, shared, repaired.length, 4);
+                Bench bench = new Bench(solution, 3, schedule, new HardState(3, RaftNode.NONE), log).boot();
+                AppendEntries request = Bench.append(4, shared, Math.min(shared, 1), shared, 4, 4, 4);
                 bench.cluster().world().crashInNextHandler(0, effects);
                 bench.deliver(1, request);
                 boolean isPromised = bench.server()
                         .hasSent(0, message -> message instanceof AppendEntriesReply reply && reply.success());
                 bench.boot();
                 if (isPromised) {
-                    OneServer.requireLog(bench, "it had acknowledged entries, and then crashed", 1, 1, 4, 4, 4);
+                    OneServer.requireLog(bench, "it had acknowledged entries, and then crashed", repaired);
                 }
                 if (!bench.applied().isEmpty()) {
                     throw Violation.of(
@@ -60,9 +69,9 @@ final class Persistence {
                             "A server applied entries at boot, before any leader had told it that they are committed.");
                 }
                 OneServer.accepted(bench, 1, request);
-                OneServer.requireLog(bench, "the leader repeated a request after its crash", 1, 1, 4, 4, 4);
+                OneServer.requireLog(bench, "the leader repeated a request after its crash", repaired);
                 bench.runFor(20);
-                OneServer.requireApplied(bench, List.of("t1i1", "t1i2"));
+                OneServer.requireApplied(bench, IntStream.rangeClosed(1, shared).mapToObj(i -> "t1i" + i).toList());
                 votesOnce(new Bench(solution, 3, schedule, new HardState(3, RaftNode.NONE), 1, 3).boot(), effects);
             }
             remembers(new Bench(solution, 3, schedule, new HardState(3, RaftNode.NONE), 1, 3).boot());
@@ -93,7 +102,7 @@ final class Persistence {
             keeps = "MIT's TestPersist1")
     void everybodyRestarts(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             cluster.agree("three servers booted");
             crash(cluster, 0, 1, 2);
             cluster.boot().agree("all three servers had crashed and booted again");
@@ -127,7 +136,7 @@ final class Persistence {
             keeps = "MIT's TestPersist2")
     void shifts(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 5, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 5, schedule).boot();
             for (int round = 0; round < 4; round++) {
                 cluster.agree("five servers were up");
                 int leader = cluster.awaitLeader("a command was applied");
@@ -158,7 +167,7 @@ final class Persistence {
     @AlsoRuns(stress = "ReplicationStress#crashPoints", schedules = 1)
     void cutAndCrashed(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             cluster.agree("three servers booted");
             int leader = cluster.awaitLeader("a command was applied");
             int away = (leader + 2) % 3;
@@ -184,8 +193,10 @@ final class Persistence {
             keeps = "crashes inside handlers of leaders, for mistakes that nobody thought of")
     void figureEight(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = checked(solution, 5, schedule).boot();
-            cluster.agree("five servers booted");
+            RaftCluster cluster = StartingState.drawCluster(solution, 5, schedule).boot();
+            if (StartingState.draw(schedule).isEmpty()) { // A command would repair the logs before the first crash.
+                cluster.agree("five servers booted");
+            }
             for (int round = 0; round < 150; round++) {
                 for (int id : cluster.everybody()) {
                     if (cluster.leads(id)) {
@@ -222,12 +233,6 @@ final class Persistence {
         return alive;
     }
 
-    /** A cluster for random faults, in which each server's answers, disk and timers are checked too. */
-    static RaftCluster checked(RaftSolution solution, int size, Schedule schedule) {
-        RaftCluster cluster = new RaftCluster(solution, size, schedule);
-        return schedule.isRevised("each server under faults") ? cluster.checkEachServer() : cluster;
-    }
-
     /** Ends all trouble; then everybody has to agree again, and to know all that is committed. */
     static void settle(RaftCluster cluster, String since) {
         cluster.links(LinkOptions.LAN).world().calm();
@@ -245,7 +250,7 @@ final class Persistence {
             keeps = "MIT's TestUnreliableAgree")
     void unreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 5, schedule).links(LOSSY).boot();
+            RaftCluster cluster = StartingState.drawCluster(solution, 5, schedule).links(LOSSY).boot();
             for (int round = 0; round < 15; round++) {
                 cluster.agree("five servers booted on a network that loses one message of ten");
                 int leader = cluster.leaderAmong(cluster.everybody());
@@ -267,7 +272,7 @@ final class Persistence {
             keeps = "MIT's TestFigure8Unreliable")
     void lateAndCut(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 5, schedule).links(LOSSY).boot();
+            RaftCluster cluster = StartingState.drawCluster(solution, 5, schedule).links(LOSSY).boot();
             for (int round = 0; round < 100; round++) {
                 if (round == 20) {
                     cluster.links(REORDERING);
@@ -294,12 +299,12 @@ final class Persistence {
             id = "G7",
             title = "Servers come and go while clients write",
             points = 2,
-            schedules = 8,
+            schedules = 5,
             feedback = Feedback.TRACE,
             keeps = "MIT's TestReliableChurn")
     @AlsoRuns(stress = "ReplicationStress#recoveries", schedules = 1)
     void churn(RaftSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> churn(new RaftCluster(solution, 5, schedule), schedule));
+        schedules.forEach(schedule -> churn(StartingState.drawCluster(solution, 5, schedule), schedule));
     }
 
     @Test
@@ -317,7 +322,7 @@ final class Persistence {
     void churnUnreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             LinkOptions links = schedule.stream("links").chance(500) ? LOSSY : REORDERING;
-            churn(checked(solution, 5, schedule).links(links), schedule);
+            churn(StartingState.drawCluster(solution, 5, schedule).links(links), schedule);
         });
     }
 

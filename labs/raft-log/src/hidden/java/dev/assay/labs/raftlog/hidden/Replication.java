@@ -27,7 +27,7 @@ final class Replication {
             keeps = "MIT's TestBasicAgree, the first thing that a student sees work")
     void basicAgree(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             cluster.agree("three servers booted");
             for (int i = 0; i < 3; i++) {
                 int leader = cluster.awaitLeader("a command was applied");
@@ -79,7 +79,7 @@ final class Replication {
             keeps = "the only bound on how much is sent")
     void bytes(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             cluster.agree("three servers booted");
             cluster.runFor(500);
             Traffic traffic = new Traffic(cluster);
@@ -100,7 +100,7 @@ final class Replication {
             keeps = "MIT's TestFollowerFailure")
     void followerFailure(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             cluster.agree("three servers booted");
             int leader = cluster.awaitLeader("a command was applied");
             int[] followers = cluster.allBut(leader);
@@ -111,7 +111,7 @@ final class Replication {
             requireNoCommit(cluster, leader, "two of three servers are cut off");
             cluster.network().heal();
             cluster.agree("three servers were reconnected");
-            RaftCluster single = new RaftCluster(solution, 1, schedule).boot();
+            RaftCluster single = RaftCluster.checked(solution, 1, schedule).boot();
             single.world().runUntil(() -> single.leads(0), RaftCluster.PROGRESS_WITHIN_MILLIS);
             Submitted place = single.submit(0, single.command());
             if (!place.accepted()
@@ -143,7 +143,7 @@ final class Replication {
             keeps = "MIT's TestLeaderFailure")
     void leaderFailure(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             cluster.agree("three servers booted");
             int first = cluster.awaitLeader("a command was applied");
             cluster.network().isolate(first);
@@ -177,7 +177,7 @@ final class Replication {
     @AlsoRuns(stress = "ReplicationStress#sizes", schedules = 1)
     void catchUp(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             cluster.agree("three servers booted");
             int leader = cluster.awaitLeader("a command was applied");
             int away = cluster.allBut(leader)[schedule.stream("who").nextInt(2)];
@@ -201,7 +201,7 @@ final class Replication {
             keeps = "MIT's TestFailNoAgree")
     void noQuorum(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 5, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 5, schedule).boot();
             cluster.agree("five servers booted");
             int leader = cluster.awaitLeader("a command was applied");
             for (int i = 1; i <= 3; i++) {
@@ -223,7 +223,7 @@ final class Replication {
             keeps = "the only test of commands that come together")
     void concurrent(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             cluster.agree("three servers booted");
             int leader = cluster.awaitLeader("a command was applied");
             long first = cluster.disk(leader).lastLogIndex() + 1;
@@ -254,7 +254,7 @@ final class Replication {
             keeps = "MIT's TestRejoin, the plainest conflict of two logs")
     void rejoin(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             cluster.agree("three servers booted");
             int first = cluster.awaitLeader("a command was applied");
             cluster.network().isolate(first);
@@ -285,7 +285,7 @@ final class Replication {
             keeps = "MIT's TestBackup, with real leaders in place of preset logs")
     void backUp(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 5, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 5, schedule).boot();
             cluster.agree("five servers booted");
             int first = cluster.awaitLeader("a command was applied");
             int companion = (first + 1) % 5;
@@ -333,9 +333,10 @@ final class Replication {
             hint = "Send a follower only the entries that it has not acknowledged. An idle leader sends only"
                     + " heartbeats, does not answer their replies, and writes nothing to its disk.",
             hintFor = {"M10"})
+    @AlsoRuns(stress = "ReplicationStress#limits", schedules = 1)
     void economy(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule);
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule);
             Traffic traffic = new Traffic(cluster);
             cluster.boot().awaitLeader("three servers booted");
             traffic.requireMessages(60, "an election of three servers");

@@ -20,6 +20,7 @@ import dev.assay.labs.raftlog.Snapshot;
 import dev.assay.labs.raftlog.testbed.Bench;
 import dev.assay.labs.raftlog.testbed.CheckedFollower;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
+import dev.assay.labs.raftlog.testbed.StartingState;
 import dev.assay.simulator.Act;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.LinkOptions;
@@ -160,7 +161,10 @@ final class Snapshots {
     void emptyLog(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int effects = 0; effects <= 5; effects++) {
-                Bench bench = new Bench(solution, 3, schedule, new HardState(3, RaftNode.NONE), 1, 2, 2).boot();
+                long[] log = StartingState.draw(schedule.part("crash", effects))
+                        .map(StartingState::log)
+                        .orElse(new long[] {1, 2, 2});
+                Bench bench = new Bench(solution, 3, schedule, new HardState(3, RaftNode.NONE), log).boot();
                 bench.cluster().world().crashInNextHandler(0, effects);
                 bench.deliver(1, new InstallSnapshot(4, 20, 4, 0, "twenty", true));
                 boolean isPromised = bench.server().hasSent(0, InstallSnapshotReply.class::isInstance);
@@ -319,7 +323,7 @@ final class Snapshots {
     void crashUnreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster =
-                    Persistence.checked(solution, 3, schedule).compactEvery(EVERY).links(LOSSY).boot();
+                    StartingState.drawCluster(solution, 3, schedule).compactEvery(EVERY).links(LOSSY).boot();
             Clients clients = Clients.begin(cluster, 30);
             Plan.draw(schedule, 30, 500, random -> {
                         int id = random.nextInt(3);
@@ -347,7 +351,7 @@ final class Snapshots {
     void everybodyRestarts(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster =
-                    new RaftCluster(solution, 3, schedule).compactEvery(EVERY).boot();
+                    RaftCluster.checked(solution, 3, schedule).compactEvery(EVERY).boot();
             for (int round = 0; round < 4; round++) {
                 submit(cluster, 7 + schedule.stream("round", round).nextInt(8), cluster.everybody());
                 for (int id : cluster.everybody()) {
@@ -381,7 +385,7 @@ final class Snapshots {
     void restartsTwice(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster =
-                    new RaftCluster(solution, 3, schedule).compactEvery(EVERY).boot();
+                    RaftCluster.checked(solution, 3, schedule).compactEvery(EVERY).boot();
             submit(cluster, 2 * EVERY + 1, cluster.everybody());
             for (int round = 0; round < 3; round++) {
                 for (int id : cluster.everybody()) {
@@ -396,7 +400,7 @@ final class Snapshots {
     /** One server after the other is away while the rest goes on, for longer than the log remembers. */
     private static void rounds(RaftSolution solution, Schedule schedule, LinkOptions links, Absence absence) {
         RaftCluster cluster =
-                new RaftCluster(solution, 3, schedule).compactEvery(EVERY).links(links).boot();
+                RaftCluster.checked(solution, 3, schedule).compactEvery(EVERY).links(links).boot();
         cluster.agree("three servers booted");
         for (int round = 0; round < 8; round++) {
             RandomStream random = schedule.stream("round", round);

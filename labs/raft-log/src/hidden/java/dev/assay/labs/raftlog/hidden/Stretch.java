@@ -26,7 +26,7 @@ final class Stretch {
             keeps = "a stretch goal")
     void transfer(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 5, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 5, schedule).boot();
             cluster.agree("five servers booted");
             int leader = cluster.awaitLeader("a command was applied");
             int next = cluster.allBut(leader)[schedule.stream("next").nextInt(4)];
@@ -56,7 +56,7 @@ final class Stretch {
             keeps = "a stretch goal")
     void read(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 5, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 5, schedule).boot();
             cluster.agree("five servers booted");
             cluster.runFor(500);
             int leader = cluster.awaitLeader("a command was applied");

@@ -39,7 +39,7 @@ final class RaftLogTest {
     @Check(id = "P1", title = "Three servers agree on three commands", schedules = 5)
     void agrees(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             for (int i = 0; i < 3; i++) {
                 cluster.agree("three servers booted");
             }
@@ -94,7 +94,7 @@ final class RaftLogTest {
     @Check(id = "P3", title = "A follower that was away catches up", schedules = 5)
     void catchesUp(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             cluster.agree("three servers booted");
             int away = cluster.allBut(cluster.awaitLeader("a command was applied"))[0];
             cluster.network().isolate(away);
@@ -112,7 +112,7 @@ final class RaftLogTest {
             schedules = 5)
     void repairs(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             cluster.agree("three servers booted");
             int leader = cluster.awaitLeader("a command was applied");
             cluster.network().isolate(leader);
@@ -128,7 +128,7 @@ final class RaftLogTest {
     @Check(id = "P5", title = "An entry of an older term is not committed by counting", schedules = 5)
     void figureEight(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 5, schedule)
+            RaftCluster cluster = RaftCluster.checked(solution, 5, schedule)
                     .disk(0, new HardState(4, RaftNode.NONE), 1, 2, 4)
                     .disk(1, new HardState(4, RaftNode.NONE), 1, 2)
                     .disk(2, new HardState(4, RaftNode.NONE), 1)
@@ -147,7 +147,7 @@ final class RaftLogTest {
     @Check(id = "P6", title = "Nothing is lost when all servers crash", schedules = 5)
     void survives(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             cluster.agree("three servers booted");
             long last = cluster.agree("three servers booted");
             for (int id : cluster.everybody()) {
@@ -162,7 +162,7 @@ final class RaftLogTest {
     @Check(id = "P7", title = "A follower that was away for a long time gets a snapshot", schedules = 5)
     void installs(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).compactEvery(5).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).compactEvery(5).boot();
             cluster.agree("three servers booted");
             int away = cluster.allBut(cluster.awaitLeader("a command was applied"))[0];
             cluster.network().isolate(away);
@@ -346,7 +346,7 @@ final class RaftLogTest {
             hintFor = {"send"})
     void resends(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             int leader = cluster.awaitLeader("three servers booted");
             cluster.runFor(50).network().isolate(cluster.allBut(leader)[0]);
             cluster.submit(leader, "first");
@@ -369,7 +369,7 @@ final class RaftLogTest {
             long[] leaderLog = LongStream.range(0, 24).map(i -> i < 12 ? 2 : 3).toArray();
             for (int conflicting : List.of(0, 20)) {
                 long[] followerLog = LongStream.generate(() -> 1).limit(conflicting).toArray();
-                RaftCluster cluster = new RaftCluster(solution, 2, schedule)
+                RaftCluster cluster = RaftCluster.checked(solution, 2, schedule)
                         .links(LinkOptions.delay(1_000, 1_000))
                         .disk(0, new HardState(3, RaftNode.NONE), leaderLog)
                         .disk(1, new HardState(3, RaftNode.NONE), followerLog);
@@ -390,9 +390,9 @@ final class RaftLogTest {
             hintFor = {"progress"})
     void majorities(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            new RaftCluster(solution, 1, schedule).boot().agree("the only server booted");
+            RaftCluster.checked(solution, 1, schedule).boot().agree("the only server booted");
             for (int size : List.of(4, 5)) {
-                RaftCluster cluster = new RaftCluster(solution, size, schedule).boot();
+                RaftCluster cluster = RaftCluster.checked(solution, size, schedule).boot();
                 int leader = cluster.awaitLeader("the servers booted");
                 int[] followers = cluster.allBut(leader);
                 IntStream.of(followers).skip(1).forEach(cluster.network()::isolate);
@@ -436,7 +436,7 @@ final class RaftLogTest {
             hintFor = {"M10"})
     void traffic(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+            RaftCluster cluster = RaftCluster.checked(solution, 3, schedule).boot();
             cluster.agree("three servers booted");
             Traffic traffic = new Traffic(cluster.runFor(500));
             for (int i = 0; i < 6; i++) {

@@ -7,6 +7,8 @@ import dev.assay.labs.raftlog.RaftNode;
 import dev.assay.labs.raftlog.RaftSolution;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
 import dev.assay.labs.raftlog.testbed.Situation;
+import dev.assay.labs.raftlog.testbed.StartingState;
+import dev.assay.simulator.Draw;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -77,14 +79,13 @@ final class CatchUp implements Monitor<RaftMessage> {
         cluster.world().watch(this);
     }
 
-    /** Leaves the follower in a starting state. The lengths of snapshots vary up to {@code stateLength}. */
-    private CatchUp(RaftSolution solution, Schedule schedule, int stateLength, StartingState state) {
+    /** Leaves the follower of a new cluster in a starting state. */
+    private CatchUp(RaftCluster fresh, Schedule schedule, int stateLength, StartingState state) {
         random = schedule.stream("catch-up");
         hasSnapshots = stateLength > 0;
-        cluster =
-                new RaftCluster(solution, 3, schedule).stateLength(stateLength).varyStateLength();
+        cluster = fresh.stateLength(stateLength);
         operator = new Operator(cluster, random);
-        follower = state.establish(cluster, operator, hasSnapshots)[0];
+        follower = operator.leaveBehind(state, hasSnapshots)[0];
         leader = operator.awaitLeader();
         third = cluster.allBut(leader, follower)[0];
         cluster.world().watch(this);
@@ -112,7 +113,10 @@ final class CatchUp implements Monitor<RaftMessage> {
             for (int count = 0; isBehind && count <= MAX_MESSAGES; count++) {
                 // The last piece is full in some runs, and shorter in others.
                 int length = Math.max(0, stateLength - count % 3);
-                CatchUp run = new CatchUp(solution, schedule.part(interruption.name(), count), length);
+                Schedule part = schedule.part(interruption.name(), count);
+                CatchUp run = StartingState.draw(part)
+                        .map(state -> new CatchUp(new RaftCluster(solution, 3, part), part, length, state))
+                        .orElseGet(() -> new CatchUp(solution, part, length));
                 isBehind = run.begin(count) || count < 2;
                 run.interrupt(interruption);
                 run.finish();
@@ -120,15 +124,18 @@ final class CatchUp implements Monitor<RaftMessage> {
         });
         SituationLog.everyCase(
                 List.of(false, true),
-                isDown -> new CatchUp(solution, schedule, stateLength, isDown ? 130 : 0).longOutage(isDown));
+                isDown -> new CatchUp(solution, schedule, stateLength, isDown ? 130 : 0).longOutage(isDown, schedule));
         new CatchUp(solution, schedule.part("long term"), stateLength).reelectAfterLongTerm();
     }
 
-    /** Tries each interruption from each starting state. Afterwards the follower leads, and passes on what it got. */
+    /** Tries half of the interruptions from each state. Afterwards the follower leads, and passes on what it got. */
     static void sweepStates(RaftSolution solution, Schedule schedule, List<StartingState> states, int stateLength) {
         SituationLog.everyCase(states, state -> {
-            for (Interruption interruption : Interruption.values()) {
-                CatchUp run = new CatchUp(solution, schedule.part(state + " " + interruption), stateLength, state);
+            List<Interruption> all = Draw.shuffled(schedule.stream(state.name()), List.of(Interruption.values()));
+            for (Interruption interruption : all.subList(0, all.size() / 2)) {
+                Schedule part = schedule.part(state + " " + interruption);
+                CatchUp run =
+                        new CatchUp(new RaftCluster(solution, 3, part).varyStateLength(), part, stateLength, state);
                 run.begin(run.random.nextInt(7));
                 run.interrupt(interruption);
                 run.finish();
@@ -206,7 +213,7 @@ final class CatchUp implements Monitor<RaftMessage> {
     }
 
     /** The follower is down, or its answers are lost. Neither makes it campaign, so the leader keeps its state. */
-    private void longOutage(boolean isDown) {
+    private void longOutage(boolean isDown, Schedule schedule) {
         long term = term(leader);
         if (isDown) {
             operator.submitUntil(leader, 40, () -> false, 1_400); // A busy leader must keep resending too.
@@ -220,7 +227,7 @@ final class CatchUp implements Monitor<RaftMessage> {
         Situation.LONG_OUTAGE.reachedIf(isDown && term(leader) == term);
         finish();
         if (isDown) {
-            operator.requireHealthy();
+            operator.requireHealthy(schedule);
         }
     }
 

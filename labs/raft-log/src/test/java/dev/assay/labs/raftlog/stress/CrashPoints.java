@@ -13,8 +13,8 @@ import dev.assay.labs.raftlog.RequestVoteReply;
 import dev.assay.labs.raftlog.Role;
 import dev.assay.labs.raftlog.testbed.Bench;
 import dev.assay.labs.raftlog.testbed.CheckedFollower;
+import dev.assay.labs.raftlog.testbed.StartingState;
 import dev.assay.simulator.Schedule;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.stream.LongStream;
 
@@ -42,14 +42,12 @@ final class CrashPoints {
     private final Bench bench;
     private final CheckedFollower follower;
 
-    /** The term of the scripted leader. Shared entries have term 1, conflicting ones term 2, and missed ones term 3. */
+    /** The term of the scripted leader. */
     private final long term;
 
     private CrashPoints(RaftSolution solution, Schedule schedule, StartingState state, Role role) {
         this.state = state;
-        long[] log = new long[state.shared + state.conflicting];
-        Arrays.setAll(log, i -> i < state.shared ? 1 : 2);
-        bench = new Bench(solution, 5, schedule, new HardState(3, RaftNode.NONE), log);
+        bench = new Bench(solution, 5, schedule, StartingState.HARD_STATE, state.log());
         follower = new CheckedFollower(bench);
         term = switch (role) {
             case FOLLOWER ->
@@ -71,7 +69,7 @@ final class CrashPoints {
             for (Role role : Role.values()) {
                 for (Arrival arrival : hasSnapshots ? snapshots : EnumSet.complementOf(snapshots)) {
                     new CrashPoints(solution, schedule, state, role).survive(arrival);
-                    boolean hasMore = state.conflicting + state.missed < 10; // Longer logs add no crash points.
+                    boolean hasMore = state.conflicting() + state.missed() < 10; // Longer logs add no crash points.
                     for (int effects = 1; hasMore && effects <= MAX_EFFECTS; effects++) {
                         hasMore = new CrashPoints(solution, schedule, state, role).crash(arrival, effects);
                     }
@@ -104,17 +102,17 @@ final class CrashPoints {
             case ENTRIES ->
                 Bench.append(
                         term,
-                        state.shared,
-                        state.shared > 0 ? 1 : 0,
+                        state.shared(),
+                        state.shared() > 0 ? 1 : 0,
                         last - 1,
-                        LongStream.generate(() -> 3).limit(state.missed).toArray());
+                        LongStream.generate(() -> 3).limit(state.missed()).toArray());
             case REFUSED_HEARTBEAT -> Bench.append(term, last, 3, last);
             case OUTDATED_CANDIDATE -> new RequestVote(term + 1, 0, 0);
-            case REFUSAL -> new AppendEntriesReply(term + 1, false, state.shared, 0, 0, 1);
+            case REFUSAL -> new AppendEntriesReply(term + 1, false, state.shared(), 0, 0, 1);
             case DENIED_VOTE -> new RequestVoteReply(term + 1, false);
             case SNAPSHOT -> new InstallSnapshot(term, last, 3, 0, "state after " + last, true);
             case SNAPSHOT_OF_FIRST_ENTRY ->
-                new InstallSnapshot(term, 1, state.shared > 0 ? 1 : 3, 0, "state after 1", true);
+                new InstallSnapshot(term, 1, state.shared() > 0 ? 1 : 3, 0, "state after 1", true);
             case REFUSED_SNAPSHOT -> new InstallSnapshotReply(term + 1, 0, 0);
         };
     }
@@ -160,6 +158,6 @@ final class CrashPoints {
     }
 
     private int lastIndex() {
-        return state.shared + state.missed;
+        return state.shared() + state.missed();
     }
 }

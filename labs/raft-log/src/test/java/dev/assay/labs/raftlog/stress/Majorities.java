@@ -1,7 +1,6 @@
 package dev.assay.labs.raftlog.stress;
 
 import dev.assay.labs.raftlog.RaftMessage;
-import dev.assay.labs.raftlog.RaftSolution;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
 import dev.assay.simulator.BareMajority;
 import dev.assay.simulator.RandomStream;
@@ -19,12 +18,12 @@ final class Majorities {
     private final Operator operator;
     private final boolean hasSnapshots;
 
-    /** With a {@code stateLength} of 0, no log is compacted. */
-    Majorities(RaftSolution solution, Schedule schedule, int size, int stateLength) {
+    /** Boots a new cluster. With a {@code stateLength} of 0, no log is compacted. */
+    Majorities(RaftCluster fresh, Schedule schedule, int stateLength) {
         this.schedule = schedule;
         random = schedule.stream("majorities");
         hasSnapshots = stateLength > 0;
-        cluster = new RaftCluster(solution, size, schedule).stateLength(stateLength);
+        cluster = fresh.stateLength(stateLength);
         operator = new Operator(cluster, random);
     }
 

@@ -8,10 +8,12 @@ import dev.assay.labs.raftlog.RaftNode;
 import dev.assay.labs.raftlog.Submitted;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
 import dev.assay.labs.raftlog.testbed.Situation;
+import dev.assay.labs.raftlog.testbed.StartingState;
 import dev.assay.labs.raftlog.testbed.Traffic;
 import dev.assay.simulator.BareMajority;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
 import dev.assay.simulator.SentMessages;
 import dev.assay.simulator.SentMessages.Sent;
 import dev.assay.simulator.Stall;
@@ -31,6 +33,7 @@ final class Operator implements Monitor<RaftMessage> {
     static final long ANSWER_MILLIS = 31;
 
     private static final long OBSERVED_MILLIS = 2_000;
+    private static final int SINGLE_COMMANDS = 10;
     private static final String STALLED = "A connected majority made no progress for 30 s, although not all of its"
             + " members had applied the latest command.";
 
@@ -68,6 +71,39 @@ final class Operator implements Monitor<RaftMessage> {
                     && cluster.disk(id).lastLogIndex() < cluster.committed());
         }
         return this;
+    }
+
+    /**
+     * Leaves the largest minority of a new cluster behind, and returns its members. A former leader is cut off, so it
+     * keeps its memory. A follower is down, so it does not campaign and the leader keeps its memory.
+     */
+    int[] leaveBehind(StartingState state, boolean compacts) {
+        if (state.shared() > 0) {
+            commit(state.shared());
+        }
+        int first = awaitLeader() + (state.conflicting() > 0 ? 0 : 1);
+        int[] behind = IntStream.range(0, (cluster.size() - 1) / 2)
+                .map(i -> (first + i) % cluster.size())
+                .toArray();
+        int[] others = cluster.allBut(behind);
+        for (int round = 0; round <= state.absences(); round++) {
+            if (round > 0) {
+                connect(cluster.everybody()).awaitCatchUp();
+            }
+            connect(others);
+            for (int id : behind) {
+                submit(id, state.conflicting());
+                // Half of the earlier absences are short cuts, after which the follower remembers its last catch-up.
+                if (state.conflicting() == 0 && round >= state.absences() / 2) {
+                    cluster.world().crash(id);
+                }
+            }
+            commit(state.missed());
+            if (compacts) {
+                cluster.compactApplied(others);
+            }
+        }
+        return behind;
     }
 
     int awaitLeader() {
@@ -172,10 +208,18 @@ final class Operator implements Monitor<RaftMessage> {
         IntStream.of(cluster.allBut(leader)).forEach(id -> cluster.network().mend(leader, id));
     }
 
-    /** Lets all servers recover, and then requires the speed and the silence of a healthy cluster. */
-    void requireHealthy() {
+    /** Lets all servers recover, and then requires the economy, speed and silence of a healthy cluster. */
+    void requireHealthy(Schedule schedule) {
         connect(cluster.everybody()).commit(1);
         cluster.runFor(2_000);
+        if (schedule.includes("sent once after a recovery")) {
+            Traffic traffic = new Traffic(cluster);
+            String command = "sent once";
+            for (int i = 0; i < SINGLE_COMMANDS; i++) {
+                cluster.agreeOn(command, "all servers had recovered");
+            }
+            traffic.requireSentOnce((long) SINGLE_COMMANDS * command.length());
+        }
         int leader = commit(1).awaitLeader();
         long next = cluster.disk(leader).lastLogIndex() + 1;
         Require.that(

@@ -8,6 +8,7 @@ import dev.assay.labs.raftlog.RaftNode;
 import dev.assay.labs.raftlog.RaftSolution;
 import dev.assay.labs.raftlog.testbed.Bench;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
+import dev.assay.labs.raftlog.testbed.StartingState;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.RandomStream;
@@ -61,6 +62,7 @@ final class RandomFollowers {
         Arrays.fill(log, 1);
         Arrays.setAll(stored, id -> Draw.scaled(random, 0, log.length));
         bench = new Bench(solution, size, schedule, new HardState(1, RaftNode.NONE), log);
+        StartingState.draw(schedule).ifPresent(this::leaveBehind);
         bench.cluster().checkEachServer().world().watch(new Monitor<>() {
             @Override
             public void sent(int from, int to, RaftMessage message) {
@@ -69,6 +71,12 @@ final class RandomFollowers {
                 }
             }
         });
+    }
+
+    /** The followers have only the shared entries. The leader has a backlog of its own, or what they have missed. */
+    private void leaveBehind(StartingState state) {
+        bench.cluster().disk(0, StartingState.HARD_STATE, state.conflicting() > 0 ? state.log() : state.majorityLog());
+        Arrays.fill(stored, state.shared());
     }
 
     void run() {

@@ -14,6 +14,8 @@ import dev.assay.labs.raftlog.Snapshot;
 import dev.assay.labs.raftlog.testbed.Bench;
 import dev.assay.labs.raftlog.testbed.CheckedFollower;
 import dev.assay.labs.raftlog.testbed.Disk;
+import dev.assay.labs.raftlog.testbed.RaftCluster;
+import dev.assay.labs.raftlog.testbed.StartingState;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -68,7 +70,15 @@ final class RandomLeaders {
         repeatsCommands = random.chance(300);
         term = Draw.oneOf(random, 1L, 1L, 200L, 1L << 40);
         bench = new Bench(solution, 3, schedule, HardState.INITIAL);
+        StartingState.draw(schedule).ifPresent(this::leaveBehind);
         follower = new CheckedFollower(bench);
+    }
+
+    private void leaveBehind(StartingState state) {
+        bench.cluster().disk(0, StartingState.HARD_STATE, state.log());
+        log.addAll(RaftCluster.entries(1, state.majorityLog()));
+        committed = log.size();
+        term = Math.max(term, StartingState.HARD_STATE.term());
     }
 
     void run() {

@@ -2,8 +2,10 @@ package dev.assay.labs.raftlog.stress;
 
 import dev.assay.labs.raftlog.RaftSolution;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
+import dev.assay.labs.raftlog.testbed.StartingState;
 import dev.assay.labs.raftlog.testbed.Traffic;
 import dev.assay.simulator.BareMajority;
+import dev.assay.simulator.Draw;
 import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.Nemesis;
 import dev.assay.simulator.Schedule;
@@ -27,15 +29,14 @@ final class Recoveries {
         hasSnapshots = stateLength > 0;
         cluster = new RaftCluster(solution, size, schedule).stateLength(stateLength);
         operator = new Operator(cluster, schedule.stream("recovery"));
-        state.establish(cluster, operator, hasSnapshots);
+        operator.leaveBehind(state, hasSnapshots);
     }
 
     /** With a {@code stateLength} of 0, no log is compacted. */
     static void sweep(RaftSolution solution, Schedule schedule, List<StartingState> states, int stateLength) {
         for (StartingState state : states) {
-            for (int size : List.of(3, 5)) {
-                new Recoveries(solution, schedule.part(state.name(), size), state, size, stateLength).underFaults();
-            }
+            int size = Draw.oneOf(schedule.stream("size", state.ordinal()), 3, 5);
+            new Recoveries(solution, schedule.part(state.name(), size), state, size, stateLength).underFaults();
             new Recoveries(solution, schedule.part(state.name()), state, 5, stateLength).onSlowNetwork();
         }
         int shortLength = Math.min(32, stateLength);

@@ -15,6 +15,7 @@ import dev.assay.labs.raftlog.testbed.Bench;
 import dev.assay.labs.raftlog.testbed.CheckedFollower;
 import dev.assay.labs.raftlog.testbed.Plays;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
+import dev.assay.labs.raftlog.testbed.StartingState;
 import dev.assay.labs.raftlog.testbed.Traffic;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.LinkOptions;
@@ -81,6 +82,8 @@ final class ReplicationStress {
     private static void disturb(RaftCluster cluster, Swarm swarm, Schedule schedule, RandomStream random) {
         if (random.chance(400)) {
             divergeLogs(cluster, random);
+        } else {
+            StartingState.draw(schedule).ifPresent(state -> state.prepareDisks(cluster));
         }
         ClientMoves moves = ClientMoves.unattended();
         Plays.offer(cluster.checkEachServer().boot(), moves);
@@ -210,8 +213,10 @@ final class ReplicationStress {
     }
 
     private static void changeMajorities(RaftSolution solution, Schedule schedule, int stateLength) {
-        new Majorities(solution, schedule.part("relay"), 5, stateLength).relay();
-        new Majorities(solution, schedule, Draw.oneOf(schedule.stream("size"), 3, 3, 4, 5, 5, 7), stateLength).rotate();
+        Schedule relay = schedule.part("relay");
+        new Majorities(new RaftCluster(solution, 5, relay), relay, stateLength).relay();
+        int size = Draw.oneOf(schedule.stream("size"), 3, 3, 4, 5, 5, 7);
+        new Majorities(StartingState.drawCluster(solution, size, schedule), schedule, stateLength).rotate();
     }
 
     @Test

@@ -22,7 +22,8 @@ import java.util.List;
 
 /**
  * One server, S0, on the bench: the test plays all the others. Messages take no time here. Pre-votes are answered with
- * yes at once, so a server that asks for them campaigns like one that does not.
+ * yes at once, so a server that asks for them campaigns like one that does not. The rules of
+ * {@link RaftCluster#checkEachServer} apply.
  */
 public final class Bench {
     private final RaftCluster cluster;
@@ -40,6 +41,7 @@ public final class Bench {
             RaftSolution solution, int size, Schedule schedule, HardState kept, Snapshot snapshot, long... logTerms) {
         this.schedule = schedule;
         cluster = new RaftCluster(solution, size, schedule, false)
+                .checkEachServerIfRevised()
                 .links(LinkOptions.delay(0, 0))
                 .disk(0, kept, snapshot, logTerms);
         for (int id = 1; id < size; id++) {

@@ -66,7 +66,10 @@ public final class RaftCluster {
     private boolean checksEachServer;
     private int commands;
 
-    /** A cluster on a local network, nobody booted yet, all disks fresh. */
+    /**
+     * A cluster on a local network, nobody booted yet, all disks fresh. It checks only the rules that are valid in any
+     * order of events; {@link #checked} checks all.
+     */
     public RaftCluster(RaftSolution solution, int size, Schedule schedule) {
         this(solution, size, schedule, true);
     }
@@ -106,6 +109,15 @@ public final class RaftCluster {
             world.watch(new Truncations(this));
             world.watch(new LogCopies(this));
         }
+    }
+
+    /** A new cluster with {@link #checkEachServer} turned on, for a schedule in the order of time. */
+    public static RaftCluster checked(RaftSolution solution, int size, Schedule schedule) {
+        return new RaftCluster(solution, size, schedule).checkEachServerIfRevised();
+    }
+
+    RaftCluster checkEachServerIfRevised() {
+        return checksActions ? checkEachServer() : this;
     }
 
     /** A cluster in which it is not judged what is committed, for its majority is not always one of all servers. */
@@ -190,10 +202,14 @@ public final class RaftCluster {
      * {@code compact}. It needs a schedule in the order of time.
      */
     public RaftCluster checkEachServer() {
+        if (checksEachServer) {
+            return this;
+        }
         checksEachServer = true;
         ServerRules.watch(world, new View());
         if (checksActions) {
             world.watch(new LeaderDuties(this));
+            world.watch(new FollowerDuties(this));
             world.watch(new ApplyDeadline(this));
         }
         return this;
@@ -336,11 +352,26 @@ public final class RaftCluster {
                         "The result of a leader's submit()",
                         expected,
                         answer);
+                if (checksActions) {
+                    requireAppended(id, answer, command);
+                }
             } else {
                 Require.that("submit", !answer.accepted(), "A follower's or candidate's submit() accepted a command.");
             }
         }
         return answer == null ? Submitted.refused(0) : answer;
+    }
+
+    private void requireAppended(int id, Submitted place, String command) {
+        if (!disks[id].has(place.index(), place.term()) || !disks[id].entry(place.index()).command().equals(command)) {
+            throw Violation.of(
+                            "submit",
+                            "A leader accepted a command, but its log did not have that command, unchanged, at the"
+                                    + " returned index.",
+                            "S" + id + " accepted \"" + shortened(command) + "\" as entry " + place.index()
+                                    + ", but its disk does not have exactly that command there.")
+                    .about("S" + id);
+        }
     }
 
     private static String shortened(String command) {
