@@ -5,6 +5,7 @@ import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.paxos.PaxosSolution;
 import dev.assay.labs.paxos.testbed.PaxosCluster;
+import dev.assay.labs.paxos.testbed.Start;
 import dev.assay.labs.paxos.testbed.Steering;
 import dev.assay.labs.paxos.testbed.Workloads;
 import java.util.stream.IntStream;
@@ -20,6 +21,7 @@ final class GarbageCollectionRuns {
             for (int size : new int[] {3, 5}) {
                 PaxosCluster cluster = new PaxosCluster(solution, size, schedule);
                 for (int absent = size - 1; absent >= 0; absent--) {
+                    Start.draw(schedule.part("absence", size, absent)).reach(cluster);
                     cluster.partition(absent);
                     Workloads.awaitSlots(
                             cluster, "a server was cut off", absent == 0 ? 100 : 2, cluster.allBut(absent));
@@ -42,6 +44,7 @@ final class GarbageCollectionRuns {
                 PaxosCluster cluster = new PaxosCluster(solution, size, schedule);
                 Steering steering = new Steering(cluster);
                 for (int delayMillis = 0; delayMillis <= 240; delayMillis += 30) {
+                    Start.draw(schedule.part("loss", delayMillis)).reach(cluster);
                     cluster.awaitAgreement("slots were discarded");
                     cluster.world().runFor(delayMillis);
                     IntStream.range(0, size).forEach(cluster.network()::isolate);

@@ -6,6 +6,7 @@ import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.paxos.PaxosSolution;
 import dev.assay.labs.paxos.testbed.PaxosCluster;
+import dev.assay.labs.paxos.testbed.Start;
 import dev.assay.labs.paxos.testbed.Steering;
 import dev.assay.labs.paxos.testbed.Workloads;
 import dev.assay.simulator.RandomStream;
@@ -30,6 +31,7 @@ final class NetworkFaultRuns {
             for (int size : new int[] {5, 4, 2}) {
                 PaxosCluster cluster = new PaxosCluster(solution, size, schedule);
                 cluster.awaitAgreement("the servers booted");
+                Start.draw(schedule.part("partition", size)).reach(cluster);
                 int leader = cluster.presumedLeader();
                 cluster.partition(neighbours(cluster, leader, size / 2));
                 for (int tick = 0; tick < 6; tick++) {
@@ -211,6 +213,7 @@ final class NetworkFaultRuns {
             loseEverything(cluster, 20_000);
             cluster.awaitRecovery("all campaigns were lost for a while");
             for (int delayMillis = 0; delayMillis <= 30; delayMillis += 2) {
+                Start.draw(schedule.part("loss", delayMillis)).reach(cluster);
                 cluster.submit(cluster.presumedLeader(), cluster.newCommand());
                 cluster.world().runFor(delayMillis);
                 loseEverything(cluster, delayMillis % 4 == 0 ? 30 : 130);

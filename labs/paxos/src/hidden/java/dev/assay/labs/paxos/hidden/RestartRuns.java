@@ -129,14 +129,15 @@ final class RestartRuns {
             steering.repeatAll(1).campaign(0, 1).reachOnly(1).propose();
             cluster.awaitRecovery("a follower restarted");
             for (int size : new int[] {1, 2, 5}) {
-                restartEverybody(new PaxosCluster(solution, size, schedule));
+                restartEverybody(new PaxosCluster(solution, size, schedule), schedule);
             }
         });
     }
 
-    private static void restartEverybody(PaxosCluster cluster) {
+    private static void restartEverybody(PaxosCluster cluster, Schedule schedule) {
         for (int done = 0; done <= 2; done++) {
             cluster.awaitAgreement("all servers booted");
+            Start.draw(schedule.part("restart", done)).reach(cluster);
             int leader = cluster.presumedLeader();
             cluster.world().crashInNextHandler(leader, done);
             cluster.submit(leader, cluster.newCommand());

@@ -71,6 +71,7 @@ final class PaxosStress {
             steady.requireQuickDecisions(Draw.oneOf(random, 2, 30, 50));
             cluster.awaitAgreement("the servers booted", Workloads.awkwardCommands(), cluster.everybody());
             if (cluster.size() >= 3) {
+                Start.draw(schedule).reach(cluster);
                 int absent = random.chance(500) ? cluster.presumedLeader() : random.nextInt(cluster.size());
                 cluster.world().crash(absent);
                 Workloads.awaitSlots(
@@ -140,7 +141,7 @@ final class PaxosStress {
                     String label = reachesBoth ? "report beside another" : "only report";
                     if (schedule.includes(label, messages)) {
                         Schedule part = schedule.part(label, messages);
-                        new Absences(new PaxosCluster(solution, 5, part), part)
+                        new Absences(new PaxosCluster(solution, 5, part), part, Start.draw(part))
                                 .runInterruptedReport(
                                         part.size("reported slots", 140 / messages), messages, reachesBoth);
                     }
@@ -175,7 +176,7 @@ final class PaxosStress {
     void outages(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Absences.sweepCatchUp(solution, schedule);
-            new Absences(new PaxosCluster(solution, 3, schedule), schedule).runBusy();
+            new Absences(new PaxosCluster(solution, 3, schedule), schedule, Start.draw(schedule)).runBusy();
             PaxosCluster cluster = new PaxosCluster(solution, 3, schedule);
             new Absences(cluster, schedule).runLong();
             cluster.awaitGarbageCollection("the faults ended");

@@ -27,6 +27,7 @@ public final class Absences {
     }
 
     private final PaxosCluster cluster;
+    private final Schedule schedule;
     private final RandomStream random;
 
     /** Prepares outages in a connected cluster of at least three servers. */
@@ -37,6 +38,7 @@ public final class Absences {
     /** The same in a cluster that first has to recover from a starting state. */
     public Absences(PaxosCluster cluster, Schedule schedule, Start start) {
         this.cluster = start.reach(cluster);
+        this.schedule = schedule;
         random = schedule.stream("absences");
         cluster.awaitAgreement(start == Start.EMPTY ? "the servers booted" : "messages were lost");
     }
@@ -44,9 +46,17 @@ public final class Absences {
     /** The leader and a follower each suffer every kind of outage, for long enough to exhaust retries and backoffs. */
     public void runLong() {
         SituationLog.everyCase(List.of(Fault.values()), fault -> {
+            // The two longest outages need a leader that stays, which not every starting state has.
+            if (fault != Fault.CANNOT_RECEIVE) {
+                Start.draw(schedule.part("leader " + fault)).reach(cluster);
+            }
             outage(cluster.presumedLeader(), fault, fault == Fault.CANNOT_RECEIVE ? 31_000 : 5_500, 1);
+            if (fault != Fault.DOWN) {
+                Start.draw(schedule.part("follower " + fault)).reach(cluster);
+            }
             outage(follower(), fault, fault == Fault.DOWN ? 125_000 : 5_500, 1);
         });
+        Start.draw(schedule.part("no majority")).reach(cluster);
         int[] followers = cluster.allBut(cluster.presumedLeader());
         cluster.world().crash(cluster.presumedLeader());
         IntStream.of(followers).forEach(cluster.network()::isolate);
@@ -230,6 +240,7 @@ public final class Absences {
         int absent = follower();
         cluster.world().holdTimers(absent);
         cluster.partition(absent);
+        cluster.awaitAgreement(after, Workloads.awkwardCommands(), cluster.allBut(absent));
         Workloads.awaitSlots(cluster, after, slots, cluster.allBut(absent));
         cluster.awaitAgreement(after, List.of("long".repeat(17_000)), cluster.allBut(absent));
         cluster.network().heal();

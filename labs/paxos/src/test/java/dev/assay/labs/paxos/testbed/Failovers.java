@@ -53,13 +53,19 @@ public final class Failovers {
     /** Runs each combination in new clusters: three servers with many commands, and more servers with a few. */
     public static void sweep(PaxosSolution solution, Schedule schedule) {
         int many = schedule.size("commands", MANY_COMMANDS);
+        int shift = schedule.stream("steady cases").nextInt(Start.USED.size());
         for (Start start : Start.USED) {
             SituationLog.everyCase(List.of(Fault.values()), fault -> {
                 String label = start + " " + fault;
                 if (schedule.includes(label)) {
                     Schedule part = schedule.part(label);
                     int size = Draw.oneOf(part.stream("size"), 4, 5, 5, 5, 6, 7);
-                    new Failovers(new PaxosCluster(solution, 3, part), start, many).run(fault);
+                    PaxosCluster three = new PaxosCluster(solution, 3, part);
+                    new Failovers(three, start, many).run(fault);
+                    // The limits are expensive to check, so each state and each fault gets one turn.
+                    if (Math.floorMod(Start.USED.indexOf(start) + shift, Start.USED.size()) == fault.ordinal()) {
+                        new SteadyState(three, "the faults ended").requireAllLimits();
+                    }
                     new Failovers(new PaxosCluster(solution, size, part), start, Start.FEW_COMMANDS).run(fault);
                 }
             });
