@@ -27,6 +27,7 @@ final class EverythingChecks {
     @AlsoRuns(stress = "TransactionsStress#overlaps", schedules = 150)
     @AlsoRuns(stress = "TransactionsStress#handedOverInEveryState", schedules = 1)
     @AlsoRuns(stress = "TransactionsStress#laterAttempts", schedules = 1)
+    @AlsoRuns(stress = "TransactionsStress#independentInEveryState", schedules = 1)
     void randomFaults(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> ConcurrentWorkload.run(schedule, solution, 6));
     }

@@ -21,6 +21,7 @@ import dev.assay.labs.transactions.testbed.PooledWorkload;
 import dev.assay.labs.transactions.testbed.Programs;
 import dev.assay.labs.transactions.testbed.ProgressLimits;
 import dev.assay.labs.transactions.testbed.SerialWorkload;
+import dev.assay.labs.transactions.testbed.StartingState;
 import dev.assay.labs.transactions.testbed.StartingState.Trouble;
 import dev.assay.labs.transactions.testbed.StateSweeps;
 import dev.assay.labs.transactions.testbed.TransactionClient;
@@ -55,6 +56,7 @@ final class TransactionsStress {
         schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
             RandomStream random = schedule.stream("steps");
             List<String> keys = Draw.shuffled(random, KEYS).subList(0, 2 + random.nextInt(2));
+            StartingState.reachRandom(system, "client1", keys, Trouble.CRASHES, Trouble.PAUSES);
             for (int step = 0; step < 6; step++) {
                 TransactionClient client = system.client("client" + (1 + random.nextInt(3)));
                 Program program = Programs.random(random, keys, "v" + step);
@@ -127,6 +129,7 @@ final class TransactionsStress {
         schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
             RandomStream random = schedule.stream("steps");
             List<String> keys = keysOfTwoShards(random);
+            StartingState.reachRandom(system, "victim", keys, Trouble.CRASHES, Trouble.MOVES);
             system.client("victim")
                     .begin(update("red", keys.getFirst(), keys.getLast()))
                     .failAt(2 + random.nextInt(6), new Fault.CrashAfter())
@@ -150,6 +153,7 @@ final class TransactionsStress {
         schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
             RandomStream random = schedule.stream("steps");
             String[] keys = keysOfTwoShards(random).toArray(String[]::new);
+            StartingState.reachRandom(system, "victim", List.of(keys), Trouble.PAUSES);
             Execution victim = system.client("victim").begin(update("red", keys));
             victim.failAt(2 + random.nextInt(4), TransactionSystem.LONG_PAUSE).awaitFault();
             int before = system.groups().requestCount();
@@ -169,6 +173,7 @@ final class TransactionsStress {
         schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
             RandomStream random = schedule.stream("steps");
             String[] keys = keysOfTwoShards(random).toArray(String[]::new);
+            StartingState.reachRandom(system, "victim", List.of(keys), Trouble.PAUSES, Trouble.MOVES);
             Program program = random.chance(500) ? Programs.get(keys) : Programs.random(random, List.of(keys), "red");
             Execution victim = system.client("victim").begin(program);
             victim.failAt(2 + random.nextInt(4), TransactionSystem.LONG_PAUSE).awaitFault();
@@ -263,6 +268,12 @@ final class TransactionsStress {
             attempts.meetOldRequests();
             attempts.meetSlowRival();
         });
+    }
+
+    @Test
+    @Check(id = "X20", title = "A transaction on unused keys is independent of earlier trouble")
+    void independentInEveryState(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> ProgressLimits.requireIndependenceInEveryState(schedule, solution));
     }
 
     private static List<String> keysOfTwoShards(RandomStream random) {

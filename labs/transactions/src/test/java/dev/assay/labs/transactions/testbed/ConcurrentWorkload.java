@@ -2,6 +2,7 @@ package dev.assay.labs.transactions.testbed;
 
 import dev.assay.labs.transactions.Shards;
 import dev.assay.labs.transactions.TransactionsSolution;
+import dev.assay.labs.transactions.testbed.StartingState.Trouble;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * requests are repeated. Each schedule draws its own settings, and leaves out some kinds of fault.
  */
 public final class ConcurrentWorkload {
-    /** After this time, nothing goes wrong any more. */
+    /** This long after the clients have begun, nothing goes wrong any more. */
     private static final long FAULTY_MILLIS = 30_000;
 
     private static final int MAX_EARLY_RETRIES = 2;
@@ -38,6 +39,7 @@ public final class ConcurrentWorkload {
     private final List<String> keys;
     private final int maxThinkMillis;
     private final int clientTimeoutMillis;
+    private long calmFromMillis;
     private int activeClients;
 
     private ConcurrentWorkload(TransactionSystem system, RandomStream random) {
@@ -66,9 +68,11 @@ public final class ConcurrentWorkload {
     }
 
     private void run(RandomStream random, int transactionsPerClient) {
+        StartingState.reachRandom(system, "client1", keys.subList(0, 2), Trouble.values());
+        calmFromMillis = world.nowMillis() + FAULTY_MILLIS;
         List<Fault> kinds = Draw.shuffled(random, FAULTS).subList(0, 2 + random.nextInt(FAULTS.size() - 1));
         Faults faults = Faults.sometimes(schedule, Draw.oneOf(random, 30, 60, 120), kinds);
-        system.setNetwork(call -> world.nowMillis() < FAULTY_MILLIS ? faults.at(call) : Faults.NONE);
+        system.setNetwork(call -> world.nowMillis() < calmFromMillis ? faults.at(call) : Faults.NONE);
         system.restartProgressTimer(FAULTY_MILLIS);
         activeClients = 2 + random.nextInt(3);
         for (int i = 1; i <= activeClients; i++) {
@@ -104,7 +108,7 @@ public final class ConcurrentWorkload {
     /** Draws an event at every tick, and runs about half of them. A shrinker can leave out any event. */
     private void every(long periodMillis, String label, int tick, Supplier<Runnable> draw) {
         world.after(periodMillis, () -> {
-            if (activeClients > 0 && world.nowMillis() < FAULTY_MILLIS) {
+            if (activeClients > 0 && world.nowMillis() < calmFromMillis) {
                 Runnable event = draw.get();
                 if (schedule.choose(2, label, tick) == 1) {
                     event.run();

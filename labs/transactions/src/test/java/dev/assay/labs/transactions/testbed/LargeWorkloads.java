@@ -9,6 +9,7 @@ import dev.assay.exam.Work;
 import dev.assay.labs.transactions.Program;
 import dev.assay.labs.transactions.Shards;
 import dev.assay.labs.transactions.TransactionsSolution;
+import dev.assay.labs.transactions.testbed.StartingState.Trouble;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
@@ -125,8 +126,10 @@ public final class LargeWorkloads {
         String[] some = keys(shard, "key", schedule.size("keys in a crash", 12));
         Map<String, String> values = new TreeMap<>();
         Stream.of(some).forEach(key -> values.put(key, values.size() % 2 == 0 ? "" : key + ",=:;| "));
+        Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES, Trouble.MOVES);
+        List<String> ends = List.of(some[0], some[some.length - 1]);
         for (Program program : List.of(new Program.MultiPut(values), update("red", some))) {
-            new CallSweep(schedule, Deployment.of(solution), 0, 4).run((system, call) -> {
+            sweeps.run(new CallSweep(schedule, Deployment.of(solution), 0, 4), "teller", ends, (system, call) -> {
                 system.client("teller").run(put("first", some));
                 Execution crashed = system.client("teller")
                         .begin(program)

@@ -91,17 +91,17 @@ public final class LastingFaults {
                     sweep,
                     (system, call) ->
                             teller(system).begin(update("red", keys[0])).outageAt(call, SILENCE));
-            Explorer.tryOne(schedule, this::refuseForLong);
+            Explorer.tryOne(schedule, () -> refuseForLong(isToOwnerOf(keys[1])));
+            Explorer.tryOne(schedule, () -> refuseForLong(call -> call.port().equals(ShardedGroups.DIRECTORY)));
         }
     }
 
     /** Refuses enough calls to exhaust a generous retry limit, or the stack of a coordinator that retries by recursion. */
-    private void refuseForLong() {
+    private void refuseForLong(Predicate<PortCall> isRefused) {
         TransactionSystem.run(schedule, deployment, system -> {
-            Predicate<PortCall> isToGroup = isToOwnerOf(keys[1]);
             AtomicInteger left = new AtomicInteger(schedule.size("refusals", LONG_STREAK));
             system.setNetwork(
-                    call -> isToGroup.test(call) && left.getAndDecrement() > 0 ? new Fault.Refused() : Faults.NONE);
+                    call -> isRefused.test(call) && left.getAndDecrement() > 0 ? new Fault.Refused() : Faults.NONE);
             Execution execution = teller(system).begin(update("red", keys));
             system.world()
                     .runUntilPure(

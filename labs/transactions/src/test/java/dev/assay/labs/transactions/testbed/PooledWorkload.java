@@ -2,6 +2,7 @@ package dev.assay.labs.transactions.testbed;
 
 import dev.assay.labs.transactions.Shards;
 import dev.assay.labs.transactions.TransactionsSolution;
+import dev.assay.labs.transactions.testbed.StartingState.Trouble;
 import dev.assay.simulator.ActorPool;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
@@ -31,7 +32,10 @@ public final class PooledWorkload {
                     2,
                     number -> new CoordinatorProcess(system, "shared-" + (number + 1)),
                     CoordinatorProcess::isAvailable);
-            long gap = Draw.oneOf(random, 0L, 200L, 1L << 32, 1L << 58);
+            StartingState state =
+                    StartingState.reachRandom(system, clients.getFirst(), keys.subList(0, 2), Trouble.values());
+            // Numbers that are already close to the largest one would overflow.
+            long gap = state == StartingState.LARGE_NUMBERS ? 0 : Draw.oneOf(random, 0L, 200L, 1L << 32, 1L << 58);
             for (int step = 0; step < 10; step++) {
                 if (schedule.includes("step", step)) {
                     RandomStream draws = schedule.stream("step", step);

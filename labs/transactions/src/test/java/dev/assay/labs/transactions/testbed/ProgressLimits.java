@@ -8,6 +8,7 @@ import static dev.assay.labs.transactions.testbed.Programs.update;
 import dev.assay.labs.transactions.Coordinator;
 import dev.assay.labs.transactions.Program;
 import dev.assay.labs.transactions.TransactionsSolution;
+import dev.assay.labs.transactions.testbed.StartingState.Trouble;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
@@ -17,6 +18,8 @@ import java.util.List;
 /** Scenarios for the time limits in the Javadoc of {@link Coordinator}. */
 public final class ProgressLimits {
     private static final long OUTAGE_MILLIS = 60_000;
+    /** Enough for a pause that doubles after each abort to exceed the limit. */
+    private static final int OVERTAKINGS = 8;
 
     private ProgressLimits() {}
 
@@ -26,7 +29,7 @@ public final class ProgressLimits {
      */
     public static void requireIndependence(Schedule schedule, Deployment deployment, List<Integer> shards) {
         String[] keys = shards.stream().map(shard -> keyIn(shard, 0)).toArray(String[]::new);
-        new CallSweep(schedule, deployment).run((system, call) -> {
+        new Sweeps(schedule).run(new CallSweep(schedule, deployment), "teller", List.of(keys), (system, call) -> {
             Execution paused = system.client("teller").begin(update("red", keys));
             paused.failAt(call, TransactionSystem.LONG_PAUSE).awaitFault();
             for (int shard : shards) {
@@ -58,6 +61,33 @@ public final class ProgressLimits {
         return execution.awaitDespiteStalls();
     }
 
+    /** Requires that no earlier trouble holds up a transaction on unused keys, or makes it need other groups. */
+    public static void requireIndependenceInEveryState(Schedule schedule, TransactionsSolution solution) {
+        Deployment deployment = Deployment.of(solution);
+        String[] used = {"a", "b"};
+        Explorer.everyCase(
+                schedule,
+                StartingState.with(Trouble.values()),
+                state -> TransactionSystem.run(schedule, deployment, system -> {
+                    state.reach(system, "teller", used);
+                    system.disconnect(List.of(1));
+                    system.client("teller").begin(update("red", "h")).awaitWithOwnGroups();
+                    system.disconnect(List.of());
+                }));
+        // The limit of 200 ms does not apply just after an outage or a move.
+        Explorer.everyCase(
+                schedule,
+                StartingState.with(Trouble.CRASHES, Trouble.PAUSES),
+                state -> TransactionSystem.run(schedule, deployment, system -> {
+                    int rounds = state == StartingState.OVERTAKEN ? schedule.size("overtakings", OVERTAKINGS) : 1;
+                    for (int round = 0; round < rounds; round++) {
+                        state.reach(system, "teller", used);
+                    }
+                    system.client("teller").begin(update("red", "g")).awaitUncontended();
+                    system.client("rival").begin(update("blue", "h")).awaitUncontended();
+                }));
+    }
+
     /** Requires that neither earlier transactions, nor waiting ones, nor those on similar keys hold up a transaction. */
     public static void requireIndependenceWhenBusy(Schedule schedule, TransactionsSolution solution) {
         if (!schedule.isRevised("busy shards")) {
@@ -75,8 +105,9 @@ public final class ProgressLimits {
                 }));
         // Both clients write the same values, so that mistakes in isolation do not show here.
         Program same = put("red", "Aa", "b");
+        Sweeps sweeps = new Sweeps(schedule);
         for (String similar : List.of("BB", "Aa0")) {
-            new CallSweep(schedule, deployment).run((system, call) -> {
+            sweeps.run(new CallSweep(schedule, deployment), "teller", List.of("Aa", "b"), (system, call) -> {
                 Execution paused = system.client("teller").begin(same);
                 paused.failAt(call, new Fault.Pause(700)).awaitFault();
                 system.client("rival").begin(same);

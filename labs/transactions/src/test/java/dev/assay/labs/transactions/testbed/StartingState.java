@@ -6,6 +6,9 @@ import static dev.assay.labs.transactions.testbed.Programs.update;
 
 import dev.assay.labs.transactions.Program;
 import dev.assay.labs.transactions.Shards;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Outage;
 import java.util.Collections;
@@ -65,6 +68,22 @@ public enum StartingState {
                 .filter(state ->
                         state.trouble == Trouble.NONE || List.of(allowed).contains(state.trouble))
                 .toList();
+    }
+
+    /**
+     * Begins a random workload in a state that has no other trouble than this, and returns the state. Half of the
+     * schedules stay {@link #EMPTY}, because faults at random calls hit a short history more often.
+     */
+    public static StartingState reachRandom(
+            TransactionSystem system, String client, List<String> keys, Trouble... allowed) {
+        Schedule schedule = system.schedule();
+        if (!schedule.isRevised("starting states")) {
+            return EMPTY;
+        }
+        RandomStream random = schedule.stream("random starting state");
+        StartingState state = random.chance(500) ? Draw.from(random, with(allowed)) : EMPTY;
+        state.reach(system, client, keys.toArray(String[]::new));
+        return state;
     }
 
     /** The scenario, begun in this state and followed by a write of its keys. */
