@@ -11,6 +11,7 @@ import dev.assay.kit.port.PutResult;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
+import dev.assay.labs.keyvalue.testbed.StartingState;
 import dev.assay.labs.keyvalue.testbed.Trouble;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
@@ -87,7 +88,9 @@ final class Clerk {
         schedules.forEach(schedule -> new Explorer(KeyValueSystem.setup(solution, schedule))
                 .everyCall(Trouble.LOSSES, world -> {
                     KeyValueSystem system = system(solution, world, schedule);
-                    system.client("a").begin("three writes, each read and tried again", client -> {
+                    KeyValueSystem.Client one = system.client("a");
+                    one.prepareClerk(StartingState.drawShort(schedule), "earlier");
+                    one.begin("three writes, each read and tried again", client -> {
                         for (int version = 0; version < 3; version++) {
                             client.store().put("k", "value " + version, version);
                             found("The result of a read after the client's own write",
@@ -158,7 +161,7 @@ final class Clerk {
     }
 
     @Test
-    @Check(id = "B5", title = "Five clients, two keys, and one call in five is lost", points = 8, schedules = 40,
+    @Check(id = "B5", title = "Five clients, two keys, and one call in five is lost", points = 8, schedules = 30,
             keeps = "Only here do many clerks meet while several calls of one operation are lost.")
     @AlsoRuns(stress = "ClientStress#clerks", schedules = 30, submitted = "clerk")
     @AlsoRuns(stress = "RetryStress#clerk", schedules = 1, submitted = "clerk")
@@ -167,7 +170,9 @@ final class Clerk {
                 Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 200, Trouble.LOSSES, world -> {
                     KeyValueSystem system = system(solution, world, schedule);
                     for (int one = 0; one < 5; one++) {
-                        system.client("abcde".substring(one, one + 1)).begin("twenty reads and writes", client -> {
+                        KeyValueSystem.Client user = system.client("abcde".substring(one, one + 1));
+                        user.prepareClerk(one == 0 ? StartingState.draw(schedule) : StartingState.FRESH, "left");
+                        user.begin("twenty reads and writes", client -> {
                             for (int round = 0; round < 20; round++) {
                                 String key = round % 3 == 0 ? "left" : "right";
                                 KeyValueSystem.overwrite(client.store(), key, client.machine().name() + round);

@@ -12,6 +12,7 @@ import dev.assay.labs.keyvalue.testbed.CommandSystem;
 import dev.assay.labs.keyvalue.testbed.Inputs;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.MemoryGrowth;
+import dev.assay.labs.keyvalue.testbed.StartingState;
 import dev.assay.labs.keyvalue.testbed.Trouble;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
@@ -105,7 +106,7 @@ final class Commands {
         schedules.forEach(schedule -> {
             new Explorer(KeyValueSystem.setup(solution, schedule)).everyCall(Trouble.LOSSES, world -> {
                 CommandSystem system = new CommandSystem(world, schedule, solution, 0);
-                system.begin("a", 3);
+                system.client("a").prepare(StartingState.drawShort(schedule)).append(3);
                 system.begin("b", 3);
                 system.await(10_000);
             });
@@ -122,7 +123,7 @@ final class Commands {
 
     @Test
     @Check(id = "D4", title = "Four clients, lost calls, and duplicate commands that arrive long after the reply",
-            points = 8, schedules = 40,
+            points = 8, schedules = 30,
             keeps = "Only here do commands arrive long after their answer, while others are on their way.")
     @AlsoRuns(stress = "ServerStress#commands", schedules = 20, submitted = {"onceOnly", "session"})
     @AlsoRuns(stress = "ClientStress#sessions", schedules = 20, submitted = {"onceOnly", "session"})
@@ -131,7 +132,8 @@ final class Commands {
         schedules.forEach(schedule ->
                 Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 200, Trouble.LOSSES, world -> {
                     CommandSystem system = new CommandSystem(world, schedule, solution, 250);
-                    for (String name : List.of("a", "b", "c", "d")) {
+                    system.client("a").prepare(StartingState.draw(schedule)).append(8);
+                    for (String name : List.of("b", "c", "d")) {
                         system.begin(name, 8);
                     }
                     system.await(120_000);

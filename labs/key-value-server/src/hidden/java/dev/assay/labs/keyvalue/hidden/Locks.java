@@ -10,6 +10,7 @@ import dev.assay.labs.keyvalue.Lock;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.LockHolder;
 import dev.assay.labs.keyvalue.testbed.LockScenarios;
+import dev.assay.labs.keyvalue.testbed.StartingState;
 import dev.assay.labs.keyvalue.testbed.Trouble;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
@@ -30,8 +31,15 @@ final class Locks {
     /** A client that takes a lock some times, for so long each. */
     private static void rounds(
             KeyValueSystem system, KeyValueSolution solution, LockHolder holder, String name, int rounds, long millis) {
+        rounds(system, solution, holder, name, StartingState.FRESH, rounds, millis);
+    }
+
+    /** The same for the first client, which may have a past. */
+    private static void rounds(KeyValueSystem system, KeyValueSolution solution, LockHolder holder, String name,
+            StartingState start, int rounds, long millis) {
         KeyValueSystem.Client one = system.client(name);
         Lock lock = one.lock(solution, "door");
+        one.prepareLock(start, lock);
         one.begin(rounds + " rounds with the lock", client -> {
             for (int round = 0; round < rounds; round++) {
                 holder.hold(lock, client, millis);
@@ -60,6 +68,9 @@ final class Locks {
                         KeyValueSystem.Client one = system.client(name);
                         Lock left = one.lock(solution, "left");
                         Lock right = one.lock(solution, "right");
+                        if (name.equals("a")) {
+                            one.prepareLock(StartingState.drawShort(schedule), left);
+                        }
                         one.begin("takes both locks, and gives both back", client -> {
                             left.acquire();
                             right.acquire();
@@ -93,7 +104,7 @@ final class Locks {
                 new Explorer(KeyValueSystem.setup(solution, schedule)).everyCall(Trouble.LOSSES, world -> {
                     KeyValueSystem system = system(world, schedule);
                     LockHolder holder = new LockHolder("door");
-                    rounds(system, solution, holder, "a", 3, millis);
+                    rounds(system, solution, holder, "a", StartingState.drawShort(schedule, millis), 3, millis);
                     rounds(system, solution, holder, "b", 3, millis);
                     system.await(20_000);
                 });
@@ -112,6 +123,7 @@ final class Locks {
             Lock othersLock = other.lock(solution, "door");
             KeyValueSystem.Client one = system.client("a");
             Lock lock = one.lock(solution, "door");
+            one.prepareLock(StartingState.drawShort(schedule), lock);
             one.begin("takes the lock twice", client -> {
                 holder.take(lock, client);
                 other.begin("has the lock for a second", next -> {
@@ -138,7 +150,7 @@ final class Locks {
                 .everyCallOf(call -> call.instance().equals("a"), pauses, world -> {
                     KeyValueSystem system = system(world, schedule);
                     LockHolder holder = new LockHolder("door");
-                    rounds(system, solution, holder, "a", 3, 30);
+                    rounds(system, solution, holder, "a", StartingState.drawShort(schedule), 3, 30);
                     rounds(system, solution, holder, "b", 3, 30);
                     system.await(20_000);
                 }));
@@ -159,7 +171,8 @@ final class Locks {
                 Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 150, Trouble.LOSSES, world -> {
                     KeyValueSystem system = system(world, schedule);
                     LockHolder holder = new LockHolder("door");
-                    for (String name : List.of("a", "b", "c", "d")) {
+                    rounds(system, solution, holder, "a", StartingState.draw(schedule), 3, 20);
+                    for (String name : List.of("b", "c", "d")) {
                         rounds(system, solution, holder, name, 3, 20);
                     }
                     system.await(120_000);
@@ -185,7 +198,7 @@ final class Locks {
             hintFor = "ends")
     void keeps(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new Explorer(KeyValueSystem.setup(solution, schedule))
-                .everyCallOf(call -> call.instance().equals("a"), Trouble.LOSSES,
-                        world -> LockScenarios.handOver(system(world, schedule), solution, 6_000)));
+                .everyCallOf(call -> call.instance().equals("a"), Trouble.LOSSES, world -> LockScenarios.handOver(
+                        system(world, schedule), solution, StartingState.drawShort(schedule), 6_000)));
     }
 }

@@ -9,6 +9,7 @@ import dev.assay.labs.keyvalue.testbed.CommandSystem;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.LockScenarios;
 import dev.assay.labs.keyvalue.testbed.Plays;
+import dev.assay.labs.keyvalue.testbed.StartingState;
 import dev.assay.labs.keyvalue.testbed.Trouble;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
@@ -16,6 +17,7 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Clerks, locks and sessions that make random requests over a faulty network. All parts are the solution's own. */
@@ -24,9 +26,9 @@ final class ClientStress {
     private static final long MAX_OUTAGE_MILLIS = 90_000;
     private static final int STEPS = 24;
 
-    /** Adds clients with the given names to a world, and offers their requests. */
+    /** Adds clients with the given names to a world, brings the first into a state, and offers their requests. */
     private interface Clients {
-        void offer(World world, List<String> names, ClientMoves moves);
+        void offer(World world, List<String> names, StartingState start, ClientMoves moves);
     }
 
     private static void play(KeyValueSolution solution, Schedule schedule, Clients clients) {
@@ -35,11 +37,14 @@ final class ClientStress {
         boolean isOutage = random.chance(80);
         long troubleMillis = isOutage ? random.nextLong(1, MAX_OUTAGE_MILLIS) : STEPS * gapMillis + 3_000;
         World.Setup setup = KeyValueSystem.setup(solution, schedule);
+        AtomicLong endMillis = new AtomicLong();
         World world = isOutage
-                ? Trouble.outage(setup, Draw.from(random, Trouble.LOSSES), troubleMillis)
-                : Trouble.random(setup, troubleMillis);
+                ? Trouble.outage(setup, Draw.from(random, Trouble.LOSSES), endMillis::get)
+                : Trouble.random(setup, endMillis::get);
         ClientMoves moves = ClientMoves.unattended();
-        clients.offer(world, List.of("a", "b", "c", "d").subList(0, isOutage ? 1 : 2 + random.nextInt(3)), moves);
+        List<String> names = List.of("a", "b", "c", "d").subList(0, isOutage ? 1 : 2 + random.nextInt(3));
+        clients.offer(world, names, StartingState.draw(schedule), moves);
+        endMillis.set(world.nowMillis() + troubleMillis);
         for (int step = 0; step < STEPS; step++) {
             // A choice of the schedule, so that shrinking can drop the requests that a failure does not need.
             if (schedule.choose(4, "request", step) > 0) {
@@ -47,7 +52,7 @@ final class ClientStress {
             }
             world.runFor(random.chance(400) ? 0 : random.nextLong(0, 2 * gapMillis));
         }
-        world.runFor(Math.max(0, troubleMillis - world.nowMillis()));
+        world.runFor(Math.max(0, endMillis.get() - world.nowMillis()));
         moves.runChecks();
     }
 
@@ -58,10 +63,13 @@ final class ClientStress {
     @Test
     @Check(id = "X4", title = "Clerks read and write through losses, pauses and outages", schedules = 30)
     void clerks(KeyValueSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> play(solution, schedule, (world, names, moves) -> {
+        schedules.forEach(schedule -> play(solution, schedule, (world, names, start, moves) -> {
             KeyValueSystem system = system(solution, world, schedule);
             List<String> keys = schedule.stream("keys").chance(500) ? List.of("k") : List.of("left", "right");
-            Plays.offerOperations(world, names.stream().map(system::client).toList(), keys, schedule, moves);
+            List<KeyValueSystem.Client> users =
+                    names.stream().map(system::client).toList();
+            users.getFirst().prepareClerk(start, keys.getFirst());
+            Plays.offerOperations(world, users, keys, schedule, moves);
             Plays.offerCheck(system, moves);
         }));
     }
@@ -76,9 +84,9 @@ final class ClientStress {
                     + " acquire, and that each lock uses its own key.",
             hintFor = "ends")
     void locks(KeyValueSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> play(solution, schedule, (world, names, moves) -> {
+        schedules.forEach(schedule -> play(solution, schedule, (world, names, start, moves) -> {
             KeyValueSystem system = system(solution, world, schedule);
-            Plays.offerLocks(solution, names.stream().map(system::client).toList(), schedule, moves);
+            Plays.offerLocks(solution, names.stream().map(system::client).toList(), start, schedule, moves);
             Plays.offerCheck(system, moves);
         }));
     }
@@ -94,7 +102,9 @@ final class ClientStress {
                 long heldMillis = random.nextLong(1_000, random.chance(200) ? MAX_OUTAGE_MILLIS : 8_000);
                 LockScenarios.longWait(system(solution, world, schedule), solution, heldMillis);
             } else {
-                LockScenarios.handOver(system(solution, Trouble.random(setup, 3_000), schedule), solution, 20_000);
+                StartingState start = StartingState.drawShort(schedule);
+                World world = Trouble.random(setup, start.idleMillis() + 3_000);
+                LockScenarios.handOver(system(solution, world, schedule), solution, start, 20_000);
             }
         });
     }
@@ -102,10 +112,13 @@ final class ClientStress {
     @Test
     @Check(id = "X7", title = "Sessions send commands through losses, duplicates, pauses and outages", schedules = 20)
     void sessions(KeyValueSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> play(solution, schedule, (world, names, moves) -> {
+        schedules.forEach(schedule -> play(solution, schedule, (world, names, start, moves) -> {
             int repeatedPermille = Draw.oneOf(schedule.stream("duplicates"), 0, 100, 500);
             Plays.offerCommands(
-                    new CommandSystem(world, schedule, solution, repeatedPermille).checkingRetries(), names, moves);
+                    new CommandSystem(world, schedule, solution, repeatedPermille).checkingRetries(),
+                    names,
+                    start,
+                    moves);
         }));
     }
 }

@@ -3,10 +3,10 @@ package dev.assay.labs.keyvalue.stress;
 import dev.assay.exam.Require;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.Lock;
-import dev.assay.labs.keyvalue.testbed.FailedAttempts;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.LockHolder;
 import dev.assay.labs.keyvalue.testbed.Situation;
+import dev.assay.labs.keyvalue.testbed.StartingState;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
@@ -47,7 +47,7 @@ final class LockRace {
     private int races;
     private long releasedMillis;
 
-    LockRace(KeyValueSolution solution, Schedule schedule) {
+    LockRace(KeyValueSolution solution, Schedule schedule, StartingState start) {
         world = new World(KeyValueSystem.setup(solution, schedule)
                 .withLatency(Latency.millis(1, 2))
                 .withFaults(call -> call.instance().equals("a") ? faults.at(call) : Faults.NONE));
@@ -55,27 +55,12 @@ final class LockRace {
         a = user(solution, "a");
         b = user(solution, "b");
         c = user(solution, "c");
+        a.client().prepareLock(start, a.lock());
     }
 
     private User user(KeyValueSolution solution, String name) {
         KeyValueSystem.Client client = system.client(name);
         return new User(client, client.lock(solution, "door"));
-    }
-
-    /** Client a uses the lock alone, once for each earlier operation. The faults strike its writes. */
-    void reach(StartingState start) {
-        FailedAttempts attempts = new FailedAttempts();
-        faults = call -> isWrite(call) ? attempts.at(call) : Faults.NONE;
-        a.client().begin("uses the lock alone", client -> {
-            for (List<Fault> earlier : start.operations()) {
-                attempts.inject(earlier);
-                holder.take(a.lock(), client);
-                attempts.inject(earlier);
-                release(a);
-            }
-        });
-        system.await(DEADLINE_MILLIS);
-        world.runFor(start.idleMillis());
     }
 
     /** Client a loses a race through this fault, and waits for the winner. The reply to its next write is lost. */

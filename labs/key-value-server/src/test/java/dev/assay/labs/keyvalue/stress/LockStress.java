@@ -9,6 +9,7 @@ import dev.assay.labs.keyvalue.stress.LockRace.Interference;
 import dev.assay.labs.keyvalue.testbed.Inputs;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.LockHolder;
+import dev.assay.labs.keyvalue.testbed.StartingState;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
@@ -34,18 +35,22 @@ final class LockStress {
                     + " release the lock several times. Each lock must use exactly its own key.",
             hintFor = "ends")
     void races(KeyValueSolution solution, Schedules schedules) {
+        List<Consumer<LockRace>> scenarios = scenarios();
         schedules.forEach(schedule -> {
-            Explorer.everyCase(schedule, scenarios(), scenario -> scenario.accept(new LockRace(solution, schedule)));
+            Explorer.everyCase(schedule, scenarios, scenario -> {
+                StartingState start = StartingState.drawShort(schedule, scenarios.indexOf(scenario));
+                scenario.accept(new LockRace(solution, schedule, start));
+            });
             Explorer.tryOne(schedule, () -> holdSimilarLocks(solution, schedule));
             cutOffAtEveryCall(solution, schedule);
             for (StartingState start : StartingState.values()) {
-                Explorer.everyCase(schedule, shortScenarios(), scenario -> {
-                    LockRace race = new LockRace(solution, schedule);
-                    race.reach(start);
-                    scenario.accept(race);
-                });
+                Explorer.everyCase(
+                        schedule,
+                        shortScenarios(),
+                        scenario -> scenario.accept(new LockRace(solution, schedule, start)));
             }
-            Explorer.tryOne(schedule, () -> new LockRace(solution, schedule).waitForHolder(5_100, 1));
+            Explorer.tryOne(
+                    schedule, () -> new LockRace(solution, schedule, StartingState.FRESH).waitForHolder(5_100, 1));
         });
     }
 
@@ -114,6 +119,7 @@ final class LockStress {
             for (String name : List.of("a", "b")) {
                 KeyValueSystem.Client client = system.client(name);
                 Lock lock = client.lock(solution, "door");
+                client.prepareLock(name.equals("a") ? StartingState.drawShort(schedule) : StartingState.FRESH, lock);
                 client.begin("uses the lock twice", _ -> {
                     holder.hold(lock, client, 100);
                     holder.hold(lock, client, 100);

@@ -14,6 +14,7 @@ import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.ObservedSession;
 import dev.assay.labs.keyvalue.testbed.SentCommands;
 import dev.assay.labs.keyvalue.testbed.Situation;
+import dev.assay.labs.keyvalue.testbed.StartingState;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
@@ -66,7 +67,10 @@ final class RetryStress {
             cases.add(new Case(faults, Operation.WRITE, List.of()));
         }
         schedules.forEach(schedule -> {
-            Explorer.everyCase(schedule, cases, one -> play(solution, schedule, StartingState.FRESH, one));
+            Explorer.everyCase(
+                    schedule,
+                    cases,
+                    one -> play(solution, schedule, StartingState.drawShort(schedule, cases.indexOf(one)), one));
             Explorer.tryOne(schedule, () -> writeUnusualTexts(solution, schedule));
             for (StartingState start : StartingState.values()) {
                 Explorer.everyCase(
@@ -156,7 +160,8 @@ final class RetryStress {
         cases.addAll(FailedAttempts.outages());
         schedules.forEach(schedule -> {
             Explorer.everyCase(schedule, cases, faults -> {
-                ObservedSession session = new ObservedSession(solution, schedule);
+                ObservedSession session =
+                        sessionIn(solution, schedule, StartingState.drawShort(schedule, cases.indexOf(faults)));
                 session.execute("before", faults.size() > 100 ? List.of() : faults);
                 session.execute("same", faults);
                 session.execute("same", List.of());
@@ -181,11 +186,16 @@ final class RetryStress {
         });
     }
 
-    private static void sendAfter(
-            KeyValueSolution solution, Schedule schedule, StartingState start, List<Fault> faults) {
+    private static ObservedSession sessionIn(KeyValueSolution solution, Schedule schedule, StartingState start) {
         ObservedSession session = new ObservedSession(solution, schedule);
         start.operations().forEach(earlier -> session.execute("same", earlier));
         session.idle(start.idleMillis());
+        return session;
+    }
+
+    private static void sendAfter(
+            KeyValueSolution solution, Schedule schedule, StartingState start, List<Fault> faults) {
+        ObservedSession session = sessionIn(solution, schedule, start);
         session.execute("same", faults);
         session.execute("after", List.of());
     }

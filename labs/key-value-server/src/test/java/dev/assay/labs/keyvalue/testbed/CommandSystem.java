@@ -118,6 +118,16 @@ public final class CommandSystem {
             return machine.isIdle();
         }
 
+        /** Before any client has begun, brings its session into a state. */
+        public Client prepare(StartingState start) {
+            start.establish(world, machine, _ -> {
+                String text = machine.name() + commands++;
+                expect(text);
+                execute(text);
+            });
+            return this;
+        }
+
         /** Begins to append so many different texts, one after the other. */
         public void append(int count) {
             begin(Stream.generate(() -> machine.name() + commands++).limit(count).toList());
@@ -129,12 +139,16 @@ public final class CommandSystem {
         }
 
         private void begin(List<String> texts) {
-            wanted.addAll(texts);
-            texts.forEach(text -> senders.put(text, machine.name()));
+            texts.forEach(this::expect);
             running.add(machine.begin("appends " + String.join(", ", texts), () -> {
                 texts.forEach(this::execute);
                 return "";
             }));
+        }
+
+        private void expect(String text) {
+            wanted.add(text);
+            senders.put(text, machine.name());
         }
 
         private void execute(String text) {

@@ -97,6 +97,16 @@ public final class KeyValueSystem {
                     : solution.lock(store, name, machine.clock(), ids);
         }
 
+        /** Before any client has begun, brings its clerk into a state by writing a key that was never written. */
+        public void prepareClerk(StartingState start, String key) {
+            start.establish(world, machine, version -> store.put(key, "earlier", version));
+        }
+
+        /** Before any client has begun, brings one of its locks into a state. The lock is then free. */
+        public void prepareLock(StartingState start, Lock lock) {
+            start.establish(world, machine, _ -> lock.acquire(), _ -> lock.release());
+        }
+
         /** Begins something now, as one request. It has to end before {@link KeyValueSystem#await} gives up. */
         public Client begin(String what, Consumer<Client> work) {
             running.add(machine.begin(what, () -> {

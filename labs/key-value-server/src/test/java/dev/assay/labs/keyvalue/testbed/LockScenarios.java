@@ -55,11 +55,18 @@ public final class LockScenarios {
      * @param deadlineMillis when both must be done
      */
     public static void handOver(KeyValueSystem system, KeyValueSolution solution, long deadlineMillis) {
+        handOver(system, solution, StartingState.FRESH, deadlineMillis);
+    }
+
+    /** The same, after the client that releases the lock has reached a starting state. */
+    public static void handOver(
+            KeyValueSystem system, KeyValueSolution solution, StartingState start, long deadlineMillis) {
         LockHolder holder = new LockHolder("door");
         KeyValueSystem.Client second = system.client("b");
         Lock secondLock = second.lock(solution, "door");
         KeyValueSystem.Client first = system.client("a");
         Lock firstLock = first.lock(solution, "door");
+        first.prepareLock(start, firstLock);
         first.begin("takes the lock and gives it back", client -> {
             holder.take(firstLock, client);
             second.begin("takes the lock and keeps it", next -> holder.take(secondLock, next));

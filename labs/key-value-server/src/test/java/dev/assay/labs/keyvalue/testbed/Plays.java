@@ -57,12 +57,19 @@ public final class Plays implements Playground<KeyValueSolution> {
     /** Lets each client hold one lock, or two at once. All take them in the same order, so none can deadlock. */
     public static void offerLocks(
             KeyValueSolution solution, List<KeyValueSystem.Client> users, Schedule schedule, ClientMoves moves) {
+        offerLocks(solution, users, StartingState.FRESH, schedule, moves);
+    }
+
+    /** The same, after the first client has reached a starting state with the lock that is used most. */
+    public static void offerLocks(KeyValueSolution solution, List<KeyValueSystem.Client> users, StartingState start,
+            Schedule schedule, ClientMoves moves) {
         LockHolder doorHolder = new LockHolder("door");
         LockHolder gateHolder = new LockHolder("gate");
         for (KeyValueSystem.Client user : users) {
             RandomStream random = schedule.stream("locks of " + user.machine().name());
             Lock door = user.lock(solution, "door");
             Lock gate = user.lock(solution, "gate");
+            user.prepareLock(user.equals(users.getFirst()) ? start : StartingState.FRESH, door);
             Runnable round = () -> doorHolder.hold(door, user, Draw.from(random, HOLD_MILLIS));
             offer(moves, user, "uses the lock", round);
             offer(moves, user, "uses the lock twice", () -> {
@@ -85,8 +92,14 @@ public final class Plays implements Playground<KeyValueSolution> {
 
     /** Creates clients that send commands, and adds the check that each command is executed once. */
     public static void offerCommands(CommandSystem system, List<String> names, ClientMoves moves) {
+        offerCommands(system, names, StartingState.FRESH, moves);
+    }
+
+    /** The same, after the first client has reached a starting state. */
+    public static void offerCommands(CommandSystem system, List<String> names, StartingState start, ClientMoves moves) {
         for (String name : names) {
             CommandSystem.Client client = system.client(name);
+            client.prepare(name.equals(names.getFirst()) ? start : StartingState.FRESH);
             moves.request(name + " sends a command", client::isIdle, () -> client.append(1));
             moves.request(name + " sends two equal commands", client::isIdle, client::appendTwice);
         }

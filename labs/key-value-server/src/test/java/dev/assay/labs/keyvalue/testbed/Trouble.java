@@ -7,6 +7,7 @@ import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /** The faults of this lab, and worlds in which they occur. */
 public final class Trouble {
@@ -22,8 +23,8 @@ public final class Trouble {
 
     private final World world;
 
-    private Trouble(World.Setup setup, Faults faults, long endMillis) {
-        world = new World(setup.withFaults(call -> isBefore(endMillis) ? faults.at(call) : Faults.NONE));
+    private Trouble(World.Setup setup, Faults faults, LongSupplier endMillis) {
+        world = new World(setup.withFaults(call -> isBefore(endMillis.getAsLong()) ? faults.at(call) : Faults.NONE));
     }
 
     private boolean isBefore(long millis) {
@@ -32,6 +33,11 @@ public final class Trouble {
 
     /** A world in which every call suffers the given fault until the given time, in milliseconds. */
     public static World outage(World.Setup setup, Fault fault, long endMillis) {
+        return outage(setup, fault, () -> endMillis);
+    }
+
+    /** The same with an end that the test can move, so that the outage begins after a {@link StartingState}. */
+    public static World outage(World.Setup setup, Fault fault, LongSupplier endMillis) {
         return new Trouble(setup, _ -> fault, endMillis).world;
     }
 
@@ -40,6 +46,11 @@ public final class Trouble {
      * of fault occur at all, and how often.
      */
     public static World random(World.Setup setup, long endMillis) {
+        return random(setup, () -> endMillis);
+    }
+
+    /** The same with an end that the test can move, so that the faults begin after a {@link StartingState}. */
+    public static World random(World.Setup setup, LongSupplier endMillis) {
         RandomStream random = setup.schedule().stream("swarm");
         List<Fault> kinds = new ArrayList<>(LOSSES);
         kinds.add(new Fault.LateEffect(random.nextLong(1, 1_001)));
