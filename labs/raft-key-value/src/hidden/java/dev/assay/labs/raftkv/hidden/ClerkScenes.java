@@ -11,6 +11,7 @@ import dev.assay.labs.raftkv.KeyCommand;
 import dev.assay.labs.raftkv.KeyCommand.Put;
 import dev.assay.labs.raftkv.RaftKeyValueSolution;
 import dev.assay.labs.raftkv.testbed.ClerkBench;
+import dev.assay.labs.raftkv.testbed.StartingState;
 import dev.assay.labs.raftkv.testbed.TryOutcome;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -81,7 +82,8 @@ final class ClerkScenes {
     /** With two servers the failures fill a round, so a doubt has to outlast the pause. */
     private static void failTwice(RaftKeyValueSolution solution, Schedule schedule, TryOutcome one, TryOutcome two) {
         StateMachine<KeyCommand, KeyAnswer> machine = machine();
-        ClerkBench bench = new ClerkBench(solution, machine, 2, schedule);
+        ClerkBench bench = new ClerkBench(solution, machine, 2, schedule)
+                .startingFrom(StartingState.draw(schedule, FAILURES.indexOf(one), FAILURES.indexOf(two)));
         bench.client("clerk", clerk -> {
             bench.nextTries(one, two);
             clerk.put("alone", "mine", 0);
@@ -119,7 +121,8 @@ final class ClerkScenes {
         List<TryOutcome> failures = List.of(
                 TryOutcome.ELSEWHERE, TryOutcome.UNAVAILABLE, TryOutcome.UNKNOWN_DROPPED, TryOutcome.SILENT_DROPPED);
         schedules.forEach(schedule -> failures.forEach(failure -> Explorer.tryOne(schedule, () -> {
-            ClerkBench bench = new ClerkBench(solution, machine(), 3, schedule);
+            ClerkBench bench = new ClerkBench(solution, machine(), 3, schedule)
+                    .startingFrom(StartingState.draw(schedule, failures.indexOf(failure)));
             bench.client("clerk", clerk -> {
                 bench.script(electing(2, failure));
                 clerk.put("k", "one", 0);
@@ -149,7 +152,8 @@ final class ClerkScenes {
     @AlsoRuns(stress = "KeyValueStress#clerks", schedules = 15, submitted = "clerk")
     void rivals(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            ClerkBench bench = new ClerkBench(solution, machine(), 5, schedule);
+            ClerkBench bench = new ClerkBench(solution, machine(), 5, schedule)
+                    .startingFrom(StartingState.draw(schedule));
             RandomStream random = schedule.stream("tries");
             bench.script(server ->
                     random.nextInt(2) == 0 ? TryOutcome.DONE : FAILURES.get(random.nextInt(FAILURES.size())));

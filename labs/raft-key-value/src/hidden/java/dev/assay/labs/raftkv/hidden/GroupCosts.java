@@ -14,6 +14,7 @@ import dev.assay.labs.raftkv.open.RunningTotal.Plus;
 import dev.assay.labs.raftkv.testbed.Costs;
 import dev.assay.labs.raftkv.testbed.KeyValueWorkload;
 import dev.assay.labs.raftkv.testbed.ReplicaGroup;
+import dev.assay.simulator.Schedule;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +22,11 @@ import org.junit.jupiter.api.Test;
 @Part(id = "D", title = "Logs, time and memory")
 final class GroupCosts {
     private static final int ONE_WAY_MILLIS = 5;
+
+    /** Every test of this part judges how often snapshots are taken, except in the replay of an older trace. */
+    private static <C, A> ReplicaGroup<C, A> judged(ReplicaGroup<C, A> group, Schedule schedule) {
+        return schedule.isRevised("snapshots in every test of costs") ? group.judgeSnapshots() : group;
+    }
 
     @Test
     @Check(id = "D1", title = "A server misses a hundred commands, then all restart", points = 5)
@@ -49,7 +55,7 @@ final class GroupCosts {
             hintFor = {"speed"})
     void speed(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Costs.requireSpeed(RunningTotal.group(solution, schedule), ONE_WAY_MILLIS, Plus::new);
+            Costs.requireSpeed(judged(RunningTotal.group(solution, schedule), schedule), ONE_WAY_MILLIS, Plus::new);
         });
     }
 
@@ -58,7 +64,7 @@ final class GroupCosts {
     void stale(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueWorkload workload = new KeyValueWorkload(solution, 5, schedule);
-            ReplicaGroup<KeyCommand, KeyAnswer> group = workload.group();
+            ReplicaGroup<KeyCommand, KeyAnswer> group = judged(workload.group(), schedule);
             int old = group.boot();
             group.execute(old, new Put("x", "old", 0));
             group.execute(old, new Get("x"));
@@ -84,7 +90,7 @@ final class GroupCosts {
     @AlsoRuns(stress = "KeyValueStress#costsAfterBursts", schedules = 1, submitted = "replica")
     void memory(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Costs.requireBoundedMemory(RunningTotal.group(solution, schedule), Plus::new);
+            Costs.requireBoundedMemory(judged(RunningTotal.group(solution, schedule), schedule), Plus::new);
         });
     }
 }

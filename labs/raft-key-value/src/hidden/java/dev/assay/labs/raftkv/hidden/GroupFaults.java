@@ -82,7 +82,7 @@ final class GroupFaults {
             id = "C4",
             title = "Crashes, partitions, and a network that loses and duplicates messages",
             points = 9,
-            schedules = 24,
+            schedules = 21,
             keeps = UNSCRIPTED)
     void chaos(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -30,9 +30,10 @@ final class Comebacks {
     private final ReplicaGroup<Plus, Long> group;
     private final RandomStream random;
 
-    private Comebacks(ReplicaGroup<Plus, Long> group, RandomStream random) {
+    private Comebacks(ReplicaGroup<Plus, Long> group, StartingState start, RandomStream random) {
         this.group = random.chance(500) ? group.scrambleIds() : group;
         this.random = random;
+        start.establish(group, Plus::new);
     }
 
     /** Runs every combination of waiting requests and messengers for each of these numbers of missed commands. */
@@ -49,7 +50,12 @@ final class Comebacks {
             int index = scenes.indexOf(scene);
             if (schedule.includes("scene", index)) {
                 RandomStream random = schedule.stream("scene", index);
-                new Comebacks(RunningTotal.group(solution, schedule.part("scene", index)), random)
+                ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule.part("scene", index));
+                // The other scenes are graded with tests that a replica without snapshots can pass.
+                if (scene.missed() > 30 && schedule.isRevised("snapshots in comebacks")) {
+                    group.judgeSnapshots();
+                }
+                new Comebacks(group, StartingState.draw(schedule, index), random)
                         .play(scene, random.nextInt(maxEarlierCommands + 1));
             }
         });
@@ -63,9 +69,8 @@ final class Comebacks {
                 if (schedule.includes(start.name(), index)) {
                     ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule.part(start.name(), index))
                             .judgeSnapshots();
-                    Comebacks comebacks = new Comebacks(group, schedule.stream(start.name(), index));
-                    start.establish(group, Plus::new);
-                    comebacks.play(scenes.get(index), 4 * index);
+                    new Comebacks(group, start, schedule.stream(start.name(), index))
+                            .play(scenes.get(index), 4 * index);
                 }
             }
         });
@@ -78,7 +83,7 @@ final class Comebacks {
                 ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule);
                 // Short delays let a replica that submits one request at a time finish soon.
                 group.network().options(LinkOptions.delay(1_000, 1_000));
-                new Comebacks(group, schedule.stream("crowd", count))
+                new Comebacks(group, StartingState.draw(schedule, count), schedule.stream("crowd", count))
                         .play(
                                 new Scene(1, count, 1, true),
                                 schedule.size("crowd of " + count, Math.min(count, MAX_COMMITTED_CROWD)));

@@ -7,6 +7,7 @@ import dev.assay.labs.raftkv.KeyCommand;
 import dev.assay.labs.raftkv.KeyCommand.Put;
 import dev.assay.labs.raftkv.RaftKeyValueSolution;
 import dev.assay.labs.raftkv.testbed.ClerkBench;
+import dev.assay.labs.raftkv.testbed.StartingState;
 import dev.assay.labs.raftkv.testbed.TryOutcome;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
@@ -37,7 +38,7 @@ final class RandomTries {
         random = schedule.stream("tries");
         size = 1 + random.nextInt(7);
         machine = solution.keyValues();
-        bench = new ClerkBench(solution, machine, size, schedule);
+        bench = new ClerkBench(solution, machine, size, schedule).startingFrom(StartingState.draw(schedule));
         List<TryOutcome> all = Draw.shuffled(random, List.copyOf(EnumSet.complementOf(EnumSet.of(TryOutcome.DONE))));
         failures = all.subList(0, Draw.scaled(random, 1, all.size()));
         failurePermille = Draw.oneOf(random, 0, 200, 500);

@@ -4,6 +4,7 @@ import dev.assay.kit.port.KeyValues;
 import dev.assay.labs.raftkv.RaftKeyValueSolution;
 import dev.assay.labs.raftkv.testbed.ClerkBench;
 import dev.assay.labs.raftkv.testbed.Situation;
+import dev.assay.labs.raftkv.testbed.StartingState;
 import dev.assay.labs.raftkv.testbed.TryOutcome;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
@@ -54,6 +55,7 @@ final class ServerOutages {
         Explorer.everyCase(schedule, scenes, scene -> {
             ServerOutages run =
                     new ServerOutages(solution, schedule, scene, schedule.stream("scene", scenes.indexOf(scene)));
+            run.bench.startingFrom(StartingState.draw(schedule, scenes.indexOf(scene)));
             run.bench.client("clerk", run::work);
             run.bench.finish();
         });

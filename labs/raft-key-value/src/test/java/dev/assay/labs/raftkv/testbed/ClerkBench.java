@@ -50,6 +50,7 @@ public final class ClerkBench {
     private final List<Request<?>> clients = new ArrayList<>();
     private final List<ClerkOperation> operations = new ArrayList<>();
     private IntFunction<TryOutcome> script = server -> TryOutcome.DONE;
+    private StartingState start = StartingState.FRESH;
     /** Of the call that is about to leave. */
     private Fault nextFault = Faults.NONE;
 
@@ -63,6 +64,12 @@ public final class ClerkBench {
         this.world = new World(World.Setup.quiet(schedule, solution.getClass().getPackageName())
                 .withLatency(Latency.millis(1, 10))
                 .withFaults(call -> nextFault));
+    }
+
+    /** Each clerk that is created from now on first reaches this state, on a key of its own and without the script. */
+    public ClerkBench startingFrom(StartingState state) {
+        start = state;
+        return this;
     }
 
     /** From now on this decides what becomes of a try, by the server that it goes to. */
@@ -92,7 +99,9 @@ public final class ClerkBench {
     public void client(String name, Consumer<KeyValues> work) {
         Instance client = world.instance(name);
         clients.add(client.begin("reads and writes", () -> {
-            work.accept(new ObservedClerk(client));
+            ObservedClerk clerk = new ObservedClerk(client);
+            clerk.reach(start, client);
+            work.accept(clerk);
             return "";
         }));
     }
@@ -139,12 +148,26 @@ public final class ClerkBench {
         private final Map<String, Long> seenVersions = new HashMap<>();
         private ClerkOperation operation;
         private int lastLeader = ClerkOperation.NOBODY;
+        /** The attempts on the way to the starting state, which the script does not decide. */
+        private final Deque<TryOutcome> earlierTries = new ArrayDeque<>();
 
         ObservedClerk(Instance client) {
             List<GroupMember> members = IntStream.range(0, servers.size())
                     .<GroupMember>mapToObj(server -> command -> ask(server, command))
                     .toList();
             clerk = solution.clerk(members, client.clock());
+        }
+
+        void reach(StartingState state, Instance client) {
+            long version = 0;
+            for (List<TryOutcome> failures : state.clerkWrites()) {
+                earlierTries.addAll(failures);
+                earlierTries.add(TryOutcome.DONE);
+                put("earlier by " + client.name(), "v", version++);
+            }
+            if (state.clerkIdleMillis() > 0) {
+                client.time().sleep(state.clerkIdleMillis());
+            }
         }
 
         @Override
@@ -181,7 +204,7 @@ public final class ClerkBench {
             if (isRevised) {
                 present.requireNoRecursion();
             }
-            TryOutcome outcome = script.apply(server);
+            TryOutcome outcome = earlierTries.isEmpty() ? script.apply(server) : earlierTries.remove();
             nextFault = outcome.fault();
             String what = command instanceof Put put
                     ? "put " + put.key() + " over version " + put.version()

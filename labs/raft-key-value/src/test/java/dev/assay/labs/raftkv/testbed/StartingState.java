@@ -1,10 +1,13 @@
 package dev.assay.labs.raftkv.testbed;
 
 import dev.assay.simulator.Schedule;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** What a group has been through before a test injects its faults. */
+/** What a group, or a clerk that has used it, has been through before a test injects its faults. */
 public enum StartingState {
     /** No server has booted. */
     FRESH,
@@ -25,9 +28,13 @@ public enum StartingState {
 
     private static final int BACKLOG = 140;
 
-    /** Chooses a state. A trace without this choice, and a failure that does not need it, get {@link #FRESH}. */
-    public static StartingState draw(Schedule schedule) {
-        return values()[schedule.choose(values().length, "starting state")];
+    /**
+     * Chooses a state. A trace without this choice, and a failure that does not need it, get {@link #FRESH}.
+     *
+     * @param keys distinguish several choices in one schedule
+     */
+    public static StartingState draw(Schedule schedule, long... keys) {
+        return values()[schedule.choose(values().length, "starting state", keys)];
     }
 
     /**
@@ -46,6 +53,25 @@ public enum StartingState {
             case FORMER_LEADER -> leadAgainAfter(group, 1, commands);
             case FORMER_LEADER_FROM_SNAPSHOT -> leadAgainAfter(group, 32, commands);
         }
+    }
+
+    /** The writes that a clerk has made on the way to this state, each as the outcomes of its failed attempts. */
+    List<List<TryOutcome>> clerkWrites() {
+        return switch (this) {
+            case FRESH -> List.of();
+            case SNAPSHOT_DUE -> Collections.nCopies(29, List.of());
+            case LONG_LOG -> Collections.nCopies(130, List.of());
+            case RESTARTED -> List.of(Collections.nCopies(70, TryOutcome.UNAVAILABLE));
+            case RESTARTED_FROM_SNAPSHOT -> List.of(List.of(TryOutcome.ELSEWHERE));
+            case INHERITED_ENTRIES -> List.of(List.of(TryOutcome.SILENT_EXECUTED));
+            case FORMER_LEADER -> Collections.nCopies(20, List.of(TryOutcome.UNKNOWN_EXECUTED));
+            case FORMER_LEADER_FROM_SNAPSHOT -> List.of(List.of(TryOutcome.SILENT_LATE));
+        };
+    }
+
+    /** For how long the clerk has been unused since. It works through one kind of restart, and is idle during the other. */
+    long clerkIdleMillis() {
+        return this == RESTARTED_FROM_SNAPSHOT ? Duration.ofHours(3).toMillis() : 0;
     }
 
     private static <C> void execute(ReplicaGroup<C, ?> group, int count, IntFunction<C> commands) {
