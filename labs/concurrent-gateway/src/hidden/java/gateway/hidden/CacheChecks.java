@@ -19,22 +19,30 @@ import org.junit.jupiter.api.Test;
 /** Part B. */
 final class CacheChecks {
     private final Origin origin = new Origin();
-    private final LoadingCache<String, String> cache = new LoadingCache<>(2, origin);
+
+    /** For the scenes that cannot have the {@link CallRules}. */
+    private final LoadingCache<String, String> unchecked = new LoadingCache<>(2, origin);
+
+    private CheckedCache<String> cache() {
+        return new CheckedCache<>(2, origin, origin.callbacks());
+    }
 
     @Test
     void evictionOrder() throws Exception {
         for (String expected : List.of("p1", "q1", "p1", "r1", "p1", "q2")) {
-            assertEquals(expected, cache.get(expected.substring(0, 1)), "Result of get in a series that evicts values");
+            assertEquals(
+                    expected, unchecked.get(expected.substring(0, 1)), "Result of get in a series that evicts values");
         }
-        assertEquals(2, cache.size(), "size of a full cache");
-        cache.invalidate("p");
-        assertEquals(1, cache.size(), "size after invalidate");
-        assertEquals("p2", cache.get("p"), "Result of get after invalidate");
+        assertEquals(2, unchecked.size(), "size of a full cache");
+        unchecked.invalidate("p");
+        assertEquals(1, unchecked.size(), "size after invalidate");
+        assertEquals("p2", unchecked.get("p"), "Result of get after invalidate");
         new LongHistories().ofCaches();
     }
 
     @Test
     void oneLoadPerKey() throws Exception {
+        CheckedCache<String> cache = cache();
         Callable<String> get = () -> cache.get("p");
         assertEquals(
                 List.of("p1", "p1", "p1"),
@@ -45,6 +53,7 @@ final class CacheChecks {
 
     @Test
     void loadsOverlap() throws Exception {
+        CheckedCache<String> cache = cache();
         cache.get("p");
         // These keys have the same hash code.
         Call<List<String>> slow = Call.start(() -> assertTakes(
@@ -61,6 +70,7 @@ final class CacheChecks {
 
     @Test
     void failedLoad() throws Exception {
+        CheckedCache<String> cache = cache();
         Callable<Throwable> twice = () -> {
             assertThrows(ExecutionException.class, () -> cache.get("slow bad"));
             return assertTakes(1_000, () -> assertThrows(ExecutionException.class, () -> cache.get("slow bad")))
@@ -75,6 +85,7 @@ final class CacheChecks {
 
     @Test
     void invalidationDuringLoad() throws Exception {
+        CheckedCache<String> cache = cache();
         Call<List<String>> old = Call.start(() -> Call.together(() -> cache.get("slow"), () -> cache.get("slow")));
         pause(400);
         assertTakes(0, Call.run(() -> cache.invalidate("slow"))::result);
@@ -87,6 +98,7 @@ final class CacheChecks {
 
     @Test
     void boundUnderContention() throws Exception {
+        CheckedCache<String> cache = cache();
         cache.get("p");
         cache.get("q");
         Call<Boolean> forget = Call.run(() -> cache.invalidate("r"));
@@ -102,16 +114,16 @@ final class CacheChecks {
 
     @Test
     void interruptedWaiter() throws Exception {
-        Call<String> loading = Call.start(() -> cache.get("slow"));
+        Call<String> loading = Call.start(() -> unchecked.get("slow"));
         settle();
-        Call<String> waiter = Call.start(() -> cache.get("slow"));
+        Call<String> waiter = Call.start(() -> unchecked.get("slow"));
         settle();
         waiter.interrupt();
         assertTakes(
                 0,
                 () -> assertThrows(
                         InterruptedException.class, waiter::result, "A get that is interrupted while it waits"));
-        assertEquals("slow1", cache.get("slow"), "Result of get after a waiter was interrupted");
+        assertEquals("slow1", unchecked.get("slow"), "Result of get after a waiter was interrupted");
         assertEquals("slow1", loading.result(), "Result of the loading get after a waiter was interrupted");
         Scenario.oneIn(4, () -> new SharedLoads(origin).inCache());
         Scenario.oneIn(8, () -> new SharedLoads(origin).withInterruptedLoader());

@@ -7,16 +7,21 @@ import java.util.function.Function;
 
 /** The submission's cache, with the rules that apply to every call and every load. */
 final class CheckedCache<K> {
-    /** The key of the thread's call of get, until it has run the loader. */
+    /** The key of the thread's latest call of get, until it has run the loader. */
     @SuppressWarnings("ThreadLocalUsage") // Each cache has its own callers.
     private final ThreadLocal<K> current = new ThreadLocal<>();
 
     private final int capacity;
-    private final CallRules rules = new CallRules(new Callbacks());
+    private final CallRules rules;
     private final LoadingCache<K, String> cache;
 
     CheckedCache(int capacity, Function<K, String> loader) {
+        this(capacity, loader, new Callbacks());
+    }
+
+    CheckedCache(int capacity, Function<K, String> loader, Callbacks callbacks) {
         this.capacity = capacity;
+        rules = new CallRules(callbacks);
         cache = new LoadingCache<>(capacity, key -> {
             checkLoad(key);
             return loader.apply(key);
@@ -26,23 +31,18 @@ final class CheckedCache<K> {
     private void checkLoad(K key) {
         K wanted = current.get();
         current.remove();
-        if (!key.equals(wanted)) {
-            throw rules.callbacks()
-                    .violation("Only a thread that calls get may run the loader: once, and for its own key.");
-        }
+        rules.require(
+                key.equals(wanted), "Only a thread that calls get may run the loader: once, and for its own key.");
     }
 
     void assertNoViolation() {
         rules.callbacks().assertNoViolation();
     }
 
+    /** Calls nothing after the cache, which could add a step to a released trace. */
     String get(K key) throws InterruptedException, ExecutionException {
         current.set(key);
-        try {
-            return cache.get(key);
-        } finally {
-            current.remove();
-        }
+        return cache.get(key);
     }
 
     void invalidate(K key) {
@@ -52,9 +52,7 @@ final class CheckedCache<K> {
     }
 
     int size() {
-        long start = System.nanoTime();
-        int size = cache.size();
-        rules.requireAtOnce(start, "size must return at once.");
+        int size = rules.atOnce(cache::size, "size must return at once.");
         rules.require(size >= 0 && size <= capacity, "size must be between 0 and the capacity.");
         return size;
     }

@@ -2,12 +2,22 @@ package gateway.hidden;
 
 import gateway.Gateway;
 import gateway.Gateway.Response;
+import gateway.open.Call;
 
 /** The submission's gateway, with the rules that apply to every request. */
 record CheckedGateway(Gateway gateway, CallRules rules) {
     Response handle(String client, String key, long timeoutMillis) throws InterruptedException {
         long start = System.nanoTime();
-        Response response = gateway.handle(client, key, timeoutMillis);
+        return judge(start, timeoutMillis, gateway.handle(client, key, timeoutMillis));
+    }
+
+    /** For a request that is the whole work of its thread, where {@link CallRules} cannot apply. */
+    Call<Response> startUnchecked(String client, String key, long timeoutMillis) {
+        return Call.start(() -> gateway.handle(client, key, timeoutMillis));
+    }
+
+    /** Checks and returns a response that has just arrived, for a request that began at this {@code System.nanoTime}. */
+    Response judge(long start, long timeoutMillis, Response response) {
         long lateNanos = System.nanoTime() - start - timeoutMillis * 1_000_000;
         int status = response.status();
         if (status == 429 || status == 503) {
@@ -22,10 +32,7 @@ record CheckedGateway(Gateway gateway, CallRules rules) {
     }
 
     long count(int status) {
-        long start = System.nanoTime();
-        long count = gateway.count(status);
-        rules.requireAtOnce(start, "count must return at once.");
-        return count;
+        return rules.atOnce(() -> gateway.count(status), "count must return at once.");
     }
 
     void close() throws InterruptedException {

@@ -1,5 +1,7 @@
 package gateway.hidden;
 
+import static gateway.open.Time.settle;
+
 import gateway.WorkerPool;
 import gateway.open.Workers;
 
@@ -15,6 +17,14 @@ final class CheckedPool {
         pool = new WorkerPool(size, queueCapacity, threads);
     }
 
+    /** A pool whose only worker has just begun a task of one second. */
+    static CheckedPool busy(int queueCapacity, Workers workers) throws InterruptedException {
+        CheckedPool pool = new CheckedPool(1, queueCapacity, workers);
+        pool.execute(() -> workers.callbacks().pause(1_000));
+        settle();
+        return pool;
+    }
+
     /** For use in a task. Tasks are not wrapped, because {@code cancel} may compare them by identity. */
     void requireWorker() {
         threads.requireWorker();
@@ -25,17 +35,11 @@ final class CheckedPool {
     }
 
     boolean tryExecute(Runnable task) {
-        long start = System.nanoTime();
-        boolean isAccepted = pool.tryExecute(task);
-        rules.requireAtOnce(start, "tryExecute must return at once.");
-        return isAccepted;
+        return rules.atOnce(() -> pool.tryExecute(task), "tryExecute must return at once.");
     }
 
     boolean cancel(Runnable task) {
-        long start = System.nanoTime();
-        boolean isRemoved = pool.cancel(task);
-        rules.requireAtOnce(start, "cancel must return at once.");
-        return isRemoved;
+        return rules.atOnce(() -> pool.cancel(task), "cancel must return at once.");
     }
 
     void close() throws InterruptedException {

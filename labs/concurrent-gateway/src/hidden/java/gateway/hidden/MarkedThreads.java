@@ -2,6 +2,7 @@ package gateway.hidden;
 
 import gateway.open.Workers;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Function;
 
 /** A thread factory that recognizes its threads, even if the pool renames them. */
 final class MarkedThreads implements ThreadFactory {
@@ -20,6 +21,14 @@ final class MarkedThreads implements ThreadFactory {
             mark.set(true);
             work.run();
         });
+    }
+
+    /** A loader that must run in one of these threads. */
+    Function<String, String> inWorker(Function<String, String> loader) {
+        return key -> {
+            requireWorker();
+            return loader.apply(key);
+        };
     }
 
     void requireWorker() {

@@ -20,14 +20,14 @@ import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Part C. */
+/** Part C. A scene with a plain {@link WorkerPool} cannot have the {@link CallRules}. */
 final class PoolChecks {
     private final Workers workers = new Workers();
     private final List<String> done = new CopyOnWriteArrayList<>();
 
     @Test
     void orderAndFailures() throws Exception {
-        WorkerPool pool = workers.busyPool(3);
+        CheckedPool pool = CheckedPool.busy(3, workers);
         assertTrue(pool.tryExecute(() -> done.add("first")), "tryExecute with room in the queue");
         assertTrue(
                 pool.tryExecute(() -> {
@@ -76,7 +76,7 @@ final class PoolChecks {
 
     @Test
     void manyProducers() throws Exception {
-        WorkerPool pool = new WorkerPool(2, 1, workers);
+        CheckedPool pool = new CheckedPool(2, 1, workers);
         CountDownLatch finished = new CountDownLatch(6);
         Callable<Boolean> producer = () -> {
             for (int i = 0; i < 2; i++) {
@@ -171,7 +171,7 @@ final class PoolChecks {
 
     @Test
     void closeReleasesProducers() throws Exception {
-        WorkerPool pool = workers.busyPool(1);
+        CheckedPool pool = CheckedPool.busy(1, workers);
         pool.execute(() -> done.add("queued"));
         Callable<Object> late = () -> assertThrows(
                 RejectedExecutionException.class,

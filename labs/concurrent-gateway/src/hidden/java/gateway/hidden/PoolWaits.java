@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import gateway.WorkerPool;
 import gateway.open.Call;
 import gateway.open.Workers;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ final class PoolWaits {
 
     /** Any blocked producer is interrupted just as a place becomes free. No later event makes up for a lost signal. */
     void interruptAroundSignal() throws Exception {
-        WorkerPool pool = workers.busyPool(1);
+        CheckedPool pool = CheckedPool.busy(1, workers);
         Runnable queued = () -> workers.callbacks().pause(400);
         pool.execute(queued);
         List<Call<Boolean>> producers = new ArrayList<>();
@@ -58,7 +57,7 @@ final class PoolWaits {
     /** A long queue is filled, thinned out and drained twice. Some tasks fail, and one is accepted twice. */
     void longQueue() throws Exception {
         int capacity = 3 + random.nextInt(2 << random.nextInt(5));
-        WorkerPool pool = new WorkerPool(1, capacity, workers);
+        CheckedPool pool = new CheckedPool(1, capacity, workers);
         List<Integer> expected = new ArrayList<>();
         for (int round = 0; round < 2; round++) {
             pool.execute(() -> workers.callbacks().pause(300));
@@ -92,7 +91,7 @@ final class PoolWaits {
     void longWaits() throws Exception {
         long millis = Scenario.longWaitMillis(random);
         int threads = millis > 1_000 ? 1 : random.nextInt(2, 7);
-        WorkerPool pool = new WorkerPool(threads, 1, workers);
+        CheckedPool pool = new CheckedPool(threads, 1, workers);
         for (int id = 0; id < threads; id++) {
             pool.execute(task(id));
         }
@@ -117,7 +116,7 @@ final class PoolWaits {
     /** Some workers run a task and become idle. Returns how many workers then stay unused in a burst with a task for each. */
     int unusedWorkersAfter(Runnable earlier) throws Exception {
         int threads = random.nextInt(2, 4);
-        WorkerPool pool = new WorkerPool(threads, threads, workers);
+        CheckedPool pool = new CheckedPool(threads, threads, workers);
         for (int left = random.nextInt(1, threads); left > 0; left--) {
             pool.execute(earlier);
         }
@@ -174,7 +173,7 @@ final class PoolWaits {
 
     /** One of two closing threads is interrupted. Whatever that call does, the tasks and the other call continue. */
     void interruptedClose() throws Exception {
-        WorkerPool pool = workers.busyPool(1);
+        CheckedPool pool = CheckedPool.busy(1, workers);
         pool.execute(task(0));
         Call<Boolean> first = Call.start(() -> Scenario.completes(pool::close));
         pause(100);

@@ -56,10 +56,8 @@ record RequestCalls(
         AtomicLong clock = new AtomicLong();
         Map<String, Supplier<String>> loads = Collections.synchronizedMap(new HashMap<>());
         RateLimiter limiter = new RateLimiter(tokens, LimiterModel.REFILL_MILLIS, clock::get);
-        LoadingCache<String, String> cache = new LoadingCache<>(8, key -> {
-            factory.requireWorker();
-            return loads.get(key).get();
-        });
+        LoadingCache<String, String> cache =
+                new LoadingCache<>(8, factory.inWorker(key -> loads.get(key).get()));
         WorkerPool pool = new WorkerPool(idle.workers(), idle.capacity(), factory);
         CheckedGateway gateway =
                 new CheckedGateway(new Gateway(limiter, cache, pool), new CallRules(workers.callbacks()));

@@ -25,7 +25,17 @@ final class RequestChecks {
     private final Origin origin = new Origin();
     private final Workers workers = new Workers();
 
-    private Gateway gateway(int tokens, int threads, int queueCapacity) {
+    private CheckedGateway gateway(int tokens, int threads, int queueCapacity) {
+        MarkedThreads factory = new MarkedThreads(workers);
+        Gateway gateway = new Gateway(
+                new RateLimiter(tokens, 100, () -> 0),
+                new LoadingCache<>(8, factory.inWorker(origin)),
+                new WorkerPool(threads, queueCapacity, factory));
+        return new CheckedGateway(gateway, new CallRules(workers.callbacks()));
+    }
+
+    /** For the scene that cannot have the {@link CallRules}. */
+    private Gateway unchecked(int tokens, int threads, int queueCapacity) {
         return new Gateway(
                 new RateLimiter(tokens, 100, () -> 0),
                 new LoadingCache<>(8, origin),
@@ -34,7 +44,7 @@ final class RequestChecks {
 
     @Test
     void statusesAndCounts() throws Exception {
-        Gateway gateway = gateway(2, 2, 4);
+        CheckedGateway gateway = gateway(2, 2, 4);
         Callable<Integer> request = () -> gateway.handle("u", "p", 500).status();
         assertEquals(
                 2,
@@ -52,7 +62,7 @@ final class RequestChecks {
 
     @Test
     void requestsOverlap() throws Exception {
-        Gateway gateway = gateway(3, 3, 3);
+        CheckedGateway gateway = gateway(3, 3, 3);
         assertEquals(
                 List.of("slow x1", "slow y1", "slow x1"),
                 assertTakes(
@@ -67,7 +77,7 @@ final class RequestChecks {
 
     @Test
     void deadlinesUnderOverload() throws Exception {
-        Gateway gateway = gateway(9, 1, 1);
+        Gateway gateway = unchecked(9, 1, 1);
         assertEquals(
                 504,
                 assertTakes(200, () -> gateway.handle("u", "slow", 200)).status(),
@@ -99,10 +109,10 @@ final class RequestChecks {
 
     @Test
     void shutdownWithRequests() throws Exception {
-        Gateway gateway = gateway(9, 1, 2);
-        Call<Response> running = Call.start(() -> gateway.handle("u", "slow", 5_000));
+        CheckedGateway gateway = gateway(9, 1, 2);
+        Call<Response> running = gateway.startUnchecked("u", "slow", 5_000);
         settle();
-        Call<Response> racing = Call.start(() -> gateway.handle("u", "p", 5_000));
+        Call<Response> racing = gateway.startUnchecked("u", "p", 5_000);
         gateway.close();
         workers.assertAllEnded();
         assertEquals(200, running.result().status(), "Status of a request that was running when close was called");
@@ -116,7 +126,7 @@ final class RequestChecks {
 
     /** Whether the first call still waits or was interrupted, the second one waits for the workers. */
     private void closeTwice(boolean interrupts) throws Exception {
-        Gateway gateway = gateway(9, 1, 2);
+        CheckedGateway gateway = gateway(9, 1, 2);
         Call<Response> running = Call.start(() -> gateway.handle("u", "slow x", 5_000));
         settle();
         Call<Boolean> first = Call.start(() -> Scenario.completes(gateway::close));

@@ -16,6 +16,7 @@ import gateway.open.Workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Function;
 
 /** Several callers want the same slow key, and any one of them leaves. The others must not notice. */
 final class SharedLoads {
@@ -26,18 +27,18 @@ final class SharedLoads {
         this.origin = origin;
     }
 
-    private LoadingCache<String, String> cache(long loadMillis) {
-        return new LoadingCache<>(1, key -> {
+    private Function<String, String> loader(long loadMillis) {
+        return key -> {
             String value = origin.apply(key);
             origin.callbacks().pause(key.startsWith("shared") ? loadMillis : 0);
             return value;
-        });
+        };
     }
 
-    /** Other keys also come and go during the load. */
+    /** Other keys also come and go during the load. A draw follows, so this scene cannot have the {@link CallRules}. */
     void inCache() throws Exception {
         long millis = Scenario.longWaitMillis(random);
-        LoadingCache<String, String> cache = cache(millis);
+        LoadingCache<String, String> cache = new LoadingCache<>(1, loader(millis));
         List<Call<String>> calls = new ArrayList<>();
         for (int left = millis > 1_000 ? 3 : random.nextInt(2, 7); left > 0; left--) {
             calls.add(Call.start(() -> cache.get("shared")));
@@ -59,7 +60,7 @@ final class SharedLoads {
 
     /** The loading thread is interrupted, and its loader finishes anyway. Another key has the same text and hash code. */
     void withInterruptedLoader() throws Exception {
-        LoadingCache<Number, String> cache = new LoadingCache<>(2, key -> {
+        Function<Number, String> loader = key -> {
             origin.callbacks().pause(400);
             if (key instanceof Long) {
                 return "long";
@@ -68,7 +69,8 @@ final class SharedLoads {
                 Thread.currentThread().interrupt();
             }
             return "int";
-        });
+        };
+        CheckedCache<Number> cache = new CheckedCache<>(2, loader, origin.callbacks());
         Call<Boolean> loading = Call.start(() -> Scenario.completes(() -> cache.get(1_000)));
         pause(100);
         assertEquals(
@@ -80,9 +82,11 @@ final class SharedLoads {
 
     /** The request that leaves may be loading, waiting for the load, or queued. */
     void inGateway(Workers workers) throws Exception {
-        LoadingCache<String, String> cache = cache(600);
-        WorkerPool pool = new WorkerPool(random.nextInt(1, 4), 3, workers);
-        Gateway gateway = new Gateway(new RateLimiter(5, 100, () -> 0), cache, pool);
+        MarkedThreads factory = new MarkedThreads(workers);
+        LoadingCache<String, String> cache = new LoadingCache<>(1, factory.inWorker(loader(600)));
+        WorkerPool pool = new WorkerPool(random.nextInt(1, 4), 3, factory);
+        CheckedGateway gateway = new CheckedGateway(
+                new Gateway(new RateLimiter(5, 100, () -> 0), cache, pool), new CallRules(workers.callbacks()));
         int leaving = random.nextInt(3);
         boolean timesOut = random.nextBoolean();
         if (random.nextInt(3) == 0) {
@@ -90,14 +94,17 @@ final class SharedLoads {
             pause(60);
         }
         List<Call<Response>> calls = new ArrayList<>();
+        long[] startNanos = new long[3];
         for (int i = 0; i < 3; i++) {
             long timeoutMillis = i == leaving && timesOut ? 250 : 1L << 32;
-            calls.add(Call.start(() -> gateway.handle("u", "shared", timeoutMillis)));
+            startNanos[i] = System.nanoTime();
+            calls.add(gateway.startUnchecked("u", "shared", timeoutMillis));
             pause(60);
         }
         Call<Response> victim = calls.remove(leaving);
         if (timesOut) {
-            assertEquals(504, victim.result().status(), "Status from handle when a shared load outlasts the timeout");
+            Response response = gateway.judge(startNanos[leaving], 250, victim.result());
+            assertEquals(504, response.status(), "Status from handle when a shared load outlasts the timeout");
         } else {
             victim.interrupt();
             assertThrows(InterruptedException.class, victim::result, "A call of handle that is interrupted");
