@@ -9,12 +9,15 @@ import dev.assay.labs.shards.testbed.Participant;
 import dev.assay.labs.shards.testbed.RetryPace;
 import dev.assay.labs.shards.testbed.ShardKeys;
 import dev.assay.labs.shards.testbed.ShardedSystem;
+import dev.assay.labs.shards.testbed.Start;
+import dev.assay.labs.shards.testbed.StartingState;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Request;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A clerk reads and writes one key while its calls fail, its shard moves, and another clerk writes equal values. */
@@ -23,6 +26,7 @@ final class RandomClerks {
 
     private final ShardedSystem system;
     private final Schedule schedule;
+    private final Optional<Start> start;
     private final int shard;
     private final String key;
     private final Participant<KeyValues> client;
@@ -36,7 +40,8 @@ final class RandomClerks {
         RandomStream random = schedule.stream("key");
         shard = random.nextInt(Configuration.SHARDS);
         key = ShardKeys.in(shard, Draw.text(random, "abcxyz ,:", random.nextInt(12)) + "k");
-        system.initialize();
+        start = StartingState.draw(schedule);
+        start.ifPresentOrElse(drawn -> drawn.prepare(system), system::initialize);
         client = system.client("a");
         rival = system.client("b");
     }
@@ -64,7 +69,7 @@ final class RandomClerks {
             case 1 -> requireOneCall(operation, random);
             case 2 -> RetryPace.watch(system, outage, client.begin("use an absent group", operation));
             case 3 -> {
-                system.await(move(controller().failAt("freeze", new Fault.CrashAfter())));
+                system.await(move(controller().failAt("freeze shard " + shard, new Fault.CrashAfter())));
                 RetryPace.watch(system, Faults.none(), client.begin("use a frozen shard", operation));
                 controller().run("recover", Controller::recover);
             }
@@ -127,6 +132,13 @@ final class RandomClerks {
     }
 
     private Request<?> move(Participant<Controller> process) {
-        return process.begin("move the shard", mover -> mover.change(withShardMoved(system.published(), shard)));
+        return process.begin("move the shard", mover -> mover.change(successor(system.published())));
+    }
+
+    /** The change of the starting state if that moves the key's shard, and otherwise a move of that shard alone. */
+    private Configuration successor(Configuration now) {
+        return start.map(drawn -> drawn.awayOrBack(now))
+                .filter(next -> next.owner(shard) != now.owner(shard))
+                .orElseGet(() -> withShardMoved(now, shard));
     }
 }

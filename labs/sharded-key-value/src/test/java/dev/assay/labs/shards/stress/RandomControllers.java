@@ -7,6 +7,8 @@ import dev.assay.labs.shards.testbed.Changes;
 import dev.assay.labs.shards.testbed.Participant;
 import dev.assay.labs.shards.testbed.RetryPace;
 import dev.assay.labs.shards.testbed.ShardedSystem;
+import dev.assay.labs.shards.testbed.Start;
+import dev.assay.labs.shards.testbed.StartingState;
 import dev.assay.simulator.ActorPool;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
@@ -16,6 +18,7 @@ import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -28,12 +31,17 @@ final class RandomControllers {
     private final List<Request<?>> jobs = new ArrayList<>();
     private final Supplier<Participant<Controller>> source;
     private final List<Participant<Controller>> controllers = new ArrayList<>();
+    /** Empty in the runs that start from random owners. */
+    private final Optional<Start> start;
+
     private boolean isNextNumberWanted;
 
     /** Gives each job to a new controller, or to one from a pool of long-lived ones. */
     RandomControllers(ShardedSystem system, Schedule schedule, boolean isPooled) {
         this.system = system;
         this.schedule = schedule;
+        start = StartingState.draw(schedule)
+                .filter(_ -> schedule.stream("uses starting state").chance(600));
         if (isPooled) {
             ActorPool<Participant<Controller>> pool = new ActorPool<>(2, _ -> create(), Participant::isAvailable);
             RandomStream random = schedule.stream("pool");
@@ -46,7 +54,8 @@ final class RandomControllers {
     void run() {
         RandomStream random = schedule.stream("first");
         Participant<Controller> first = next();
-        Configuration initial = withRandomOwners(1, ShardedSystem.FIRST, random);
+        Configuration initial = start.map(drawn -> drawn.history().getFirst())
+                .orElseGet(() -> withRandomOwners(1, ShardedSystem.FIRST, random));
         Request<?> initializing = first.begin("initialize", controller -> controller.initialize(initial));
         int trouble = schedule.choose(15, "trouble in initialize");
         if (trouble > 7) {
@@ -60,6 +69,7 @@ final class RandomControllers {
         if (random.chance(700)) { // Otherwise shards move without keys.
             system.writeEveryShard();
         }
+        start.ifPresent(this::publishHistory);
         for (int round = 0; round < ROUNDS; round++) {
             controllers.forEach(Participant::cancelFaults);
             RandomStream choices = schedule.stream("round", round);
@@ -70,6 +80,20 @@ final class RandomControllers {
                 default -> compete(choices);
             }
         }
+    }
+
+    private void publishHistory(Start drawn) {
+        controllers.forEach(Participant::cancelFaults);
+        for (Configuration one : drawn.history().subList(1, drawn.history().size())) {
+            next().run("change to " + one.text(), controller -> controller.change(one));
+        }
+    }
+
+    /** Half of the competing changes make or undo the change of the starting state. */
+    private Configuration successor(Configuration now, RandomStream random) {
+        return start.filter(_ -> random.chance(500))
+                .map(drawn -> drawn.awayOrBack(now))
+                .orElseGet(() -> withRandomOwners(now.number() + 1, now, random));
     }
 
     private Participant<Controller> next() {
@@ -158,7 +182,7 @@ final class RandomControllers {
                 if (random.chance(750)) {
                     Configuration now = system.published();
                     isNextNumberWanted |= now.number() + 1 == nextNumber;
-                    controller.change(withRandomOwners(now.number() + 1, now, random));
+                    controller.change(successor(now, random));
                 }
                 if (random.chance(400)) {
                     controller.query();

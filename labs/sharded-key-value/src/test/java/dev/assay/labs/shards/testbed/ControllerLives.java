@@ -122,6 +122,13 @@ public final class ControllerLives {
         List<Consumer<ControllerLives>> cases = new ArrayList<>();
         for (Job job : List.of(Job.INITIALIZE, Job.CHANGE, Job.RECOVER)) {
             List<PortCall> calls = groupCalls(schedule, deployment, start, job);
+            if (job != Job.INITIALIZE && !calls.isEmpty()) {
+                RandomStream random = schedule.fixedStream(
+                        "overtaken " + job + " " + start.next().text());
+                int call = Draw.from(random, calls).index();
+                int missed = random.nextInt(3);
+                cases.add(life -> life.beOvertaken(job, call, missed));
+            }
             List<Outage> outages = job == Job.RECOVER ? both.reversed() : both;
             for (String step : List.of("freeze", "install", "delete")) {
                 List<PortCall> alike = calls.stream()
@@ -156,7 +163,13 @@ public final class ControllerLives {
             cases.add(life -> life.comeBack(Job.CHANGE, missed, same -> same.recoverFromCrash("install")));
         }
         for (Job job : List.of(Job.CHANGE, Job.RECOVER)) {
-            IntStream.range(1, 4).forEach(call -> cases.add(life -> life.oversleep(job, call)));
+            for (int call : List.of(1, 2, 3)) {
+                Consumer<ControllerLives> oversleeps = life -> life.oversleep(job, call);
+                StartingState.draw(schedule, call, job == Job.CHANGE ? 0 : 1)
+                        .ifPresentOrElse(
+                                start -> run(schedule, deployment, start, List.of(oversleeps)),
+                                () -> cases.add(oversleeps));
+            }
         }
         for (int keys : List.of(40, schedule.size("keys", 1_100))) {
             cases.add(life -> life.moveKeys(keys));

@@ -71,10 +71,10 @@ final class GroupConnection implements Groups {
             return received;
         } catch (OutcomeUnknown silence) {
             write.unanswered(sent);
-            caller.pauses().failed(call);
+            caller.pauses().unanswered(call);
             throw silence;
         } catch (Unavailable refusal) {
-            caller.pauses().failed(call);
+            caller.pauses().unanswered(call);
             throw refusal;
         }
     }

@@ -25,6 +25,10 @@ final class PauseRule implements Time {
     private boolean hasFailed;
     private long sleptMillis;
     private int storeCalls;
+    /** The latest call to a group if it got no answer, and otherwise null. */
+    private String unansweredCall;
+
+    private long sleptSinceAttemptMillis;
 
     PauseRule(ShardedSystem system, Instance process) {
         this.system = system;
@@ -37,6 +41,7 @@ final class PauseRule implements Time {
         failedAtMillis.clear();
         answered.clear();
         hasFailed = false;
+        unansweredCall = null;
     }
 
     /** Whether a call to a group has failed, or was answered with NotHere, since the method began. */
@@ -60,6 +65,7 @@ final class PauseRule implements Time {
         }
         clock.sleep(millis);
         sleptMillis += millis;
+        sleptSinceAttemptMillis += millis;
     }
 
     /** A process may wait by polling the store, but it must pause there too. */
@@ -76,6 +82,14 @@ final class PauseRule implements Time {
 
     /** Time spent on other calls counts as a pause, because a controller may work on several moves in turn. */
     void beforeAttempt(String call) {
+        if (call.equals(unansweredCall) && sleptSinceAttemptMillis > MAX_PAUSE_MILLIS) {
+            reject(
+                    "While it waited for a group, a controller or a clerk paused for more than 1,000 ms.",
+                    name + " slept for " + sleptSinceAttemptMillis + " ms in total before it repeated the call \""
+                            + call + "\". The pause between two attempts may last at most 1,000 ms.");
+        }
+        unansweredCall = null;
+        sleptSinceAttemptMillis = 0;
         storeCalls = 0;
         sleptMillis = 0;
         Long failedAt = failedAtMillis.get(call);
@@ -90,6 +104,12 @@ final class PauseRule implements Time {
     void failed(String call) {
         hasFailed = true;
         failedAtMillis.put(call, now());
+    }
+
+    /** Unlike NotHere, this gives no reason to wait for a new configuration, so reading the store does not end the pause. */
+    void unanswered(String call) {
+        failed(call);
+        unansweredCall = call;
     }
 
     void answered(String call) {

@@ -13,6 +13,7 @@ import dev.assay.simulator.service.Request;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Clients read and write while controllers compete and die, and calls are lost.
@@ -34,8 +35,9 @@ public record ShardedWorkload(Schedule schedule, int clients, int shards, int lo
      */
     public void run(ShardsSolution solution, int snapshotInterval) {
         var own = new ShardedSystem.Deployment(solution, solution, solution, snapshotInterval, Latency.millis(1, 20));
+        Optional<Start> start = StartingState.draw(schedule);
         ShardedSystem.run(schedule, own, system -> {
-            system.initialize();
+            start.ifPresentOrElse(drawn -> drawn.prepare(system), system::initialize);
             system.setNetwork(faults());
             for (int client = 1; client <= clients; client++) {
                 beginClient(system.client("a" + client), client, schedule.stream("client " + client));
@@ -44,7 +46,7 @@ public record ShardedWorkload(Schedule schedule, int clients, int shards, int lo
             for (int one = 1; one <= CONTROLLERS; one++) {
                 RandomStream random = schedule.stream("controller " + one);
                 system.world().runFor(random.chance(300) ? 0 : random.nextInt(1_500));
-                changes.add(beginController(system.controller("c" + one), random));
+                changes.add(beginController(system.controller("c" + one), random, one == 1 ? start : Optional.empty()));
             }
             changes.forEach(system::await);
             system.setNetwork(Faults.none());
@@ -79,11 +81,14 @@ public record ShardedWorkload(Schedule schedule, int clients, int shards, int lo
         });
     }
 
-    private static Request<?> beginController(Participant<Controller> process, RandomStream random) {
+    /** With a start, the controller makes its change and then undoes it. Otherwise the changes are random. */
+    private static Request<?> beginController(
+            Participant<Controller> process, RandomStream random, Optional<Start> start) {
         return process.begin("recover, and two changes", controller -> {
             controller.recover();
             for (int change = 0; change < 2; change++) {
-                controller.change(successor(controller.query(), random));
+                Configuration now = controller.query();
+                controller.change(start.map(drawn -> drawn.awayOrBack(now)).orElseGet(() -> successor(now, random)));
             }
         });
     }

@@ -57,7 +57,7 @@ public record Start(List<Configuration> history, Configuration next, boolean has
     }
 
     /** The successor of any configuration in which the shards of this change move away, or back if they are away. */
-    Configuration awayOrBack(Configuration now) {
+    public Configuration awayOrBack(Configuration now) {
         List<Integer> owners = new ArrayList<>(now.owners());
         movingShards()
                 .forEach(shard -> owners.set(

@@ -1,9 +1,11 @@
 package dev.assay.labs.shards.testbed;
 
 import dev.assay.labs.shards.Configuration;
+import dev.assay.simulator.Draw;
 import dev.assay.simulator.Schedule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The states from which the fault sweeps start. The last configuration of each is the one that is yet to be published. */
@@ -41,6 +43,18 @@ public enum StartingState {
     /** What a sweep adds to its simplest state: all states, or none in the replay of a trace from before version 0.7.0. */
     public static List<Start> addedTo(Schedule schedule) {
         return ShardedSystem.isRevised(schedule) ? all() : List.of();
+    }
+
+    /**
+     * One state for a random workload, or none in the replay of a trace from before version 0.7.0.
+     *
+     * @param keys distinguish several draws in one schedule
+     */
+    public static Optional<Start> draw(Schedule schedule, long... keys) {
+        return ShardedSystem.isRevised(schedule)
+                ? Optional.of(Draw.oneOf(schedule.stream("starting state", keys), values())
+                        .start())
+                : Optional.empty();
     }
 
     /** A number that is not listed is a change that moves nothing. */
