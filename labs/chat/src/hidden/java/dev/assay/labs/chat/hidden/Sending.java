@@ -469,6 +469,12 @@ final class Sending {
         Messenger messenger = new Messenger(setup(solution), Schedule.of(5));
         String g = messenger.conversation("g", "u0");
         accepted(messenger, "u0", "d0", g, 1, "The seq of the first message");
+        // The workloads seldom draw these texts. "BB" has the hash code of "Aa".
+        accepted(messenger, "u0", "d0", g, "x2", "Aa", 2);
+        for (String similar : List.of("BB", "aa", "Aa ")) {
+            rejected(messenger, "The reply to a send with a used clientMessageId and a similar text",
+                    Reply.Code.ID_REUSED, service -> service.send("u0", "d0", g, "x2", similar));
+        }
     }
 
     @Test

@@ -222,6 +222,34 @@ final class Devices {
             household.requireConverged();
             household.requireNoCopies();
         });
+        boolean hasCrashed = true;
+        for (int k = 0; k < MOST_CALLS && hasCrashed; k++) {
+            hasCrashed = editsAgainAfterCrash(solution, k);
+        }
+    }
+
+    /**
+     * The only writer crashes after call {@code k} of a sync, and its user edits the file again before the next one.
+     *
+     * @return whether the sync made that many calls
+     */
+    private static boolean editsAgainAfterCrash(FileStorageSolution solution, int k) {
+        int[] at = {Integer.MAX_VALUE};
+        Faults crash = call ->
+                call.instance().equals("device0") && call.index() == at[0] ? new Fault.CrashAfter() : Faults.NONE;
+        Household household = household(solution, Schedule.of(k), crash, 1);
+        household.save(0, "f");
+        household.syncAll(1);
+        household.save(0, "f");
+        at[0] = household.device(0).instance().calls() + k;
+        boolean hasCrashed = !household.sync(0).isAnswered();
+        at[0] = Integer.MAX_VALUE;
+        household.save(0, "f");
+        household.world().runFor(2_500);
+        household.syncAll(4);
+        household.requireConverged();
+        household.requireNoCopies();
+        return hasCrashed;
     }
 
     // --------------------------------------------------------------------------- the user acts in the middle of a sync
