@@ -54,8 +54,9 @@ public final class Failovers {
     public static void sweep(PaxosSolution solution, Schedule schedule) {
         int many = schedule.size("commands", MANY_COMMANDS);
         int shift = schedule.stream("steady cases").nextInt(Start.USED.size());
+        List<Fault> faults = List.of(Fault.values());
         for (Start start : Start.USED) {
-            SituationLog.everyCase(List.of(Fault.values()), fault -> {
+            SituationLog.everyCase(faults, fault -> {
                 String label = start + " " + fault;
                 if (schedule.includes(label)) {
                     Schedule part = schedule.part(label);
@@ -63,7 +64,7 @@ public final class Failovers {
                     PaxosCluster three = new PaxosCluster(solution, 3, part);
                     new Failovers(three, start, many).run(fault);
                     // The limits are expensive to check, so each state and each fault gets one turn.
-                    if (Math.floorMod(Start.USED.indexOf(start) + shift, Start.USED.size()) == fault.ordinal()) {
+                    if (Math.floorMod(Start.USED.indexOf(start) + shift, Start.USED.size()) == faults.indexOf(fault)) {
                         new SteadyState(three, "the faults ended").requireAllLimits();
                     }
                     new Failovers(new PaxosCluster(solution, size, part), start, Start.FEW_COMMANDS).run(fault);

@@ -33,6 +33,7 @@ final class Recoveries {
     }
 
     /** With a {@code stateLength} of 0, no log is compacted. */
+    @SuppressWarnings("EnumOrdinal") // The ordinal only selects a random stream.
     static void sweep(RaftSolution solution, Schedule schedule, List<StartingState> states, int stateLength) {
         for (StartingState state : states) {
             int size = Draw.oneOf(schedule.stream("size", state.ordinal()), 3, 5);
