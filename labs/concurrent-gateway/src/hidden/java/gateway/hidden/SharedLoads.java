@@ -111,7 +111,7 @@ final class SharedLoads {
         }
         pause(1_200);
         for (Call<Response> call : calls) {
-            assertTrue(call.isDone(), "A request still waits after another request for its key has left.");
+            assertTrue(call.isDone(), "A request got no answer after another request for its key had left.");
             assertEquals(
                     new Response(200, "shared1"),
                     call.result(),

@@ -63,6 +63,15 @@ class RequireTest {
     }
 
     @Test
+    void circumstancesDoNotJoinTheLastItemOfAList() {
+        Violation listed = new Violation("rule", "Lost:\n  a\n  b").during("", "a crash");
+        assertEquals("Lost:\n  a\n  b\n(a crash)", listed.sentence());
+        assertEquals(
+                "Lost:\n  a\n  b\n(a crash) (a pause)",
+                listed.during("", "a pause").sentence());
+    }
+
+    @Test
     void onlyListedExceptionsAreNamed() {
         final class KeyBeginsWithA extends NullPointerException {}
         assertEquals(

@@ -99,7 +99,9 @@ public final class Violation extends AssertionError implements Uncatchable {
         String extended = statement.isEmpty() || FixedText.orEmpty(kind).isEmpty()
                 ? statement
                 : FixedText.of(statement, " (", kind, ")");
-        Violation same = copy(extended, sentence + " (" + details + ")", hint, history);
+        // After an indented list, the circumstances would seem to belong to its last item.
+        boolean endsInList = sentence.substring(sentence.lastIndexOf('\n') + 1).startsWith(" ");
+        Violation same = copy(extended, sentence + (endsInList ? "\n(" : " (") + details + ")", hint, history);
         same.bare = withoutCircumstances();
         return same;
     }
