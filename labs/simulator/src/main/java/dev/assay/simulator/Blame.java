@@ -44,7 +44,8 @@ public final class Blame {
 
     /** What the lab's code may throw because of either a bad argument or a bug of its own. */
     private static final List<Class<?>> ACCIDENTS = List.of(NullPointerException.class, IndexOutOfBoundsException.class,
-            ClassCastException.class, NoSuchElementException.class, ArithmeticException.class);
+            ClassCastException.class, NoSuchElementException.class, ArithmeticException.class,
+            UnsupportedOperationException.class, ConcurrentModificationException.class);
 
     /** The kit, the built-in labs, and the labs of packs. */
     private static final List<String> CONTRACT_PACKAGES = List.of("dev.assay.kit.", "dev.assay.labs.", "labs.");
@@ -164,6 +165,10 @@ public final class Blame {
                 .filter(frame -> isOfLab(frame) && !isStudents.test(frame))
                 .isPresent();
         String text = message(thrown, stack);
+        boolean isAccident = isFromLab && ACCIDENTS.stream().anyMatch(type -> type.isInstance(thrown));
+        if (text.isEmpty() && isAccident && labPlace(stack).isPresent() && thrown.getClass() != NullPointerException.class) {
+            return thrownByLab(stack);
+        }
         if (text.isEmpty() && thrown.getClass() == UnsupportedOperationException.class && stack.length > 0
                 && UNMODIFIABLE.matcher(stack[0].getClassName()).find()) {
             return ": this collection is unmodifiable. Change a copy of it, such as new ArrayList<>(list) or new HashMap<>(map)";
@@ -178,11 +183,12 @@ public final class Blame {
             return ": the lab got null instead of your %s. Check what the methods of your Solution return"
                     .formatted(component.group(2));
         }
-        return isFromLab && ACCIDENTS.stream().anyMatch(type -> type.isInstance(thrown))
-                ? ": " + text + ". The lab's code threw this" + labPlace(stack).map(" at "::concat).orElse("")
-                        + " during your call, so check the arguments."
-                        + " If they follow the contract, this is a bug in the lab"
-                : ": " + text;
+        return ": " + text + (isAccident ? thrownByLab(stack) : "");
+    }
+
+    private static String thrownByLab(StackTraceElement[] stack) {
+        return ". The lab's code threw this" + labPlace(stack).map(" at "::concat).orElse("")
+                + " during your call, so check the arguments. If they follow the contract, this is a bug in the lab";
     }
 
     /** The innermost line of a lab's contract, testbed or tests, such as {@code labs/vote/testbed/Election.java:42}. */

@@ -1,7 +1,12 @@
 package dev.assay.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.simulator.fuel.CallPath;
+import java.util.ConcurrentModificationException;
+import java.util.List;
+import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 
 /** A hidden test may name the method that the lab called, but no name that the student chose. */
@@ -23,6 +28,23 @@ class BlamedCallTest {
     @Test
     void namesTheOutermostMethod() {
         assertEquals(" in a call of remove()", call(HELPER, REMOVE, TEST));
+    }
+
+    @Test
+    void anAccidentWithoutAMessageNamesTheLabsLineOnlyIfTheLabHadIt() {
+        StackTraceElement map =
+                new StackTraceElement(null, "java.base", null, "java.util.ImmutableCollections", "uoe", null, 1);
+        StackTraceElement[] inLab = {map, frame("app", "labs.register.Registers", "save"), REMOVE, TEST};
+        for (Throwable thrown : List.of(
+                new UnsupportedOperationException(),
+                new ConcurrentModificationException(),
+                new NoSuchElementException())) {
+            String said = Blame.said(inLab, thrown, CallPath::isSubmitted);
+            assertTrue(said.contains("The lab's code threw this at labs/register/File.java:1"), said);
+        }
+        StackTraceElement[] inSolution = {map, REMOVE, TEST};
+        String said = Blame.said(inSolution, new UnsupportedOperationException(), CallPath::isSubmitted);
+        assertTrue(said.startsWith(": this collection is unmodifiable"), said);
     }
 
     @Test
