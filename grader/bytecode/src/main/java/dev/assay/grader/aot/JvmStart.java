@@ -33,6 +33,11 @@ public record JvmStart(List<String> flags, List<Path> classPath, String main) {
             "-XX:Tier4MinInvocationThreshold=6000",
             "-XX:Tier4CompileThreshold=150000",
             "-XX:Tier4BackEdgeThreshold=400000",
+            // Less inlining and fewer loop passes save most of that compiler's time, and the tests run no slower.
+            "-XX:FreqInlineSize=60",
+            "-XX:MaxInlineLevel=6",
+            "-XX:InlineSmallCode=600",
+            "-XX:LoopOptsCount=5",
             // Unloading classes discards optimised code that has seen them, so it should happen seldom.
             "-XX:MetaspaceSize=192m",
             "-Xms192m",
