@@ -1,5 +1,6 @@
 package dev.assay.grader.weave;
 
+import dev.assay.grader.aot.JvmStart;
 import dev.assay.grader.compile.TinyLab;
 import dev.assay.grader.weave.classes.ClassPath;
 import java.io.IOException;
@@ -103,6 +104,10 @@ final class Workshop {
                 "-XX:MaxJavaStackTraceDepth=32", "-XX:-OmitStackTraceInFastThrow",
                 "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"));
         command.addAll(options.isEmpty() ? List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1") : options);
+        if (options.isEmpty()) {
+            // Not with other collectors: ZGC may warn about huge pages, and the output is compared.
+            command.addAll(JvmStart.PAGE_FLAGS);
+        }
         command.addAll(library.flags());
         List<Path> all = new ArrayList<>(classPath);
         all.addAll(List.of(runtime, library.jar(), Path.of(Examinee.class.getProtectionDomain().getCodeSource()
