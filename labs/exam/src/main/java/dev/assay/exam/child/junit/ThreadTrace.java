@@ -164,6 +164,8 @@ final class ThreadTrace implements Consumer<ThreadStep> {
 
     private static String line(ThreadStep step) {
         String place = step.site().file() + ":" + step.site().line();
-        return step.action() + (step.site().isTest() ? " (" + place + ")" : " [" + place + "]");
+        // A library method that has called back has no callee on record. Saved fingerprints cover the recorded text.
+        String action = step.action().equals("calls ") ? "continues in a library method" : step.action();
+        return action + (step.site().isTest() ? " (" + place + ")" : " [" + place + "]");
     }
 }

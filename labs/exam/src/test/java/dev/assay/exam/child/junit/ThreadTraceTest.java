@@ -59,6 +59,17 @@ class ThreadTraceTest {
     }
 
     @Test
+    void aLibraryStepWithoutACalleeIsDescribed() {
+        ThreadTrace trace = new ThreadTrace();
+        trace.accept(new ThreadStep(0, "Thread-0", 0, "calls ", new Site(false, "Counter.java", 7, "add", ""), false));
+        Finished result = new Finished("A1", Finished.Status.FAILED, "assertion", "wrong", "", 0, 0, 1, 0);
+        Traced traced = trace.frame(result, new ReplayOrder(1, List.of())).orElseThrow();
+        assertEquals(
+                List.of("continues in a library method [Counter.java:7]"),
+                traced.events().getFirst().journal());
+    }
+
+    @Test
     void whatIsShownDoesNotChangeTheFingerprint() {
         assertEquals(trace(100, 0).course(), trace(100, 3).course());
     }
