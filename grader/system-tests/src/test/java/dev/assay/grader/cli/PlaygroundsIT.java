@@ -114,6 +114,18 @@ class PlaygroundsIT {
         }
     }
 
+    @Test
+    void aDiskShowsNoBookkeepingOfTheTests() throws Exception {
+        try (PlayRunner runner = reference("raft-log")) {
+            assertEquals(
+                    List.of("hardState", "snapshot", "log", "writes"),
+                    holding(runner, List.of()).parties().getFirst().values().stream()
+                            .filter(value -> value.group().equals("disk"))
+                            .map(PlayView.Value::name)
+                            .toList());
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"file-storage", "raft-election"})
     void aSearchFindsNoFailureInCorrectCode(String lab) throws Exception {

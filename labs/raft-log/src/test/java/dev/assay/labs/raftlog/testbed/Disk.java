@@ -12,7 +12,12 @@ public final class Disk {
     private Snapshot snapshot = Snapshot.NONE;
     private final List<LogEntry> log = new ArrayList<>();
     private int writes;
-    private long firstTruncated = Long.MAX_VALUE;
+    private final TruncationMark truncated = new TruncationMark();
+
+    /** A separate object, because an explore session shows a disk's plain fields to students. */
+    private static final class TruncationMark {
+        private long firstIndex = Long.MAX_VALUE;
+    }
 
     /** What is on the disk before the first boot; the entries follow the snapshot. */
     void preset(HardState state, Snapshot kept, List<LogEntry> entries) {
@@ -34,13 +39,13 @@ public final class Disk {
 
     /** The lowest index passed to {@link #truncateFrom} since the last call, or {@link Long#MAX_VALUE}. */
     long takeFirstTruncated() {
-        long index = firstTruncated;
-        firstTruncated = Long.MAX_VALUE;
+        long index = truncated.firstIndex;
+        truncated.firstIndex = Long.MAX_VALUE;
         return index;
     }
 
     void truncateFrom(long index) {
-        firstTruncated = Math.min(firstTruncated, index);
+        truncated.firstIndex = Math.min(truncated.firstIndex, index);
         log.subList((int) (index - firstLogIndex()), log.size()).clear();
         writes++;
     }
