@@ -92,6 +92,7 @@ class ClassReportTest {
     @DisplayName("says what each rule has cost, and in which ways it was broken")
     void rules() {
         String page = page(false);
+        assertTrue(page.contains("averaged over all graded submissions"), page);
         // 30 points lost by two of three.
         assertTrue(page.contains("<strong>MA1</strong><div class=\"quiet\">Two leaders in term 4.</div></td>"
                 + "<td class=\"number\" data-label=\"students\">2</td>"

@@ -189,8 +189,8 @@ public final class CommandSystem {
                         times > asked
                                 ? "A command was executed more than once."
                                 : "A session returned, but its command was never executed.",
-                        "Session.execute(\"" + text + "\") was called " + asked
-                                + " time(s), but the application executed that text " + times + " time(s).")
+                        "Session.execute(\"" + text + "\") was called " + (asked == 1 ? "once" : asked + " times")
+                                + ", but the application executed that text " + (times == 1 ? "once." : times + " times."))
                         // A skipped command may have been confused with that of another client.
                         .about(times > asked ? senders.get(text) : null);
             }
