@@ -70,8 +70,8 @@ final class ClassEraseCommand extends LabCommand {
                     .println(PrintableText.line(person.student().label(), Integer.MAX_VALUE)
                             + " was erased from the grade database");
             store.say(
-                    "class lists, downloads, exports, feedback, repairs and backups were not changed; remove the student"
-                            + " from those too");
+                    "class lists, downloads, exports, feedback, repairs, dispute archives and backups were not changed;"
+                            + " remove the student from those too");
         }
         return ExitCode.HOLDS;
     }
