@@ -36,7 +36,7 @@ jobs:
           java-version: 25
           cache: maven
       # Without root .ci/run installs nothing. The machine has PostgreSQL and a browser. .github/lint builds actionlint with Go.
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends wine wine64 redis-server nats-server shellcheck golang-go
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends wine wine64 redis-server nats-server pgbouncer shellcheck golang-go
       # A pull request is checked out as a merge commit, whose first parent is the target branch.
       - run: .ci/run ${{ github.event_name == 'pull_request' && '--changed HEAD^1' || '' }} ${{ matrix.steps }}
       - name: Publish the times

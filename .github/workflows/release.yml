@@ -14,7 +14,7 @@ concurrency:
 jobs:
   nightly-tests:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 300
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -24,7 +24,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends wine wine64 redis-server nats-server
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends wine wine64 redis-server nats-server pgbouncer
       # The start-up caches that the integration tests share.
       - run: .ci/run grade
       - run: .ci/with-postgres ./mvnw -B verify -Plong -DexcludedGroups=none -Dit.launch=always
@@ -84,7 +84,7 @@ jobs:
           cache: maven
       - name: What is released
         run: .github/release-notes "$TAG" > "$RUNNER_TEMP/notes.md"
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends wine wine64 redis-server nats-server shellcheck golang-go
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends wine wine64 redis-server nats-server pgbouncer shellcheck golang-go
       # This includes a search of the published files for hidden tests and solutions.
       - run: .ci/run build long contracts generated gradescope workflows
       - run: ./assay publish students --out handed-out
