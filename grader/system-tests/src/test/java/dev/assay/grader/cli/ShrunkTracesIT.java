@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Tracing;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationProgress;
@@ -76,7 +77,6 @@ class ShrunkTracesIT {
             strings = {
                 "ad-click-aggregation",
                 "chat",
-                "consistent-hashing",
                 "file-storage",
                 "hotel-booking",
                 "leaderboard",
@@ -102,6 +102,30 @@ class ShrunkTracesIT {
                 }
             }
             assertTrue(traces > 0, "no failure had a trace");
+        }
+    }
+
+    /** Consistent hashing simulates nothing, so a shrunk failure has a list of calls in place of a trace. */
+    @Tag("nightly")
+    @Test
+    void shrunkListsOfCallsAreRepeatable() throws Exception {
+        try (LabRuns runs = new LabRuns(PROGRAM, "consistent-hashing", COMPILER, EXAMINER)) {
+            Lab lab = runs.lab().withStressTests();
+            int lists = 0;
+            for (Overlay buggy : sample(runs, Overlay.Kind.FLAWED, SOLUTIONS_PER_LAB)) {
+                ExaminationRequest all = ExaminationRequest.of(lab, runs.classes(buggy.submission()))
+                        .withSeed(SEED, 1)
+                        .tracing(Tracing.SHRUNK_WORKLOADS);
+                for (LabManifest.Test test : lab.manifest().tests()) {
+                    ExaminationRequest request = all.withTests(List.of(test));
+                    String message = examine(request).message();
+                    if (message.contains(Finished.CALLS_HEADING)) {
+                        assertEquals(message, examine(request).message(), buggy.name() + " in " + test.id());
+                        lists++;
+                    }
+                }
+            }
+            assertTrue(lists > 0, "no failure listed its calls");
         }
     }
 
