@@ -108,6 +108,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <forkCount>${it.forks}</forkCount>
+          <!-- The same on every machine. It ends with AttackBankIT, which keeps two processors busy from a single fork. -->
+          <runOrder>reversealphabetical</runOrder>
           <!-- This also creates the folder. -->
           <workingDirectory>${tests.tmp}</workingDirectory>
           <argLine>${test.jvm} --enable-native-access=ALL-UNNAMED -Djava.io.tmpdir="${tests.tmp}"</argLine>
