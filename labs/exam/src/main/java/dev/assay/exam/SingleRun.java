@@ -2,6 +2,7 @@ package dev.assay.exam;
 
 import dev.assay.simulator.Schedule;
 import java.lang.reflect.Method;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -27,6 +28,7 @@ public final class SingleRun {
                 .filter(one -> one.getName().equals(place.substring(hash + 1)) && one.isAnnotationPresent(Check.class))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no test " + place));
+        Submission.testContext().decideTolerance(test, Optional.of(schedule));
         Schedules schedules =
                 Submission.testContext().repeating(schedule).schedules(test, test.getAnnotation(Check.class));
         Object tests = ReflectionSupport.newInstance(test.getDeclaringClass());

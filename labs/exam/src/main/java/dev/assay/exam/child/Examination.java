@@ -48,6 +48,7 @@ import dev.assay.simulator.text.PrintLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -221,8 +222,10 @@ final class Examination {
         channel.send(Working.TRACING);
         long seed = passed.context().firstSeed().getAsLong();
         Trial noted = Trial.noted();
-        execute(test, parent, Optional.of(Schedule.of(seed, noted)), ofTraces);
-        TestResult again = replayed(test, parent, new ReplayOrder(seed, noted.actsToRepeat(ReplayOrder.MOST_ACTS)), ofTraces);
+        List<Long> acts = new ArrayList<>(
+                execute(test, parent, Optional.of(Schedule.of(seed, noted)), ofTraces).context().workloadActs());
+        acts.addAll(noted.actsToRepeat(ReplayOrder.MOST_ACTS - acts.size()));
+        TestResult again = replayed(test, parent, new ReplayOrder(seed, acts), ofTraces);
         return again.finished().status() == Finished.Status.PASSED
                 ? new TestResult(passed.finished().printing(again.finished().observations().output()), again.traced())
                 : untraced;
