@@ -31,6 +31,8 @@ public final class Shrinker {
     private Limits phase;
     private int runs;
     private long events;
+    /** The events of a sweep's passed cases. They limit only the search for further failing schedules. */
+    private long forgottenEvents;
     private long fuel;
     private boolean exhausted;
     /** Whether the current pass may make another run. */
@@ -144,7 +146,8 @@ public final class Shrinker {
         FailingRun best = null;
         int shortest = Integer.MAX_VALUE;
         for (int found = 0;
-                found < limits.failures() && shortest > 0 && schedules.hasNext() && (runs == 0 || isWithin(limits.events())); ) {
+                found < limits.failures() && shortest > 0 && schedules.hasNext()
+                        && (runs == 0 || isWithin(limits.events() - forgottenEvents)); ) {
             long affordable = events + (limits.events() - events) / 2;
             isAffordable = () -> isWithin(affordable);
             Optional<FailingRun> failing = failing(schedules.next()).map(this::withFewerActs);
@@ -167,6 +170,7 @@ public final class Shrinker {
         phase = next;
         runs = 0;
         events = 0;
+        forgottenEvents = 0;
         fuel = next.fuel();
         exhausted = false;
     }
@@ -186,7 +190,20 @@ public final class Shrinker {
     /** The schedule without any acts, if that is enough to fail, or else with all of them. */
     private Optional<FailingRun> failing(Schedule schedule) {
         return fails(schedule.again(Trial.ofScene(Set.of(), limits.events() - events)), new DrawLog())
-                .or(() -> fails(schedule.again(Trial.noted(Math.max(0, limits.events() - events))), new DrawLog()));
+                .or(() -> fails(schedule.again(Trial.ofFailingCase(eventsLeft())), new DrawLog()).flatMap(this::repeatable));
+    }
+
+    /** The failing case of a sweep by itself, or else with the passed cases, on whose draws it may depend. */
+    private Optional<FailingRun> repeatable(FailingRun run) {
+        if (run.trial().forgottenEvents() == 0) {
+            return Optional.of(run);
+        }
+        return fails(run.schedule().again(Trial.ofScene(Set.copyOf(run.acts()), eventsLeft())), new DrawLog())
+                .or(() -> fails(run.schedule().again(Trial.noted(eventsLeft())), new DrawLog()));
+    }
+
+    private long eventsLeft() {
+        return Math.max(0, limits.events() - events);
     }
 
     /** Repeats all passes while they help. Empty if they do not, or if the test draws nothing that can be edited. */
@@ -332,6 +349,7 @@ public final class Shrinker {
             return Optional.empty(); // broken off, or a failure that is not the one that is to become small
         } finally {
             events += schedule.trial().events();
+            forgottenEvents += schedule.trial().forgottenEvents();
             if (phase.fuel() > 0 && !schedule.trial().isRecorded()) {
                 fuel -= Fuel.spent();
                 exhausted |= fuel <= 0;

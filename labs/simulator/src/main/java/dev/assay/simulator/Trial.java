@@ -2,6 +2,7 @@ package dev.assay.simulator;
 
 import dev.assay.simulator.fuel.CallLog;
 import dev.assay.simulator.fuel.CountedWork;
+import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.MethodCall;
 import dev.assay.simulator.play.Controls;
 import dev.assay.simulator.text.PrintLog;
@@ -9,7 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -56,7 +57,7 @@ public final class Trial {
     /** The acts that happen; null: whatever the schedule decides happens. */
     private final Set<Long> only;
     /** In order; null: nobody asks. */
-    private final Map<Long, Kind> happened;
+    private final SequencedMap<Long, Kind> happened;
 
     private final boolean records;
     private final boolean digests;
@@ -75,8 +76,10 @@ public final class Trial {
     /** Null if all draws are those of the seed. */
     private DrawEdits edits;
     private boolean hasAllRevisions;
+    private boolean forgetsPassedCases;
+    private long forgottenEvents;
 
-    private Trial(Set<Long> only, Map<Long, Kind> happened, boolean records, boolean digests, long mostEvents) {
+    private Trial(Set<Long> only, SequencedMap<Long, Kind> happened, boolean records, boolean digests, long mostEvents) {
         this.only = only;
         this.happened = happened;
         this.records = records;
@@ -97,6 +100,13 @@ public final class Trial {
     /** Like {@link #noted}, but the run is broken off after so many events. */
     static Trial noted(long mostEvents) {
         return new Trial(null, new LinkedHashMap<>(), false, false, mostEvents);
+    }
+
+    /** Like {@link #noted(long)}, without the acts and events of the {@linkplain #runCase cases} that pass. */
+    static Trial ofFailingCase(long maxEvents) {
+        Trial trial = noted(maxEvents);
+        trial.forgetsPassedCases = true;
+        return trial;
     }
 
     /** The schedule with these of its acts and no others. */
@@ -434,16 +444,38 @@ public final class Trial {
         return only != null && only.contains(act);
     }
 
-    /** Runs one case of a search. Unless it throws, its acts, events and worlds do not count as part of this execution. */
+    /**
+     * Runs one case of a sweep, which builds its own cluster or world. Limits apply to each case: it gets a full memory
+     * allowance, and if it passes, it does not count toward the size of a later case's trace. Begin the case with
+     * {@link Schedule#includes}, so that a replay can skip it.
+     */
+    public void runCase(Runnable run) {
+        runCase(run, forgetsPassedCases);
+    }
+
+    /** Like {@link #runCase}, for a search that a replay never repeats. A case that passes leaves no acts, events or worlds. */
     public void forgetIfPassed(Runnable run) {
-        Set<Long> actsBefore = Set.copyOf(happened());
-        long eventsBefore = events;
         int worldsBefore = worlds;
-        run.run();
-        events = eventsBefore;
+        runCase(run, true);
         worlds = worldsBefore;
-        if (happened != null) {
-            happened.keySet().retainAll(actsBefore);
+    }
+
+    private void runCase(Runnable run, boolean forgets) {
+        int actsBefore = happened == null ? 0 : happened.size();
+        long eventsBefore = events;
+        Fuel.refillMemory(Fuel.DEFAULT_BYTES);
+        run.run();
+        if (forgets) {
+            forgottenEvents += events - eventsBefore;
+            events = eventsBefore;
+            while (happened != null && happened.size() > actsBefore) {
+                happened.pollLastEntry();
+            }
         }
+    }
+
+    /** How many events the passed cases had that {@link #events} leaves out. */
+    long forgottenEvents() {
+        return forgottenEvents;
     }
 }
