@@ -264,7 +264,7 @@ powershell -NoProfile -NonInteractive -Command ^
     "$folders = 'labs', 'grader', 'solutions' | ForEach-Object { Join-Path $env:ASSAY_ROOT $_ };" ^
     "$sources = Get-ChildItem -LiteralPath $folders -Recurse -File;" ^
     "$sources = @($sources) + (Get-Item -LiteralPath ($env:ASSAY_ROOT + '\pom.xml'));" ^
-    "$newer = $sources | Where-Object { $_.FullName -notmatch '\\(target|flawed|unusual)\\' -and" ^
+    "$newer = $sources | Where-Object { $_.FullName -notmatch '\\(target|flawed|unusual|slips|mistakes)\\' -and" ^
     "    $_.LastWriteTimeUtc -gt $built.LastWriteTimeUtc } | Select-Object -First 1;" ^
     "if ($newer) { exit 1 }"
 exit /b %ERRORLEVEL%

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param place its path from the checkout, for messages
  * @param submission its sources
  * @param tests the tests that it meets
- * @param caughtBy of a flawed one the ids of the tests that it names, the first of which must catch it; otherwise empty
+ * @param caughtBy of a flawed one or a slip, the ids of the tests that it names, the first of which must catch it; otherwise empty
  * @param rare as in {@link Overlay}
  */
 record KnownSolution(
@@ -38,7 +38,7 @@ record KnownSolution(
 
     /** As it is shown while it is examined: {@code flawed/TwoStepSave}. */
     String shown() {
-        return role == Role.FLAWED || role == Role.UNUSUAL ? role.word() + "/" + name : name;
+        return role == Role.FLAWED || role == Role.UNUSUAL || role == Role.SLIP ? role.word() + "/" + name : name;
     }
 
     /** The ids of the tests that a solution has failed, or was not let near. */

@@ -42,6 +42,7 @@ final class OutcomeCheck {
             case STEPS -> throw new IllegalArgumentException("StepCheck runs these solutions");
             case GOALS -> throw new IllegalArgumentException("GoalCheck grades tests");
             case FLAWED -> isCaught(candidate, outcomes);
+            case SLIP -> isShownAndCheap(candidate, outcomes);
         };
         return new VerifyReport.Result(
                 candidate.role(), candidate.name(), metAll ? Optional.of(score) : Optional.empty(), holds);
@@ -94,6 +95,27 @@ final class OutcomeCheck {
                     candidate.place(), VerifyReport.points(score), VerifyReport.points(manifest.skeletonFloor())));
         }
         return score == manifest.skeletonFloor();
+    }
+
+    private boolean isShownAndCheap(KnownSolution slip, List<Outcome> outcomes) {
+        List<Outcome> failed = outcomes.stream().filter(outcome -> !outcome.hasPassed()).toList();
+        List<String> shownBy = failed.stream().filter(one -> !test(one).isHidden()).map(Outcome::testId).toList();
+        boolean isShown = shownBy.contains(slip.caughtBy().getFirst());
+        if (!isShown) {
+            problems.add("%s: passes %s, although its `caught by` line names that test; %s".formatted(
+                    slip.place(), slip.caughtBy().getFirst(),
+                    shownBy.isEmpty() ? "add a public test that shows the slip" : "it fails " + String.join(", ", shownBy)));
+        }
+        List<Outcome> lost = failed.stream().filter(one -> test(one).points() > 0).toList();
+        int loss = lost.stream().mapToInt(one -> test(one).points()).sum();
+        int cheapest = manifest.tests().stream().mapToInt(LabManifest.Test::points).filter(points -> points > 0).min().orElse(0);
+        if (loss > cheapest) {
+            problems.add(("%s: loses %s points, but a slip may lose at most the cheapest test's %s; let these tests tolerate"
+                    + " it, or move it to flawed/ if it does harm\n%s").formatted(
+                            slip.place(), VerifyReport.points(loss), VerifyReport.points(cheapest),
+                            lost.stream().map(OutcomeCheck::line).collect(Collectors.joining("\n"))));
+        }
+        return isShown && loss <= cheapest;
     }
 
     private boolean isCaught(KnownSolution candidate, List<Outcome> outcomes) {

@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
 /**
  * Checks that a student can work through a lab in the order of its steps: the solution of each step passes the public
  * tests so far and is sent to the next step. With only the steps that it needs, it passes all of its own tests.
+ * With the step's main mistake, it fails one of the step's public tests.
  */
 final class StepCheck {
     private final Lab lab;
@@ -140,6 +141,28 @@ final class StepCheck {
                 "must pass the tests of the steps so far, but fails those below. If a test needs a method of a"
                         + " later step, move the method or the test.",
                 findings);
+        if (lab.overrides().isEmpty()) {
+            solutions.withMistake(step, inOrder.sources()).ifPresent(mistake -> checkMistake(step, mistake, findings));
+        }
+    }
+
+    private void checkMistake(Step step, Overlay mistake, VerifyFindings findings) {
+        String with = "with %s ".formatted(mistake.place());
+        String named = mistake.caughtBy().getFirst();
+        build(mistake.submission(), with, findings).ifPresent(built -> {
+            Lab open = lab.withPublicTests();
+            List<String> failed = runAsStudent(open, test -> step.tests().contains(test.id()), built, findings).stream()
+                    .filter(new WorkOrder(open.manifest(), built.unwritten())::isBug)
+                    .map(Outcome::testId)
+                    .filter(step.tests()::contains)
+                    .toList();
+            if (failed.isEmpty()) {
+                findings.problems.add(with + "fails none of the step's public tests; add one that shows this mistake");
+            } else if (!failed.contains(named)) {
+                findings.problems.add(with + "fails %s of the step's public tests, but its `caught by` line names %s"
+                        .formatted(String.join(", ", failed), named));
+            }
+        });
     }
 
     private void checkWithout(List<Step> skipped, Step step, VerifyFindings findings)

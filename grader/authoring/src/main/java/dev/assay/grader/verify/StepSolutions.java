@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Derives what a student has written after each step of a lab, from the reference solution and the skeleton. */
@@ -55,6 +56,18 @@ public final class StepSolutions {
                 new ArrayList<>(guidance.methodsOfFirstSteps(guidance.steps().size()));
         later.removeAll(guidance.methodsOfFirstSteps(count));
         return withStubs(edited, later);
+    }
+
+    /**
+     * The solution of a step with that step's main mistake, if the lab has one.
+     *
+     * @throws Overlay.Invalid if the mistake does not apply to {@code solution}
+     */
+    Optional<Overlay> withMistake(Step step, SubmittedSources solution) throws IOException, Overlay.Invalid {
+        String place = "solutions/%s/mistakes/%s.edit".formatted(lab.id(), step.id());
+        return Files.exists(checkout.resolve(place))
+                ? Optional.of(Overlay.read(checkout.resolve(place), place, Overlay.Kind.MISTAKE, solution))
+                : Optional.empty();
     }
 
     /** The sources with the skeleton's body in these methods, which are named as in a step. */

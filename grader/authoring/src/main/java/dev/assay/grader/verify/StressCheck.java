@@ -51,7 +51,7 @@ final class StressCheck {
     /** Examines the solutions, adds what does not hold to the findings, and returns the report's line, if any. */
     Optional<String> check(Solutions solutions, VerifyFindings findings, VerifyProgress progress) {
         List<KnownSolution> searched = solutions.chosen().stream()
-                .filter(one -> one.role() != Role.SKELETON)
+                .filter(one -> one.role() != Role.SKELETON && one.role() != Role.SLIP)
                 .toList();
         StressSearch search = new StressSearch(
                 options.rootSeeds().equals(VerifyOptions.QUICK.rootSeeds())

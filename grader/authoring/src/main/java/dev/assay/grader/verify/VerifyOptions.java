@@ -17,11 +17,11 @@ import java.util.List;
  * @param stressRuns how many runs of the stress tests each solution gets, in place of the tests with points; 0 for none
  * @param hasOpenTests whether the tests run as in a student's project with open tests, where the solution's own classes
  *     replace those of the reference. The skeleton is then left out, because its score may differ
- * @param checksLuck whether buggy solutions that are caught late are also tried under other seeds
+ * @param isStrict whether to look for bugs that are caught by luck, failures without a lead, and costly hidden tests
  */
 public record VerifyOptions(
         boolean isMatrix, boolean isMutants, List<String> onlyMutants, List<Long> rootSeeds, int seedFactor, int atOnce,
-        List<String> only, int stressRuns, boolean hasOpenTests, boolean checksLuck) {
+        List<String> only, int stressRuns, boolean hasOpenTests, boolean isStrict) {
     /** Options without stress runs and open tests. */
     public VerifyOptions(
             boolean isMatrix, boolean isMutants, List<String> onlyMutants, List<Long> rootSeeds, int seedFactor,
@@ -51,41 +51,41 @@ public record VerifyOptions(
     /** The same, with every flawed solution against every test. */
     public VerifyOptions withMatrix() {
         return new VerifyOptions(
-                true, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, only, stressRuns, hasOpenTests, checksLuck);
+                true, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, only, stressRuns, hasOpenTests, isStrict);
     }
 
     /** The same, with those mutants of the reference whose line contains one of these texts; without any, all. */
     public VerifyOptions withMutants(List<String> texts) {
         return new VerifyOptions(
-                isMatrix, true, texts, rootSeeds, seedFactor, atOnce, only, stressRuns, hasOpenTests, checksLuck);
+                isMatrix, true, texts, rootSeeds, seedFactor, atOnce, only, stressRuns, hasOpenTests, isStrict);
     }
 
     /** The same with other schedules. */
     public VerifyOptions withSeeds(List<Long> otherRootSeeds, int otherFactor) {
         return new VerifyOptions(
-                isMatrix, isMutants, onlyMutants, otherRootSeeds, otherFactor, atOnce, only, stressRuns, hasOpenTests, checksLuck);
+                isMatrix, isMutants, onlyMutants, otherRootSeeds, otherFactor, atOnce, only, stressRuns, hasOpenTests, isStrict);
     }
 
     /** The same with only these solutions. */
     public VerifyOptions withOnly(List<String> names) {
         return new VerifyOptions(
-                isMatrix, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, names, stressRuns, hasOpenTests, checksLuck);
+                isMatrix, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, names, stressRuns, hasOpenTests, isStrict);
     }
 
     /** The same with so many stress runs for each solution, in place of the tests with points. */
     public VerifyOptions withStress(int runs) {
         return new VerifyOptions(
-                isMatrix, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, only, runs, hasOpenTests, checksLuck);
+                isMatrix, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, only, runs, hasOpenTests, isStrict);
     }
 
     /** The same with the tests run as open tests. */
     public VerifyOptions withOpenTests() {
         return new VerifyOptions(
-                isMatrix, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, only, stressRuns, true, checksLuck);
+                isMatrix, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, only, stressRuns, true, isStrict);
     }
 
-    /** The same with warnings about buggy solutions that are caught by luck. */
-    public VerifyOptions withLuckCheck() {
+    /** The same with the warnings of a strict verification. */
+    public VerifyOptions strict() {
         return new VerifyOptions(
                 isMatrix, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, only, stressRuns, hasOpenTests, true);
     }

@@ -85,6 +85,8 @@ public record VerifyReport(
         UNUSUAL("unusual"),
         /** Is caught by the test that it names. */
         FLAWED("flawed"),
+        /** Breaks only a convention: fails the public test that it names, and loses at most the cheapest test. */
+        SLIP("slips"),
         /** The lab's own tests, graded as a student's. */
         GOALS("goals");
 
@@ -156,7 +158,7 @@ public record VerifyReport(
 
     private static String label(Role role) {
         return switch (role) {
-            case REFERENCE, SKELETON, DEFAULTS, STEPS, GOALS -> role.word();
+            case REFERENCE, SKELETON, DEFAULTS, STEPS, SLIP, GOALS -> role.word();
             case UNUSUAL -> "alternative";
             case FLAWED -> "buggy";
         };
@@ -171,6 +173,7 @@ public record VerifyReport(
             case STEPS -> "%d of %d steps can be finished in order".formatted(hold, of.size());
             case UNUSUAL -> "%d of %d solutions get full points".formatted(hold, of.size());
             case FLAWED -> "%d of %d solutions fail their expected test".formatted(hold, of.size());
+            case SLIP -> "%d of %d solutions fail a public test and lose at most the cheapest test".formatted(hold, of.size());
         };
     }
 

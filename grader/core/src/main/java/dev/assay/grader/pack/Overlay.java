@@ -57,7 +57,11 @@ public record Overlay(
     public enum Kind {
         FLAWED("flawed"),
         UNUSUAL("unusual"),
-        STEP("steps");
+        /** Breaks only a convention. */
+        SLIP("slips"),
+        STEP("steps"),
+        /** The main mistake of a step, as a change to that step's solution. */
+        MISTAKE("mistakes");
 
         private final String folder;
 
@@ -201,7 +205,7 @@ public record Overlay(
 
     private static List<String> caughtBy(String place, Kind kind, List<String> header) throws Invalid {
         List<String> stated = header.stream().filter(line -> line.startsWith(CAUGHT_BY)).toList();
-        if (kind != Kind.FLAWED) {
+        if (kind == Kind.UNUSUAL || kind == Kind.STEP) {
             if (!stated.isEmpty()) {
                 throw new Invalid(place,
                         "has a \"caught by\" line, but solutions in %s/ must be correct; move it to flawed/".formatted(kind.folder));
@@ -214,7 +218,8 @@ public record Overlay(
                 .filter(id -> !id.isEmpty())
                 .toList();
         if (ids.isEmpty()) {
-            throw new Invalid(place, "does not say which test catches it; add a line like `caught by: D2`");
+            throw new Invalid(place, "does not say which test catches it; add a line like `caught by: %s`"
+                    .formatted(kind == Kind.FLAWED ? "D2" : "P2"));
         }
         return ids;
     }

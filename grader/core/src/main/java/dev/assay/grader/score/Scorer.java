@@ -17,7 +17,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -27,8 +26,6 @@ import java.util.stream.Stream;
  * in it counts nothing, and a test without an outcome wins nothing.
  */
 public final class Scorer {
-    private static final Set<String> INCIDENTAL_RULES = Set.of("API", "FORBIDDEN", "DEADLOCK", "livelock");
-
     private static final String TRACES = "traces/";
 
     private final LabManifest lab;
@@ -205,7 +202,7 @@ public final class Scorer {
                         : present(outcome.message()),
                 present(outcome.file()),
                 outcome.line() == 0 ? OptionalInt.empty() : OptionalInt.of(outcome.line()),
-                hint(test, outcome),
+                new Hints(lab).of(test, outcome),
                 outcome.trace().map(run -> TRACES + test.id() + ".json"),
                 Stream.concat(test.needs().stream(), present(outcome.unmetNeed()).stream()).distinct().toList(),
                 isHidden(test) && (!hasPassed || lab.goal(test.id()).isPresent()) ? present(outcome.statement()) : Optional.empty(),
@@ -215,40 +212,6 @@ public final class Scorer {
                 outcome.observations().measurement(),
                 hasPassed && isHidden(test) ? TestOutput.NONE : outcome.observations().output(),
                 order.cause(outcome));
-    }
-
-    /** The most specific advice: the violation's own, then the test's if it is for the broken rule, then the rule's. */
-    private Optional<String> hint(LabManifest.Test test, Outcome outcome) {
-        if (lab.goal(test.id()).isPresent()) {
-            return present(test.hint()).filter(_ -> outcome.status() == Outcome.Status.FAILED);
-        }
-        // A test's hint is about its rule, which says nothing about code that ran out of fuel.
-        return outcome.status() == Outcome.Status.FAILED
-                ? present(outcome.hint())
-                        .or(() -> present(test.hint()).filter(_ ->
-                                test.hintFor().contains(outcome.rule()) && !outcome.observations().isInWorkload()))
-                        .or(() -> lab.guidance().hint(outcome.rule()))
-                        .or(() -> present(test.hint()).filter(_ -> isHintForAnyRule(test, outcome)))
-                : Optional.empty();
-    }
-
-    /** Labs without steps need not say which rules a hint is for. */
-    private boolean isHintForAnyRule(LabManifest.Test test, Outcome outcome) {
-        return lab.guidance().steps().isEmpty() && test.hintFor().isEmpty() && isWhatTheTestChecks(outcome)
-                && !speaksForItself(test, outcome);
-    }
-
-    /** Any test can meet a crash or a deadlock, and a stress workload has another subject than the test that runs it. */
-    private boolean isWhatTheTestChecks(Outcome outcome) {
-        return !lab.has(Capability.SIMULATED_SERVERS) || !(INCIDENTAL_RULES.contains(outcome.rule()) || outcome.observations().isInWorkload());
-    }
-
-    /**
-     * A public example is the first test that any mistake fails, so its hint often describes another one. Its message has
-     * the values, and a lab that lists the broken rule has had the chance to give a hint for it.
-     */
-    private boolean speaksForItself(LabManifest.Test test, Outcome outcome) {
-        return !test.isHidden() && lab.guidance().rules().stream().anyMatch(rule -> rule.id().equals(outcome.rule()));
     }
 
     private TestScore ungraded(LabManifest.Test test) {
@@ -284,7 +247,7 @@ public final class Scorer {
         };
     }
 
-    private static Optional<String> present(String text) {
+    static Optional<String> present(String text) {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 }
