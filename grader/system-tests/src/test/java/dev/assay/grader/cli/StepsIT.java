@@ -66,6 +66,14 @@ class StepsIT {
         String withException = expect(0, "verify tally --matrix", "at most a fifth");
         assertFalse(withException.contains("passes every public test"), withException);
 
+        String mistake = "solutions/tally/mistakes/1.edit";
+        Files.createDirectories(pack.file(mistake).getParent());
+        Files.writeString(
+                pack.file(mistake),
+                "Forgets the total.\ncaught by: P1\n=== tally/Counter.java\n<<<<\n+= number\n====\n= number\n>>>>\n");
+        expect(1, "verify tally --only steps", "mistakes/1.edit fails none of the step's public tests");
+        Files.delete(pack.file(mistake));
+
         Files.delete(pack.file(SteppedPack.EDIT));
         pack.replace(SteppedPack.MANIFEST, "\"Double\",", "\"Double\", \"needs\": [],");
         pack.replace(SteppedPack.COUNTER, "total += number;", "total = doubled() / 2 + number;");
