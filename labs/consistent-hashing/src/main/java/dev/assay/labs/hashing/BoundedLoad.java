@@ -11,10 +11,8 @@ import java.util.Map;
  */
 public interface BoundedLoad {
     /**
-     * How many keys a node may hold: (1 + epsilon) * keys / nodes, computed exactly and rounded up. (A double cannot
-     * represent every decimal fraction.) All nodes count. (A node whose points all collide with those of smaller names
-     * would count but get no key. The tests' rings have no such node, and the result of {@link #assign} on such a ring
-     * is unspecified.)
+     * How many keys a node may hold: (1 + epsilon) * keys / nodes, computed exactly and rounded up. All nodes
+     * count, and you may assume that each owns a position on the ring.
      *
      * @param keys how many keys there are in all, 0 to 10^12
      * @param nodes how many nodes there are, at least 1

@@ -7,9 +7,12 @@ import java.util.List;
 /**
  * The entry point for the tests. Every method returns a new object.
  *
- * <p>Throughout this contract, a {@code null} argument causes a {@link NullPointerException}, and a call that is
- * refused changes nothing. The caller may change a list after passing it, and this must not affect the object that was
- * created from it. Any string can be a key or the name of a node.
+ * <p>Any string can be a key or the name of a node. The caller may change a list after passing it, and this must not
+ * affect the object that was created from it. A {@code null} argument is refused, and a call that is refused changes
+ * nothing.
+ *
+ * <p>Conventions: Throughout this lab, a refusal has the type of exception that its method names, and {@code null}
+ * causes a {@link NullPointerException}.
  */
 @Entry("hashing.Solution")
 @SameProcess

@@ -1,8 +1,8 @@
 package dev.assay.labs.hashing;
 
 /**
- * Jump consistent hash (Lamping, Veach 2014): numbered buckets, no memory, about ln(buckets) steps. On average, a call
- * with 2^31 - 1 buckets costs at most 60 times as much as a call with one, and allocates no more memory.
+ * Jump consistent hash (Lamping, Veach 2014) assigns keys to numbered buckets. A call takes about ln(buckets)
+ * iterations, and needs no memory that grows with the number of buckets.
  */
 public interface Jump {
     /**

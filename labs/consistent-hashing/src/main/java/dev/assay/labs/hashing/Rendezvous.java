@@ -4,8 +4,9 @@ import java.util.List;
 
 /**
  * Rendezvous hashing, also called highest random weight (Thaler, Ravishankar 1998). Every node bids for a key with
- * {@code hasher.hash(node + "/" + key)}. The highest unsigned bid wins, and the smallest node name breaks ties. A
- * lookup, of the owner or of the winners, hashes at most once for each node.
+ * {@code hasher.hash(node + "/" + key)}. The highest unsigned bid wins, and the smallest node name breaks ties.
+ *
+ * <p>Conventions: A lookup, of the owner or of the winners, hashes at most once for each node.
  */
 public interface Rendezvous extends Partitioner {
     /**

@@ -7,15 +7,18 @@ import java.util.List;
  * 0, is at {@code hasher.hash(node + "#" + i)}. A key is at {@code hasher.hash(key)}.
  *
  * <p><b>The clockwise rule.</b> A key is owned by the first point at or after it, walking clockwise: a key that lies
- * exactly on a point belongs to it, and after the last point of the circle comes the first. <b>Collisions.</b> Where
- * points of several nodes share a position, the node that is smallest by {@link String#compareTo} owns it. When that
- * node leaves, the position passes to the remaining ones. So ownership depends on the set of nodes and weights alone,
- * not on the order in which they were added. Points of one node that share a position count as one.
+ * exactly on a point belongs to it, and after the last point of the circle comes the first.
  *
- * <p><b>Cost.</b> A lookup hashes once and searches in logarithmic time, and a preference list walks no further than it
- * must: on a ring with 16 times as many points, either costs at most 4 times as much. Adding or removing hashes each of
- * the node's points at most once. <b>Errors.</b> {@code null} is a {@link NullPointerException}. A call that is refused
- * changes nothing.
+ * <p><b>Collisions.</b> Where points of several nodes share a position, the node that is smallest by
+ * {@link String#compareTo} owns it. When that node leaves, the position passes to the remaining ones. So ownership
+ * depends on the set of nodes and weights alone, not on the order in which they were added. Points of one node that
+ * share a position count as one.
+ *
+ * <p><b>Cost.</b> A lookup searches in logarithmic time, and a preference list walks no further than it must.
+ *
+ * <p>Conventions: A lookup hashes once. Adding or removing hashes each of the node's points at most once. It returns at
+ * most one arc for each point of the node, and none for the first node to join or the last to leave. {@link #nodes} is
+ * ascending by {@link String#compareTo}.
  */
 public interface Ring extends Partitioner {
     /**
@@ -24,9 +27,8 @@ public interface Ring extends Partitioner {
      * @param node its name
      * @param weight multiplies the number of points that the node gets, at least 1
      * @return the arcs whose owner changes, in any order, each with its old owner as source and the new node as target.
-     *     They are pairwise disjoint and cover exactly the positions that change, with at most one arc for each point
-     *     of the node. Adjacent arcs with the same source may be merged. Empty for the first node, because no position
-     *     had an owner before.
+     *     They are pairwise disjoint and cover exactly the positions that change. Adjacent arcs with the same source
+     *     may be merged.
      * @throws IllegalArgumentException if the weight is less than 1 or the node is on the ring already
      */
     List<Arc> add(String node, int weight);
@@ -39,8 +41,7 @@ public interface Ring extends Partitioner {
     /**
      * Removes a node with all its points.
      *
-     * @return the arcs whose owner changes, as for {@link #add(String, int)}: the source is this node. Empty for the
-     * last node.
+     * @return the arcs whose owner changes, as for {@link #add(String, int)}: the source is this node
      * @throws java.util.NoSuchElementException if there is no such node
      */
     List<Arc> remove(String node);
@@ -55,6 +56,6 @@ public interface Ring extends Partitioner {
      */
     List<String> replicas(String key, int count);
 
-    /** All nodes, ascending by {@link String#compareTo}. */
+    /** All nodes on the ring, each once. */
     List<String> nodes();
 }

@@ -5,8 +5,11 @@ import java.util.Map;
 
 /**
  * Hash slots as in Redis Cluster: there are 16,384 of them, and each is explicitly assigned to a node. You choose which
- * slots move when nodes join and leave. No more slots may move than necessary (a node that joins gets its share,
- * rounded down), and afterwards the nodes' numbers of slots differ by at most one.
+ * slots move when nodes join and leave. No more slots may move than necessary, and afterwards the nodes' numbers of
+ * slots differ by at most one.
+ *
+ * <p>Conventions: A node that joins gets its share, rounded down. No moves are reported for the first node to join or
+ * the last to leave.
  */
 public interface Slots {
     /** How many slots there are. */
@@ -22,7 +25,7 @@ public interface Slots {
     /**
      * Adds a node; the first one gets all slots.
      *
-     * @return the slots that move, all of them to the new node; empty for the first one
+     * @return the slots that move, all of them to the new node
      * @throws IllegalArgumentException if the node is there already
      */
     List<SlotMove> add(String node);
@@ -30,7 +33,7 @@ public interface Slots {
     /**
      * Removes a node.
      *
-     * @return the slots that move, all of them away from this node; empty for the last one
+     * @return the slots that move, all of them away from this node
      * @throws java.util.NoSuchElementException if there is no such node
      */
     List<SlotMove> remove(String node);

@@ -12,6 +12,7 @@ import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.testbed.Capacities;
 import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.labs.hashing.testbed.Refusals;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
@@ -197,8 +198,8 @@ final class BoundedLoads {
             Book book = new Book(solution, hasher, 20, percent);
             List<String> outside = new ArrayList<>(Inputs.keys(schedule, 300));
             for (String key : outside.subList(0, 20)) { // refused, so they must not count
-                Require.refused("Assigning a key without nodes", IllegalStateException.class, () -> loads.assign(key));
-                Require.refused("Releasing an unknown key", NoSuchElementException.class, () -> loads.release(key));
+                Refusals.attempt("Assigning a key without nodes", IllegalStateException.class, () -> loads.assign(key));
+                Refusals.attempt("Releasing an unknown key", NoSuchElementException.class, () -> loads.release(key));
             }
             for (String node : Inputs.nodes(schedule, 2 + random.nextInt(8))) {
                 loads.addNode(node);
@@ -292,18 +293,18 @@ final class BoundedLoads {
     @Test
     @Check(id = "E4", title = "Assigning a key twice changes nothing, and invalid calls are refused", points = 2)
     void edges(HashingSolution solution) {
-        Require.refused(
+        Refusals.require(
                 "An epsilon of 0 %",
                 IllegalArgumentException.class, () -> solution.boundedLoad(new BookRing(new Hash64(), 8), 0));
-        Require.refused(
+        Refusals.require(
                 "An epsilon of 10,001 %",
                 IllegalArgumentException.class, () -> solution.boundedLoad(new BookRing(new Hash64(), 8), 10_001));
         BoundedLoad loads = solution.boundedLoad(new BookRing(new Hash64(), 8), 25);
-        Require.refused("Assigning a key without nodes", IllegalStateException.class, () -> loads.assign("key"));
+        Refusals.require("Assigning a key without nodes", IllegalStateException.class, () -> loads.assign("key"));
         loads.addNode("n1");
-        Require.refused("Releasing an unknown key", NoSuchElementException.class, () -> loads.release("key"));
-        Require.refused("The load of an unknown node", NoSuchElementException.class, () -> loads.load("n2"));
-        Require.refused("Removing an unknown node", NoSuchElementException.class, () -> loads.removeNode("n2"));
+        Refusals.require("Releasing an unknown key", NoSuchElementException.class, () -> loads.release("key"));
+        Refusals.require("The load of an unknown node", NoSuchElementException.class, () -> loads.load("n2"));
+        Refusals.require("Removing an unknown node", NoSuchElementException.class, () -> loads.removeNode("n2"));
         Require.matches(
                 "placement",
                 "With a single node, assign() did not return that node.",
@@ -322,20 +323,20 @@ final class BoundedLoads {
                 "The load after the same key was assigned twice",
                 1,
                 loads.load("n1"));
-        Require.refused("Adding a node twice", IllegalArgumentException.class, () -> loads.addNode("n1"));
+        Refusals.require("Adding a node twice", IllegalArgumentException.class, () -> loads.addNode("n1"));
         Require.matches(
                 "load",
                 "After addNode() refused a node that was already there, load() of that node had changed.",
                 "The load of a node that was added twice",
                 1,
                 loads.load("n1"));
-        Require.refused("A null ring", NullPointerException.class, () -> solution.boundedLoad(null, 25));
-        Require.refused("Assigning null", NullPointerException.class, () -> loads.assign(null));
-        Require.refused("Releasing null", NullPointerException.class, () -> loads.release(null));
-        Require.refused("The load of null", NullPointerException.class, () -> loads.load(null));
-        Require.refused("Adding a null node", NullPointerException.class, () -> loads.addNode(null));
-        Require.refused("Removing a null node", NullPointerException.class, () -> loads.removeNode(null));
-        Require.refused(
+        Refusals.require("A null ring", NullPointerException.class, () -> solution.boundedLoad(null, 25));
+        Refusals.require("Assigning null", NullPointerException.class, () -> loads.assign(null));
+        Refusals.require("Releasing null", NullPointerException.class, () -> loads.release(null));
+        Refusals.require("The load of null", NullPointerException.class, () -> loads.load(null));
+        Refusals.require("Adding a null node", NullPointerException.class, () -> loads.addNode(null));
+        Refusals.require("Removing a null node", NullPointerException.class, () -> loads.removeNode(null));
+        Refusals.require(
                 "Removing the last node while it holds a key",
                 IllegalStateException.class,
                 () -> loads.removeNode("n1"));
@@ -352,15 +353,15 @@ final class BoundedLoads {
                 "The load after the key was released",
                 0,
                 loads.load("n1"));
-        Require.refused("Releasing a key twice", NoSuchElementException.class, () -> loads.release("key"));
+        Refusals.require("Releasing a key twice", NoSuchElementException.class, () -> loads.release("key"));
         Require.matches(
                 "membership",
                 "For the last node, which had no keys, removeNode() did not return an empty map.",
                 "The result of removeNode() for the last node, which has no keys,",
                 Map.of(),
                 Returned.map("The answer of removeNode", String.class, String.class, loads.removeNode("n1")));
-        Require.refused("The load of a node that has left", NoSuchElementException.class, () -> loads.load("n1"));
-        Require.refused(
+        Refusals.require("The load of a node that has left", NoSuchElementException.class, () -> loads.load("n1"));
+        Refusals.require(
                 "Assigning a key after the last node has left", IllegalStateException.class, () -> loads.assign("key"));
         loads.addNode("n3");
         Require.matches(

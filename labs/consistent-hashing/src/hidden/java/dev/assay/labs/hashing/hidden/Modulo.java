@@ -11,6 +11,7 @@ import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.Partitioner;
 import dev.assay.labs.hashing.Ring;
 import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.labs.hashing.testbed.Refusals;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -59,12 +60,12 @@ final class Modulo {
                     before,
                     kept.owner("key"));
         });
-        Require.refused("A partitioner without nodes", IllegalArgumentException.class,
+        Refusals.require("A partitioner without nodes", IllegalArgumentException.class,
                 () -> solution.modulo(new Hash64(), List.of()));
-        Require.refused("owner(null)", NullPointerException.class,
+        Refusals.require("owner(null)", NullPointerException.class,
                 () -> solution.modulo(new Hash64(), List.of("a")).owner(null));
-        Require.refused("A null hasher", NullPointerException.class, () -> solution.modulo(null, List.of("a")));
-        Require.refused("A null list of nodes", NullPointerException.class, () -> solution.modulo(new Hash64(), null));
+        Refusals.require("A null hasher", NullPointerException.class, () -> solution.modulo(null, List.of("a")));
+        Refusals.require("A null list of nodes", NullPointerException.class, () -> solution.modulo(new Hash64(), null));
     }
 
     @Test

@@ -4,7 +4,6 @@ import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
-import dev.assay.exam.Returned;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.hashing.Arc;
 import dev.assay.labs.hashing.Hasher;
@@ -12,6 +11,7 @@ import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.Ring;
 import dev.assay.labs.hashing.testbed.ArcRules;
 import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.labs.hashing.testbed.RingRules;
 import dev.assay.labs.hashing.testbed.TableHasher;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.FixedText;
@@ -61,7 +61,7 @@ final class MovedArcs {
 
     /** Compares arcs, merged where neighbours have the same source and target. */
     private static void arcs(Ring ring, boolean joins, String node, Arc... expected) {
-        List<Arc> arcs = returned(joins ? ring.add(node) : ring.remove(Inputs.copy(node)));
+        List<Arc> arcs = ArcRules.returned(joins ? ring.add(node) : ring.remove(Inputs.copy(node)));
         String when = "When " + node + (joins ? " joins" : " leaves") + " the drawn ring, ";
         Set<Arc> merged = new HashSet<>(merged(arcs));
         for (Arc arc : merged(List.of(expected))) {
@@ -107,10 +107,6 @@ final class MovedArcs {
         return one != null && one.equals(other);
     }
 
-    private static List<Arc> returned(List<Arc> arcs) {
-        return Returned.list("The list of arcs", Arc.class, arcs);
-    }
-
     @Test
     @Check(
             id = "C2",
@@ -122,7 +118,7 @@ final class MovedArcs {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
             boolean crowded = random.chance(500);
-            Hasher hasher = crowded ? Inputs.hasher(schedule, 9) : Inputs.hasher(schedule);
+            Hasher hasher = crowded ? RingRules.toleratingTriples(solution, Inputs.hasher(schedule, 9)) : Inputs.hasher(schedule);
             int vnodes = 1 + random.nextInt(20);
             Ring ring = solution.ring(hasher, vnodes);
             BookRing before = new BookRing(hasher, vnodes);
@@ -134,10 +130,10 @@ final class MovedArcs {
                         joins ? outside.remove(random.nextInt(outside.size())) : Draw.from(random, after.nodes());
                 List<Arc> arcs;
                 if (joins) {
-                    arcs = returned(ring.add(node));
+                    arcs = ArcRules.returned(ring.add(node));
                     after.add(node);
                 } else {
-                    arcs = returned(ring.remove(Inputs.copy(node)));
+                    arcs = ArcRules.returned(ring.remove(Inputs.copy(node)));
                     after.remove(node);
                     outside.add(node);
                 }
@@ -185,10 +181,10 @@ final class MovedArcs {
             Ring ring = solution.ring(hasher, 50);
             nodes.subList(0, 6).forEach(ring::add);
             List<String> before = keys.stream().map(ring::owner).toList();
-            List<Arc> joined = returned(ring.add(nodes.getLast(), 3));
+            List<Arc> joined = ArcRules.returned(ring.add(nodes.getLast(), 3));
             List<String> after = keys.stream().map(ring::owner).toList();
             keysMove("A node of weight 3 joins", hasher, keys, joined, before, after);
-            List<Arc> left = returned(ring.remove(nodes.getLast()));
+            List<Arc> left = ArcRules.returned(ring.remove(nodes.getLast()));
             keysMove("A node of weight 3 leaves", hasher, keys, left, after, keys.stream().map(ring::owner).toList());
         });
     }
@@ -219,17 +215,18 @@ final class MovedArcs {
             id = "C4",
             title = "The whole circle as one arc, and the arcs of points that collide",
             points = 2,
-            keeps = "an arc that is repeated for colliding points of one node, which C2 and C5 tolerate")
+            keeps = "the arc whose two ends are equal, on a fixed example")
     void wholeCircle(HashingSolution solution) {
         TableHasher drawing = new TableHasher().place("A#0", 7).place("B#0", 7).place("C#0", 7);
         Ring ring = solution.ring(drawing, 1);
         arcs(ring, true, "B");
         arcs(ring, true, "A", new Arc(7, 7, "B", "A"));
-        arcs(ring, true, "C");
-        arcs(ring, false, "C");
+        if (RingRules.handlesTriples(solution)) { // otherwise B4 charges for it
+            arcs(ring, true, "C");
+            arcs(ring, false, "C");
+        }
         arcs(ring, false, "A", new Arc(7, 7, "A", "B"));
         arcs(ring, false, "B");
-        ArcRules.requireNoRepeats(solution);
     }
 
     @Test

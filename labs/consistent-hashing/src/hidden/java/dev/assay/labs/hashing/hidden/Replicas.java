@@ -12,6 +12,8 @@ import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.Ring;
 import dev.assay.labs.hashing.testbed.Costs;
 import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.labs.hashing.testbed.Refusals;
+import dev.assay.labs.hashing.testbed.RingRules;
 import dev.assay.labs.hashing.testbed.TableHasher;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +38,7 @@ final class Replicas {
     void preferenceLists(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean crowded = schedule.stream("crowded").chance(500);
-            Hasher hasher = crowded ? Inputs.hasher(schedule, 8) : Inputs.hasher(schedule);
+            Hasher hasher = crowded ? RingRules.toleratingTriples(solution, Inputs.hasher(schedule, 8)) : Inputs.hasher(schedule);
             Ring ring = solution.ring(hasher, 16);
             BookRing book = new BookRing(hasher, 16);
             for (String node : Inputs.nodes(schedule, 9)) {
@@ -63,7 +65,7 @@ final class Replicas {
     void edges(HashingSolution solution) {
         Hasher hasher = new Hash64();
         Ring ring = solution.ring(hasher, 4);
-        Require.refused("Replicas on an empty ring", IllegalStateException.class, () -> ring.replicas("key", 1));
+        Refusals.require("Replicas on an empty ring", IllegalStateException.class, () -> ring.replicas("key", 1));
         BookRing book = new BookRing(hasher, 4);
         for (String node : List.of("n1", "n2", "n3")) {
             ring.add(node);
@@ -102,9 +104,9 @@ final class Replicas {
                 "The preference list on a ring whose two nodes share its only position",
                 List.of("A"),
                 replicas(crowd, "key", 2));
-        Require.refused("replicas(null, 1)", NullPointerException.class, () -> ring.replicas(null, 1));
-        Require.refused("A count of 0 replicas", IllegalArgumentException.class, () -> ring.replicas("key", 0));
-        Require.refused("A count of -1 replicas", IllegalArgumentException.class, () -> ring.replicas("key", -1));
+        Refusals.require("replicas(null, 1)", NullPointerException.class, () -> ring.replicas(null, 1));
+        Refusals.require("A count of 0 replicas", IllegalArgumentException.class, () -> ring.replicas("key", 0));
+        Refusals.require("A count of -1 replicas", IllegalArgumentException.class, () -> ring.replicas("key", -1));
     }
 
     @Test

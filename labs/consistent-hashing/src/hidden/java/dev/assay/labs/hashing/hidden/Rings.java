@@ -4,7 +4,6 @@ import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
-import dev.assay.exam.Returned;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.hashing.Hash64;
 import dev.assay.labs.hashing.Hasher;
@@ -12,6 +11,8 @@ import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.Ring;
 import dev.assay.labs.hashing.testbed.Costs;
 import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.labs.hashing.testbed.Refusals;
+import dev.assay.labs.hashing.testbed.RingRules;
 import dev.assay.labs.hashing.testbed.TableHasher;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
@@ -87,7 +88,7 @@ final class Rings {
                                 + " ascending order.",
                         "The list of nodes",
                         book.nodes(),
-                        Returned.list("nodes()", String.class, ring.nodes()));
+                        RingRules.nodes(ring));
                 agree("after " + (change + 1) + " changes", ring, book, keys);
             }
         });
@@ -134,7 +135,7 @@ final class Rings {
     void historyDoesNotMatter(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("order");
-            Hasher hasher = Inputs.hasher(schedule, 10);
+            Hasher hasher = RingRules.toleratingTriples(solution, Inputs.hasher(schedule, 10));
             List<String> nodes = Inputs.nodes(schedule, 8);
             List<String> shuffled = Draw.shuffled(random, nodes);
             Ring one = solution.ring(hasher, 20);
@@ -166,6 +167,9 @@ final class Rings {
             title = "Colliding points: the smallest name owns the position until it leaves",
             points = 3,
             schedules = 10,
+            hint = "In add(), keep every node that has a point at a position, even if there are three or more. The"
+                    + " smallest name by String.compareTo owns it, and remove() takes out only the node that leaves.",
+            hintFor = "owner",
             keeps = "collisions alone, so that a mistake there costs no more than that")
     void collisions(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -180,32 +184,36 @@ final class Rings {
                 agree("many of whose points collide, after " + (change + 1) + " changes", ring, book, keys);
             }
         });
+        Require.that(
+                OWNER,
+                RingRules.handlesTriples(solution),
+                "Three nodes shared a position and left one by one, and owner() did not return the smallest remaining name.");
     }
 
     @Test
     @Check(id = "B5", title = "Invalid arguments are refused, and a refused call changes nothing", points = 2)
     void refusals(HashingSolution solution) {
         Hasher hasher = new Hash64();
-        Require.refused("A ring with vnodesPerWeight 0", IllegalArgumentException.class, () -> solution.ring(hasher, 0));
-        Require.refused("A ring with vnodesPerWeight -1", IllegalArgumentException.class,
+        Refusals.require("A ring with vnodesPerWeight 0", IllegalArgumentException.class, () -> solution.ring(hasher, 0));
+        Refusals.require("A ring with vnodesPerWeight -1", IllegalArgumentException.class,
                 () -> solution.ring(hasher, -1));
-        Require.refused("A null hasher", NullPointerException.class, () -> solution.ring(null, 8));
+        Refusals.require("A null hasher", NullPointerException.class, () -> solution.ring(null, 8));
         Ring ring = solution.ring(hasher, 8);
         BookRing book = new BookRing(hasher, 8);
-        Require.refused("The owner of a key on an empty ring", IllegalStateException.class, () -> ring.owner("key"));
-        Require.refused("Removing a node from an empty ring", NoSuchElementException.class, () -> ring.remove("A"));
+        Refusals.require("The owner of a key on an empty ring", IllegalStateException.class, () -> ring.owner("key"));
+        Refusals.require("Removing a node from an empty ring", NoSuchElementException.class, () -> ring.remove("A"));
         for (String node : List.of("A", "B", "C")) {
             ring.add(node, 2);
             book.add(node, 2);
         }
-        Require.refused("Adding a node again", IllegalArgumentException.class, () -> ring.add("A", 2));
-        Require.refused("Adding a node with a new weight", IllegalArgumentException.class, () -> ring.add("A", 5));
-        Require.refused("A weight of 0", IllegalArgumentException.class, () -> ring.add("D", 0));
-        Require.refused("A negative weight", IllegalArgumentException.class, () -> ring.add("D", -1));
-        Require.refused("Removing a node that is not there", NoSuchElementException.class, () -> ring.remove("D"));
-        Require.refused("Adding a null node", NullPointerException.class, () -> ring.add(null, 1));
-        Require.refused("Removing null", NullPointerException.class, () -> ring.remove(null));
-        Require.refused("The owner of a null key", NullPointerException.class, () -> ring.owner(null));
+        Refusals.require("Adding a node again", IllegalArgumentException.class, () -> ring.add("A", 2));
+        Refusals.require("Adding a node with a new weight", IllegalArgumentException.class, () -> ring.add("A", 5));
+        Refusals.require("A weight of 0", IllegalArgumentException.class, () -> ring.add("D", 0));
+        Refusals.require("A negative weight", IllegalArgumentException.class, () -> ring.add("D", -1));
+        Refusals.require("Removing a node that is not there", NoSuchElementException.class, () -> ring.remove("D"));
+        Refusals.require("Adding a null node", NullPointerException.class, () -> ring.add(null, 1));
+        Refusals.require("Removing null", NullPointerException.class, () -> ring.remove(null));
+        Refusals.require("The owner of a null key", NullPointerException.class, () -> ring.owner(null));
         List<String> keys = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             keys.add("key" + i);
@@ -216,7 +224,7 @@ final class Rings {
                 "The result of nodes() had changed after calls that were refused. A refused call must change nothing.",
                 "The list of nodes after calls that were refused",
                 book.nodes(),
-                Returned.list("nodes()", String.class, ring.nodes()));
+                RingRules.nodes(ring));
         ring.remove("A");
         book.remove("A");
         agree("after a node of weight 2 has left", ring, book, keys);
@@ -274,6 +282,9 @@ final class Rings {
             title = "Weights multiply the points",
             points = 2,
             schedules = 8,
+            hint = "A node has vnodesPerWeight * weight points. add() must place all of them, and remove() must use"
+                    + " the weight with which the node was added.",
+            hintFor = "owner",
             keeps = "weights alone, so that a mistake there costs no more than that")
     void weights(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

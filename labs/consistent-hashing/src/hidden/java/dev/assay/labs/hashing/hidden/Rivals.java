@@ -2,6 +2,7 @@ package dev.assay.labs.hashing.hidden;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
@@ -16,6 +17,7 @@ import dev.assay.labs.hashing.Slots;
 import dev.assay.labs.hashing.testbed.Costs;
 import dev.assay.labs.hashing.testbed.Counting;
 import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.labs.hashing.testbed.Refusals;
 import dev.assay.labs.hashing.testbed.SlotLedger;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
@@ -80,7 +82,7 @@ final class Rivals {
     @Test
     @Check(
             id = "F2",
-            title = "Jump hash moves keys to the new bucket only, in about ln(n) steps and no memory",
+            title = "Jump hash moves keys to the new bucket only, in about ln(n) iterations and no memory",
             points = 2,
             schedules = 1,
             hint = "Jump directly to the next bucket that the key would move to, and keep nothing but the last"
@@ -88,8 +90,8 @@ final class Rivals {
             hintFor = "cost")
     void jumpMoves(HashingSolution solution, Schedules schedules) {
         Jump jump = solution.jump();
-        Require.refused("A count of 0 buckets", IllegalArgumentException.class, () -> jump.bucket(1, 0));
-        Require.refused("A count of -1 buckets", IllegalArgumentException.class, () -> jump.bucket(1, -1));
+        Refusals.require("A count of 0 buckets", IllegalArgumentException.class, () -> jump.bucket(1, 0));
+        Refusals.require("A count of -1 buckets", IllegalArgumentException.class, () -> jump.bucket(1, -1));
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("keys");
             boolean hasMoved = false;
@@ -153,11 +155,11 @@ final class Rivals {
                         rendezvous.owner(key));
                 Require.that(
                         "hashes",
-                        hasher.callsOf(() -> rendezvous.owner(key)) <= 7,
+                        !Conventions.exceeds(hasher.callsOf(() -> rendezvous.owner(key)), 7, 21),
                         "owner() hashed more than 7 strings with 7 nodes. It may hash one string per node.");
                 Require.that(
                         "hashes",
-                        hasher.callsOf(() -> rendezvous.top(key, 3)) <= 7,
+                        !Conventions.exceeds(hasher.callsOf(() -> rendezvous.top(key, 3)), 7, 21),
                         "top(key, 3) hashed more than 7 strings with 7 nodes. It may hash one string per node.");
             }
         });
@@ -229,14 +231,14 @@ final class Rivals {
     @Test
     @Check(id = "F5", title = "Maglev and rendezvous hashing with invalid, extreme and reordered arguments", points = 2)
     void maglevEdges(HashingSolution solution) {
-        Require.refused("A count of 0 winners", IllegalArgumentException.class,
+        Refusals.require("A count of 0 winners", IllegalArgumentException.class,
                 () -> solution.rendezvous(new Hash64(), List.of("a")).top("key", 0));
-        Require.refused("An empty list of nodes", IllegalArgumentException.class,
+        Refusals.require("An empty list of nodes", IllegalArgumentException.class,
                 () -> solution.rendezvous(new Hash64(), List.of()));
-        Require.refused("A null hasher", NullPointerException.class, () -> solution.rendezvous(null, List.of("a")));
-        Require.refused("A null key", NullPointerException.class,
+        Refusals.require("A null hasher", NullPointerException.class, () -> solution.rendezvous(null, List.of("a")));
+        Refusals.require("A null key", NullPointerException.class,
                 () -> solution.rendezvous(new Hash64(), List.of("a")).owner(null));
-        Require.refused("The winners of a null key", NullPointerException.class,
+        Refusals.require("The winners of a null key", NullPointerException.class,
                 () -> solution.rendezvous(new Hash64(), List.of("a")).top(null, 1));
         // The skip of m5 is 50,444: with an index of 42,573 or more their product leaves the range of int.
         compareTables(solution, new Hash64(), List.of("m5", "m2"), 65_537);
@@ -244,19 +246,19 @@ final class Rivals {
                 List.of("a"), solution.rendezvous(new Hash64(), List.of("a")).top("key", Integer.MAX_VALUE));
         Hasher hasher = new Hash64();
         for (int size : new int[] {-7, 0, 1, 4, 9, 12, 65_536, 65_535}) {
-            Require.refused("A Maglev table whose size is not a prime", "A table of " + size,
+            Refusals.require("A Maglev table whose size is not a prime", "A table of " + size,
                     IllegalArgumentException.class, () -> solution.maglev(hasher, List.of("a"), size));
         }
-        Require.refused("An empty list of nodes", IllegalArgumentException.class, () -> solution.maglev(hasher,
+        Refusals.require("An empty list of nodes", IllegalArgumentException.class, () -> solution.maglev(hasher,
                 List.of(), 7));
-        Require.refused("A null hasher", NullPointerException.class, () -> solution.maglev(null, List.of("a"), 7));
-        Require.refused("A null key", NullPointerException.class,
+        Refusals.require("A null hasher", NullPointerException.class, () -> solution.maglev(null, List.of("a"), 7));
+        Refusals.require("A null key", NullPointerException.class,
                 () -> solution.maglev(hasher, List.of("a"), 7).owner(null));
         List<String> many = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             many.add("backend-" + i);
         }
-        Require.refused(
+        Refusals.require(
                 "A table of 7 for 300 backends",
                 IllegalArgumentException.class,
                 () -> solution.maglev(hasher, many, 7));
@@ -309,7 +311,7 @@ final class Rivals {
         Slots slots = solution.slots();
         slot(slots, "123456789", "123456789");
         slot(slots, "", "");
-        Require.refused("slot(null)", NullPointerException.class, () -> slots.slot(null));
+        Refusals.require("slot(null)", NullPointerException.class, () -> slots.slot(null));
         slot(slots, "{user1000}.following", "user1000");
         slot(slots, "foo{}{bar}", "foo{}{bar}");
         slot(slots, "foo{{bar}}zap", "{bar");
@@ -333,23 +335,29 @@ final class Rivals {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("leavers");
             Slots slots = solution.slots();
-            Require.refused(
+            Refusals.require(
                     "Removing a node that is not there", NoSuchElementException.class, () -> slots.remove("nobody"));
-            Require.refused("A slot's node without nodes", IllegalStateException.class, () -> slots.node(0));
+            Refusals.require("A slot's node without nodes", IllegalStateException.class, () -> slots.node(0));
             List<String> outside = Inputs.nodes(schedule, 5);
             SlotLedger ledger = new SlotLedger(slots);
             for (char change : "+++++-----+".toCharArray()) { // five nodes, then none, then one
                 if (change == '+') {
-                    ledger.add(outside.removeFirst());
+                    String node = outside.removeFirst();
+                    ledger.add(node);
+                    Refusals.require("Adding a node twice", IllegalArgumentException.class, () -> slots.add(Inputs.copy(node)));
                 } else {
                     outside.add(Draw.from(random, ledger.nodes()));
                     ledger.remove(outside.getLast());
+                    Refusals.require("Removing a node twice", NoSuchElementException.class, () -> slots.remove(outside.getLast()));
+                    if (ledger.nodes().isEmpty()) {
+                        Refusals.require("node() after the last node has left", IllegalStateException.class, () -> slots.node(0));
+                    }
                 }
             }
-            Require.refused("Adding a null node", NullPointerException.class, () -> slots.add(null));
-            Require.refused("Removing a null node", NullPointerException.class, () -> slots.remove(null));
-            Require.refused("Slot 16,384", IllegalArgumentException.class, () -> slots.node(Slots.COUNT));
-            Require.refused("Slot -1", IllegalArgumentException.class, () -> slots.node(-1));
+            Refusals.require("Adding a null node", NullPointerException.class, () -> slots.add(null));
+            Refusals.require("Removing a null node", NullPointerException.class, () -> slots.remove(null));
+            Refusals.require("Slot 16,384", IllegalArgumentException.class, () -> slots.node(Slots.COUNT));
+            Refusals.require("Slot -1", IllegalArgumentException.class, () -> slots.node(-1));
         });
     }
 

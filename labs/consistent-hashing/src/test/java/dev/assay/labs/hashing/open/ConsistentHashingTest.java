@@ -14,7 +14,10 @@ import dev.assay.labs.hashing.Rendezvous;
 import dev.assay.labs.hashing.Ring;
 import dev.assay.labs.hashing.testbed.ArcRules;
 import dev.assay.labs.hashing.testbed.CircleRing;
+import dev.assay.labs.hashing.testbed.Costs;
+import dev.assay.labs.hashing.testbed.Counting;
 import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.labs.hashing.testbed.InvalidCalls;
 import dev.assay.labs.hashing.testbed.SlotLedger;
 import dev.assay.labs.hashing.testbed.TableHasher;
 import java.util.List;
@@ -384,6 +387,81 @@ final class ConsistentHashingTest {
         Comparison.slots(solution);
         SlotLedger ledger = new SlotLedger(solution.slots()); // checks every slot after each change
         List.of("A", "B", "C").forEach(ledger::add);
+        ledger.remove("A");
+    }
+
+    @Test
+    @Check(id = "P24", title = "Jump hash rounds as the published formula does")
+    void jumpRounding(HashingSolution solution) {
+        Require.equal(
+                "jump",
+                "bucket(8499058855978563746, 2^21), whose second jump is to 49 * (2^31 / 50176) in double precision,",
+                2_097_151,
+                solution.jump().bucket(8499058855978563746L, 1 << 21));
+    }
+
+    @Test
+    @Check(id = "P25", title = "The conventions of modulo: exceptions")
+    void moduloConventions(HashingSolution solution) {
+        Partitioner modulo = InvalidCalls.made(solution::modulo, new Hash64(), List.of("A"));
+        Require.equal("owner", "owner() with the single node A", "A", modulo.owner("key"));
+    }
+
+    @Test
+    @Check(id = "P26", title = "The conventions of the ring: exceptions and calls of the hasher")
+    void ringConventions(HashingSolution solution) {
+        Counting hasher = new Counting(new Hash64());
+        Require.refused("vnodesPerWeight 0", IllegalArgumentException.class, () -> solution.ring(hasher, 0));
+        Ring ring = solution.ring(hasher, 4);
+        Require.refused("owner() on an empty ring", IllegalStateException.class, () -> ring.owner("key"));
+        ring.add("A");
+        Require.refused("Adding a node again", IllegalArgumentException.class, () -> ring.add("A"));
+        Require.refused("A weight of 0", IllegalArgumentException.class, () -> ring.add("B", 0));
+        Require.refused("Removing an unknown node", NoSuchElementException.class, () -> ring.remove("B"));
+        Require.refused("add(null)", NullPointerException.class, () -> ring.add(null));
+        Require.refused("owner(null)", NullPointerException.class, () -> ring.owner(null));
+        hasher.requireCalls(4, () -> ring.add("B"), "add() called the hasher more often than the node has points.");
+        hasher.requireCalls(1, () -> ring.owner("key"), "owner() called the hasher more than once.");
+        hasher.requireCalls(4, () -> ring.remove("B"), "remove() called the hasher more often than the node has points.");
+    }
+
+    @Test
+    @Check(id = "P27", title = "The conventions of replicas: exceptions and calls of the hasher")
+    void replicaConventions(HashingSolution solution) {
+        Counting hasher = new Counting(drawing());
+        Ring ring = solution.ring(hasher, 1);
+        Require.refused("replicas() on an empty ring", IllegalStateException.class, () -> ring.replicas("middle", 1));
+        List.of("A", "B", "C").forEach(ring::add);
+        Require.refused("replicas(key, 0)", IllegalArgumentException.class, () -> ring.replicas("middle", 0));
+        hasher.requireCalls(1, () -> ring.replicas("middle", 3), "replicas() called the hasher more than once.");
+    }
+
+    @Test
+    @Check(id = "P28", title = "The conventions of bounded loads: exceptions")
+    void boundedLoadConventions(HashingSolution solution) {
+        InvalidCalls.boundedLoads(solution, new Hash64());
+        BoundedLoad loads = solution.boundedLoad(new CircleRing(new Hash64(), 1), 25);
+        Require.refused("assign() without nodes", IllegalStateException.class, () -> loads.assign("key"));
+        loads.addNode("A");
+        loads.assign("key");
+        Require.refused("Adding a node again", IllegalArgumentException.class, () -> loads.addNode("A"));
+        Require.refused("Removing an unknown node", NoSuchElementException.class, () -> loads.removeNode("B"));
+        Require.refused("Removing the last node while it holds a key", IllegalStateException.class, () -> loads.removeNode("A"));
+    }
+
+    @Test
+    @Check(id = "P29", title = "The conventions of the alternatives: exceptions, calls of the hasher and moves")
+    void alternativeConventions(HashingSolution solution) {
+        Counting hasher = new Counting(new Hash64());
+        List<String> nodes = List.of("A", "B", "C");
+        Require.refused("bucket(1, 0)", IllegalArgumentException.class, () -> solution.jump().bucket(1, 0));
+        Rendezvous rendezvous = InvalidCalls.made(solution::rendezvous, hasher, nodes);
+        Require.refused("top(key, 0)", IllegalArgumentException.class, () -> rendezvous.top("key", 0));
+        Costs.ofBids(rendezvous, hasher, nodes.size(), "key", 2);
+        Require.refused("A table size of 9", IllegalArgumentException.class, () -> solution.maglev(hasher, nodes, 9));
+        InvalidCalls.slots(solution.slots());
+        SlotLedger ledger = new SlotLedger(solution.slots());
+        ledger.add("A");
         ledger.remove("A");
     }
 }

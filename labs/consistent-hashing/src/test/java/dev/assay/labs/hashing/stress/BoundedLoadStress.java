@@ -13,6 +13,7 @@ import dev.assay.labs.hashing.testbed.Capacities;
 import dev.assay.labs.hashing.testbed.Circle;
 import dev.assay.labs.hashing.testbed.CircleRing;
 import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.labs.hashing.testbed.Refusals;
 import dev.assay.labs.hashing.testbed.Situation;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.FinalAudit;
@@ -128,7 +129,7 @@ final class BoundedLoadStress {
         void addNode(String node) {
             log.add("addNode", node);
             if (nodes.contains(node)) {
-                Require.refused("Adding a node again", IllegalArgumentException.class, () -> loads.addNode(node));
+                Refusals.attempt("Adding a node again", IllegalArgumentException.class, () -> loads.addNode(node));
             } else {
                 loads.addNode(node);
                 change(circle.with(node, POINTS, hasher));
@@ -138,10 +139,10 @@ final class BoundedLoadStress {
         void removeNode(String node) {
             log.add("removeNode", node);
             if (!nodes.contains(node)) {
-                Require.refused("Removing an unknown node", NoSuchElementException.class, () -> loads.removeNode(node));
+                Refusals.attempt("Removing an unknown node", NoSuchElementException.class, () -> loads.removeNode(node));
             } else if (nodes.size() == 1 && !places.isEmpty()) {
                 Situation.LAST_NODE_STAYS.reached();
-                Require.refused(
+                Refusals.require(
                         "Removing the last node while it holds keys",
                         IllegalStateException.class,
                         () -> loads.removeNode(node));
@@ -173,7 +174,7 @@ final class BoundedLoadStress {
         void assign(String key) {
             log.add("assign", key);
             if (nodes.isEmpty()) {
-                Require.refused("Assigning a key without nodes", IllegalStateException.class, () -> loads.assign(key));
+                Refusals.attempt("Assigning a key without nodes", IllegalStateException.class, () -> loads.assign(key));
             } else if (places.containsKey(key)) {
                 Require.matches(
                         "placement",
@@ -209,7 +210,7 @@ final class BoundedLoadStress {
             log.add("release", key);
             moved.remove(key);
             if (places.remove(key) == null) {
-                Require.refused("Releasing an unknown key", NoSuchElementException.class, () -> loads.release(key));
+                Refusals.attempt("Releasing an unknown key", NoSuchElementException.class, () -> loads.release(key));
             } else {
                 loads.release(key);
             }

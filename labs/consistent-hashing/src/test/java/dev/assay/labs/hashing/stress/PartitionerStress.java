@@ -1,6 +1,7 @@
 package dev.assay.labs.hashing.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
@@ -48,7 +49,7 @@ final class PartitionerStress {
         P made = make.apply(hasher, passed);
         Require.matches(
                 "list",
-                "modulo() or maglev() changed the caller's list of nodes. It must work on a copy.",
+                "modulo(), rendezvous() or maglev() changed the caller's list of nodes. It must work on a copy.",
                 "The caller's list of nodes after the call",
                 nodes,
                 passed);
@@ -136,11 +137,9 @@ final class PartitionerStress {
                         top.getFirst(),
                         rendezvous.owner(key));
                 Situation.TIED_BIDS.reachedIf(Set.copyOf(bids.values()).size() < bids.size());
-                Require.that(
-                        "hashes",
-                        hasher.callsOf(() -> rendezvous.owner(key)) <= nodes.size()
-                                && hasher.callsOf(() -> rendezvous.top(key, count)) <= nodes.size(),
-                        "owner() or top() called the hasher more than once for each node.");
+                if (Conventions.areEnforced()) { // of the graded tests, only F3 charges for hashes
+                    Costs.ofBids(rendezvous, hasher, nodes.size(), key, count);
+                }
             }
         });
     }

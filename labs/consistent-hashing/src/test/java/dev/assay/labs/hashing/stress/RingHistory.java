@@ -9,6 +9,8 @@ import dev.assay.labs.hashing.Ring;
 import dev.assay.labs.hashing.testbed.ArcRules;
 import dev.assay.labs.hashing.testbed.Circle;
 import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.labs.hashing.testbed.Refusals;
+import dev.assay.labs.hashing.testbed.RingRules;
 import dev.assay.labs.hashing.testbed.Situation;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.LastQuery;
@@ -17,7 +19,6 @@ import dev.assay.simulator.Schedule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -56,7 +57,7 @@ final class RingHistory {
         boolean isLarge = random.chance(subject == Subject.REPLICAS ? 100 : 20);
         Hasher drawn = isLarge ? Inputs.hasher(schedule) : Hashers.draw(schedule);
         boolean hasOnePosition = !isLarge && schedule.stream("one position").chance(120);
-        hasher = hasOnePosition ? _ -> drawn.hash("") : drawn;
+        hasher = RingRules.toleratingTriples(solution, hasOnePosition ? _ -> drawn.hash("") : drawn);
         vnodes = isLarge ? 1 : Draw.oneOf(random, 1, 1, 1, 2, 2, 3, 12);
         names = Inputs.confusable(random, isLarge ? 80 : Draw.oneOf(random, 2, 3, 4, 6, 9));
         keys = Inputs.confusable(random, 6);
@@ -110,7 +111,7 @@ final class RingHistory {
                     > 1);
         }
         if (checksArcs) {
-            List<Arc> returned = Returned.list("The list of arcs", Arc.class, arcs);
+            List<Arc> returned = ArcRules.returned(arcs);
             arcs(
                     ArcRules.withoutRepeats(returned, hasher, node, vnodes * lastWeights.get(node)),
                     joins,
@@ -123,19 +124,13 @@ final class RingHistory {
     private boolean isMisuseRefused() {
         String node = Draw.from(random, names);
         boolean isPresent = circle.nodes().contains(node);
-        try {
-            if (isPresent || random.chance(500)) {
-                int weight = isPresent ? Draw.oneOf(random, 0, 1, 4) : 0;
-                log.add("an invalid add", node, weight);
-                ring.add(node, weight);
-            } else {
-                log.add("an invalid remove", node);
-                ring.remove(node);
-            }
-            return false;
-        } catch (IllegalArgumentException | NoSuchElementException refused) {
-            return true;
+        if (isPresent || random.chance(500)) {
+            int weight = isPresent ? Draw.oneOf(random, 0, 1, 4) : 0;
+            log.add("an invalid add", node, weight);
+            return Refusals.isRefused(() -> ring.add(node, weight));
         }
+        log.add("an invalid remove", node);
+        return Refusals.isRefused(() -> ring.remove(node));
     }
 
     private void lookups() {
@@ -156,7 +151,7 @@ final class RingHistory {
                             + " ascending order.",
                     "The result of nodes()",
                     circle.nodes(),
-                    Returned.list("nodes()", String.class, ring.nodes()));
+                    RingRules.nodes(ring));
         }
     }
 

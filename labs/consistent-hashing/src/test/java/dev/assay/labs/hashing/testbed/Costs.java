@@ -5,12 +5,13 @@ import dev.assay.exam.Work;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.Jump;
+import dev.assay.labs.hashing.Rendezvous;
 import dev.assay.labs.hashing.Ring;
 import dev.assay.simulator.FixedText;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
-/** The contract's limits on cost. Steps and bytes are counted by {@code assay}; in an IDE only hashes are. */
+/** The contract's limits on cost. Instructions and bytes are counted by {@code assay}; in an IDE only hashes are. */
 public final class Costs {
     private static final int POINTS = 8;
 
@@ -22,12 +23,10 @@ public final class Costs {
         Ring small = ring(solution, hasher, 8);
         Ring large = ring(solution, hasher, 128);
         hasher.requireCalls(
-                0,
                 POINTS,
                 () -> large.add("one-more"),
                 "add() called the hasher more often than the node has points. It may hash each point once.");
         hasher.requireCalls(
-                0,
                 POINTS,
                 () -> large.remove("one-more"),
                 "remove() called the hasher more often than the node has points. It may hash each point once.");
@@ -57,9 +56,8 @@ public final class Costs {
                 (ring, count) -> IntStream.range(0, count).forEach(i -> call.accept(ring, "user:" + i));
         hasher.requireCalls(
                 100,
-                100,
                 () -> calls.accept(large, 100),
-                FixedText.of(subject, " must call the hasher exactly once, for the key, but did not."));
+                FixedText.of(subject, " called the hasher more than once. It only needs to hash the key."));
         calls.accept(small, 10); // whatever is built at the first lookup
         Work inSmall = Work.of(() -> calls.accept(small, 200));
         Work inLarge = Work.of(() -> calls.accept(large, 200));
@@ -67,6 +65,12 @@ public final class Costs {
                 "cost",
                 !inLarge.exceeds(4, inSmall),
                 FixedText.of(subject, " cost more than 4 times as much on a ring with 16 times as many points."));
+    }
+
+    /** Checks how often rendezvous hashing calls its hasher in one lookup. */
+    public static void ofBids(Rendezvous rendezvous, Counting hasher, int nodes, String key, int count) {
+        hasher.requireCalls(nodes, () -> rendezvous.owner(key), "owner() called the hasher more than once per node.");
+        hasher.requireCalls(nodes, () -> rendezvous.top(key, count), "top() called the hasher more than once per node.");
     }
 
     /** Checks jump hash. */

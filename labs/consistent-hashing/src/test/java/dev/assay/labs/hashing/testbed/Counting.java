@@ -1,5 +1,6 @@
 package dev.assay.labs.hashing.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.simulator.fuel.Fuel;
@@ -31,14 +32,14 @@ public final class Counting implements Hasher {
         return calls - before;
     }
 
-    /** Requires that this work makes from {@code min} to {@code max} calls. */
-    void requireCalls(int min, int max, Runnable work, String statement) {
+    /** Requires that this work makes at most {@code max} calls, which is a convention. */
+    public void requireCalls(int max, Runnable work, String statement) {
         firstExcessCall = calls + max + 1;
         excessPlace = "";
         long made = callsOf(work);
         firstExcessCall = -1;
-        Require.that("hashes", made >= min && made <= max, statement,
-                statement + " The test counted " + made + " hashes, and expected " + (min < max ? "at most " : "") + max + "."
+        Require.that("hashes", !Conventions.exceeds(made, max, 4L * max), statement,
+                statement + " The test counted " + made + " hashes, and expected at most " + max + "."
                         + (excessPlace.isEmpty() ? "" : " The first one over the limit came from " + excessPlace + "."));
     }
 }
