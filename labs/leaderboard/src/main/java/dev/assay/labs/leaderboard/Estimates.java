@@ -2,7 +2,7 @@ package dev.assay.labs.leaderboard;
 
 /**
  * Capacity questions. A million is 10^6 and a megabyte is 10^6 bytes; a day has 86,400 s. Answer with a number, or with
- * an expression that shows how you got it. Unless stated otherwise, an answer within 2 percent is correct.
+ * an expression that shows how you got it.
  */
 public interface Estimates {
     /** 5 million users play on a day. How many users a second is that, on average? */

@@ -23,24 +23,27 @@ import java.util.Set;
  * <h2>Instances</h2>
  * Several instances run at the same time, and any of them can crash. Each runs {@link #consume} for every partition, so
  * that it has the whole board in its memory; they share the store. {@code start()} rebuilds the board from
- * {@link Schema#USER_SCORE} before anything else happens on an instance: page by page, at most 1,000 rows a page.
+ * {@link Schema#USER_SCORE} before anything else happens on an instance.
  * {@link #publish} runs on one instance at a time. When that one stops, an instance that started after it can take
  * over without a restart.
  *
- * <h2>Bounds</h2>
+ * <h2>Progress and cost</h2>
  * <ul>
- *   <li>When nothing fails, an event is in every instance's answers 3 s after it was appended. After a failure, it is
- *       there 5 s after everything works again, and that must not require a restart.
- *   <li>An instance uses at most n + 4 store statements for a batch of n entries. Each read of the log takes all
- *       available entries, or at least 25.
- *   <li>After a start, the log is read from about the position that is saved in the store, not from its beginning. The
- *       tests allow 300 entries to be read a second time after each start.
+ *   <li>Every event reaches every instance's answers. After a failure, it is there 5 s after everything works again,
+ *       without a restart.
+ *   <li>Events are stored in batches. The board is rebuilt page by page.
+ *   <li>After a start, the log is read from about the position that is saved in the store, not from its beginning.
  *   <li>Queries return immediately. They call no port, and do not wait for a fiber that is calling one. They may read
- *       the clock.
+ *       the clock. The board of a period without wins is empty.
  * </ul>
  *
- * <p><b>Misuse.</b> A {@code null} or a negative number is an {@link IllegalArgumentException}. A period without any
- * wins is not misuse: its board is empty.
+ * <p>Limits: A page has at most 1,000 rows, and at most 300 entries are read again after a start. A query refuses
+ * {@code null} and negative numbers with an {@link IllegalArgumentException}.
+ *
+ * <p>Conventions: When nothing fails, an event is in every instance's answers 3 s after it was appended. An instance
+ * uses at most n + 4 store statements for a batch of n entries. Each read of the log takes all available entries, or at
+ * least 25. A push comes at most throttle + 1 s after a start, a change of this instance's board, or the expiry of a
+ * changed nickname. The version of a push is at least 1.
  */
 public interface LeaderboardService extends Service {
     /**
@@ -56,15 +59,15 @@ public interface LeaderboardService extends Service {
      * {@code start()}, on a fiber of its own. No port's exception may propagate.
      *
      * <ul>
-     *   <li>The first push comes at most throttle + 1 s after a start, even if nothing has changed.
+     *   <li>It pushes once after every start, even if nothing has changed.
      *   <li>Two pushes of an instance are never less than the throttle apart, measured from call to call. An instance
      *       never pushes the same rows of the same period twice in a row.
-     *   <li>A change to the top rows is pushed at most throttle + 1 s after it is in this instance's board, even if it
-     *       comes right after a push. So once the changes stop, the last push is up to date.
-     *   <li>A nickname that was pushed is no older than its time to live + throttle + 1 s. A changed nickname counts as
-     *       a change to the top rows.
-     *   <li>Every push's version is at least 1, and larger than those of all earlier pushes, across all instances and
-     *       restarts. The instances' clocks may differ.
+     *   <li>A change to the top rows is pushed, even if it comes right after a push. So once the changes stop, the
+     *       last push is up to date.
+     *   <li>A nickname may be cached for its time to live. Each attempt to push uses current nicknames. A changed
+     *       nickname counts as a change to the top rows.
+     *   <li>Every push's version is larger than those of all earlier pushes, across all instances and restarts. The
+     *       instances' clocks may differ.
      * </ul>
      */
     void publish();

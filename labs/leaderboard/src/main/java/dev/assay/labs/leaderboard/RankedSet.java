@@ -7,14 +7,13 @@ import java.util.List;
  * name first ({@link String#compareTo}). A member's position is the number of members before it in this order. Its rank
  * is 1 + how many have a strictly higher score: equal scores share a rank.
  *
- * <ul>
- *   <li><b>Cost.</b> {@code set}, {@code add}, {@code remove}, {@code rank} and {@code countAbove} take O(log n) steps,
- *       expected or in the worst case, even if all scores are equal. {@code range} and {@code around} take O(log n)
- *       steps, plus at most O(log n) for each member returned. Removed or replaced entries take no memory.
- *   <li><b>Misuse.</b> A name has 1 to 64 ASCII letters, digits, {@code _} and {@code -}. A score is any {@code long}.
- *       An invalid or {@code null} name, a negative position or a negative count causes an
- *       {@link IllegalArgumentException}, and nothing is changed.
- * </ul>
+ * <p>{@code set}, {@code add}, {@code remove}, {@code rank} and {@code countAbove} take O(log n) time, expected or in
+ * the worst case, even if all scores are equal. {@code range} and {@code around} take O(log n) time, plus at most
+ * O(log n) for each member returned. Removed or replaced entries take no memory.
+ *
+ * <p>Limits: A name has 1 to 64 ASCII letters, digits, {@code _} and {@code -}. A score is any {@code long}. An invalid
+ * or {@code null} name, a negative position or a negative count causes an {@link IllegalArgumentException}, and nothing
+ * is changed.
  */
 public interface RankedSet {
     /** Adds a member, or replaces its score. */

@@ -14,28 +14,29 @@ import java.util.List;
  * <p><b>Failures.</b> The port's exceptions propagate. The caller of {@link #move} then retries with the same arguments
  * until it succeeds, and makes no other move of that user in the meantime.
  *
- * <p><b>Misuse.</b> These cause an {@link IllegalArgumentException} before any call to a shard: a name that
- * {@link RankedSet} would reject, a new or queried total outside 0 to 2^53, an old total outside -1 to 2^53, and a
- * negative k.
+ * <p>Limits: An {@link IllegalArgumentException} refuses a name that {@link RankedSet} would reject, a new or queried
+ * total outside 0 to 2^53, an old total outside -1 to 2^53, and a negative k. No shard is called then.
+ *
+ * <p>Conventions: A move takes one call on a hash board, and at most two on a board of bands. A query asks only the
+ * shards that its description names, each once, and for at most k members.
  */
 public interface ShardedBoard {
     /**
-     * Gives a user a new total. One call for a hash board, two at most for a board of bands.
+     * Gives a user a new total.
      *
      * @param oldTotal the previous total; -1 if the user is new
      */
     void move(String userId, long oldTotal, long newTotal);
 
     /**
-     * The best k. A hash board asks every shard once; a board of bands asks bands from the top, each once, until it has
-     * seen k users. Neither asks a shard for more than k members. For k = 0 the result is an empty list, and it does
-     * not matter which calls a hash board makes.
+     * The best k users; an empty list for k = 0. A hash board asks every shard; a board of bands asks bands from the top
+     * until it has seen k users.
      */
     List<Ranked> top(int k);
 
     /**
-     * The rank of a user: 1 + how many have a higher total. A hash board asks every shard once; a board of bands asks
-     * the user's own band and those above it, each once.
+     * The rank of a user: 1 + how many have a higher total. A hash board asks every shard; a board of bands asks
+     * the user's own band and those above it.
      *
      * @param total the user's current total
      */

@@ -75,6 +75,7 @@ final class Counting {
             Arena arena = arena(solution, schedule);
             arena.counting("a");
             arena.counting("b");
+            arena.chargeCosts();
             for (int i = 0; i < 160; i++) {
                 arena.world().runFor(random.nextInt(130));
                 // Players' clocks, so events do not come in the order in which they happened; and ties.
@@ -174,11 +175,12 @@ final class Counting {
 
     private static void sweep(LeaderboardSolution solution, Schedule schedule, int instances) {
         int calls = Math.min(80, crashing(solution, schedule, instances, Faults.none(), "without a crash"));
-        for (int k = 0; k < calls; k++) {
+        for (int call = 0; call < calls; call++) {
+            int k = call;
             for (Fault fault : List.of(new Fault.CrashBefore(), new Fault.CrashAfter())) {
-                crashing(solution, schedule, instances, Faults.at(Map.of(k, fault)), "After a crash "
+                schedule.trial().runCase(() -> crashing(solution, schedule, instances, Faults.at(Map.of(k, fault)), "After a crash "
                         + (fault instanceof Fault.CrashBefore
-                        ? "before" : "after") + " call " + k);
+                        ? "before" : "after") + " call " + k));
             }
         }
     }
@@ -386,7 +388,7 @@ final class Counting {
                         .requireAtRest(
                                 arena,
                                 round == 1
-                                        ? "After a crash, and a start that failed half-way before one that did not"
+                                        ? "After a restart in which start() failed halfway and was called again"
                                         : "After a crash, and a start while another instance went on counting");
             }
             Require.that(

@@ -1,5 +1,6 @@
 package dev.assay.labs.leaderboard.hidden;
 
+import static dev.assay.labs.leaderboard.testbed.Pushes.awaitLatePush;
 import static dev.assay.labs.leaderboard.testbed.Pushes.pushedAfter;
 import static dev.assay.labs.leaderboard.testbed.Pushes.requireCurrent;
 import static dev.assay.labs.leaderboard.testbed.Pushes.requireOrderly;
@@ -8,6 +9,7 @@ import static dev.assay.labs.leaderboard.testbed.Pushes.shownAfter;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -68,13 +70,16 @@ final class Publishing {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
             Arena arena = arena(solution, schedule, new LeaderboardConfig(10, 800, 10_000));
+            arena.chargeCosts();
             arena.publishing("a");
             Server<LeaderboardService> server = arena.servers().getFirst();
             arena.world().runUntil(server::isUp, 5_000);
             Snapshot first = Truth.ask(arena, server, "current", LeaderboardService::current);
-            Require.that("current", first != null && first.period().equals("2026-01") && first.rows().isEmpty(),
+            boolean isEmpty = first != null && "2026-01".equals(first.period()) && first.rows().isEmpty();
+            Require.that("current", isEmpty || (first != null && !Conventions.areEnforced()),
                     "Before the first win, current() must be a snapshot of this month without rows, but it was not.");
             arena.world().runFor(shownAfter(arena));
+            awaitLatePush(arena, "After the start");
             int from = arena.frames().size();
             Require.that(
                     "first push",
@@ -142,7 +147,7 @@ final class Publishing {
             }
             arena.world().runFor(pushedAfter(arena));
             requireOrderly(arena, "After some wins");
-            requireTrue(arena, "4.6 s after the last of " + wins + " wins, which came " + pause + " ms apart or less");
+            requireTrue(arena, "4.6 s after the last of " + wins + " wins in quick succession");
             if (port.equals("push")) {
                 isDown[0] = true;
                 arena.win("unheard", "u0", 1);
@@ -150,7 +155,7 @@ final class Publishing {
                 isDown[0] = false;
                 arena.world().runFor(2_000 + pushedAfter(arena));
                 requireOrderly(arena, "After every push was refused for 2 s");
-                requireTrue(arena, "6.6 s after the 2 s in which somebody won and every push was refused");
+                requireTrue(arena, "6.6 s after an outage of the push service, during which a user won");
             }
         });
     }
@@ -173,14 +178,14 @@ final class Publishing {
                 arena.win("e" + i, "u" + i, 100 - 3 * (i / 2));
             }
             arena.world().runFor(pushedAfter(arena) + random.nextInt(2_000));
-            requireTrue(arena, "After twelve have won");
+            requireTrue(arena, "After twelve users won");
             arena.win("more", "u0", 1 + random.nextInt(2));
             Server<LeaderboardService> server = arena.servers().getFirst();
             awaitShown(arena, server, 100);
-            requireTrue(arena, "1.6 s after the first one's score has changed on the board, and no place");
+            requireTrue(arena, "1.6 s after the leader's score changed, but no rank");
             arena.win("last", "u11", 1);
             arena.world().runFor(pushedAfter(arena));
-            requireTrue(arena, "After somebody's score has changed who is not among the best");
+            requireTrue(arena, "After a win by a user outside the top rows");
             arena.world().runFor(random.nextInt(20_000));
             arena.store().seed(Schema.USERS, "u2", new UserRow("New " + random.nextInt(9)));
             arena.store().seed(Schema.USERS, "u3", new UserRow("Third"));
@@ -278,15 +283,16 @@ final class Publishing {
     void crashes(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             List<PortCall> calls = crashing(solution, schedule, Faults.none(), 0, "Without a crash");
-            for (int k = 0; k < Math.min(100, calls.size()); k++) {
+            for (int call = 0; call < Math.min(100, calls.size()); call++) {
+                int k = call;
                 if (calls.get(k).operation().matches("tx commit|(transact|insert|replace) .*")) {
-                    crashing(solution, schedule, Faults.at(Map.of(k, new Fault.LostRequest())), 2_000,
-                            "When call " + k + " is lost on its way to the store");
+                    schedule.trial().runCase(() -> crashing(solution, schedule, Faults.at(Map.of(k, new Fault.LostRequest())), 2_000,
+                            "When call " + k + " is lost on its way to the store"));
                 }
-                crashing(solution, schedule, Faults.at(Map.of(k, new Fault.CrashBefore())), 0,
-                        "After a crash before call " + k);
-                crashing(solution, schedule, Faults.at(Map.of(k, new Fault.CrashAfter())), 0,
-                        "After a crash after call " + k);
+                schedule.trial().runCase(() -> crashing(solution, schedule, Faults.at(Map.of(k, new Fault.CrashBefore())), 0,
+                        "After a crash before call " + k));
+                schedule.trial().runCase(() -> crashing(solution, schedule, Faults.at(Map.of(k, new Fault.CrashAfter())), 0,
+                        "After a crash after call " + k));
             }
             moving(solution, schedule);
         });

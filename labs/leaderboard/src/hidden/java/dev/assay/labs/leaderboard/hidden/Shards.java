@@ -49,6 +49,7 @@ final class Shards {
     private static void moves(LeaderboardSolution solution, Schedule schedule, boolean isHashed) {
         RandomStream random = schedule.stream("moves");
         ShardBench bench = bench(solution, schedule, isHashed, 1 + random.nextInt(4), Faults.none());
+        bench.chargeCosts();
         ShardedBoard other = bench.newBoard();
         boolean[] isOver = {false};
         Request<Boolean> reading = bench.reader().begin("top(9) again and again", () -> {
@@ -224,11 +225,12 @@ final class Shards {
         schedules.forEach(schedule -> {
             for (boolean isHashed : new boolean[] {false, true}) {
                 int calls = crashing(solution, schedule, isHashed, Faults.none(), "Without a crash,");
-                for (int k = 0; k < Math.min(60, calls); k++) {
-                    crashing(solution, schedule, isHashed, Faults.at(Map.of(k, new Fault.CrashBefore())),
-                            "Before call " + k + " the process crashed, and");
-                    crashing(solution, schedule, isHashed, Faults.at(Map.of(k, new Fault.CrashAfter())), "After call "
-                            + k + " the process crashed, and");
+                for (int call = 0; call < Math.min(60, calls); call++) {
+                    int k = call;
+                    schedule.trial().runCase(() -> crashing(solution, schedule, isHashed, Faults.at(Map.of(k, new Fault.CrashBefore())),
+                            "Before call " + k + " the process crashed, and"));
+                    schedule.trial().runCase(() -> crashing(solution, schedule, isHashed, Faults.at(Map.of(k, new Fault.CrashAfter())), "After call "
+                            + k + " the process crashed, and"));
                 }
             }
         });

@@ -10,6 +10,7 @@ import dev.assay.labs.leaderboard.LeaderboardSolution;
 import dev.assay.labs.leaderboard.Ranked;
 import dev.assay.labs.leaderboard.ScoreEvent;
 import dev.assay.labs.leaderboard.testbed.Arena;
+import dev.assay.labs.leaderboard.testbed.Misuse;
 import dev.assay.labs.leaderboard.testbed.Truth;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
@@ -82,6 +83,9 @@ final class CountingTest {
                     "top() for a month without wins",
                     List.of(),
                     Truth.ask(arena, server, "top", service -> service.top("2025-06", 5)));
+            if (schedule.includes("invalid arguments")) {
+                Truth.ask(arena, server, "with invalid arguments", Misuse::ofService);
+            }
         });
     }
 
@@ -164,16 +168,34 @@ final class CountingTest {
         });
     }
 
+    @Test
+    @Check(id = "P28", title = "Counting: a backlog is stored in batches")
+    void backlog(LeaderboardSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Arena arena = arena(solution, schedule, Faults.none());
+            for (int i = 0; i < 240; i++) {
+                arena.win("e" + i, "u" + (i % 4), 1);
+            }
+            arena.counting("a");
+            arena.world().runFor(6_000);
+            Truth.of(arena).requireAtRest(arena, "6 s after 240 events at once");
+            arena.requireBatches();
+        });
+    }
+
     private static void interruptEachCall(LeaderboardSolution solution, Schedule schedule, Fault fault) {
         for (int call = 1; call <= STORE_CALLS; call++) {
+            int number = call;
+            schedule.trial().runCase(() -> {
             OneFault faults = new OneFault(fault);
             Arena arena = arena(solution, schedule, faults);
             arena.counting("a").restartAfter(() -> 500);
             arena.world().runFor(500);
-            faults.callsLeft = call;
+            faults.callsLeft = number;
             arena.win("e1", "ann", 5);
             arena.world().runFor(9_000); // 3 s to reach the store, a timeout or restart, and 5 s to recover
             Truth.of(arena).requireAtRest(arena, "9 s after one event, with a fault at " + faults.place);
+            });
         }
     }
 

@@ -331,5 +331,8 @@ final class LeaderboardTest {
         Require.equal("round trip", with + "reachedAt(pack(0, 174))", 170L, codec.reachedAt(codec.pack(0, 174)));
         Require.that("order", codec.pack(1, 174) > codec.pack(0, 100),
                 with + "pack(1, 174) must be greater than pack(0, 100), because the higher score wins, but it is not.");
+        Require.refused("pack() of a score above maxScore()", IllegalArgumentException.class, () -> codec.pack(max + 1, 100));
+        Require.refused("pack() of a time at the period's end", IllegalArgumentException.class, () -> codec.pack(0, 175));
+        Require.refused("score(0.5)", IllegalArgumentException.class, () -> codec.score(0.5));
     }
 }

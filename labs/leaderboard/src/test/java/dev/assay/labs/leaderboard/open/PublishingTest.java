@@ -48,6 +48,16 @@ final class PublishingTest {
             requirePushed(arena, Pushes.pushedAfter(arena), "two wins that came right after a push, with topK 2");
             arena.store().seed(Schema.USERS, "ann", new UserRow("Annie"));
             requirePushed(arena, CONFIG.nicknameTtlMillis() + Pushes.shownAfter(arena), "ann got a new nickname");
+            if (schedule.includes("deadline")) {
+                int before = arena.frames().size();
+                arena.win("e4", "cid", 10);
+                arena.world().runUntil(() -> arena.frames().size() > before, Pushes.pushedAfter(arena));
+                arena.win("e5", "dan", 20);
+                for (int i = 0; i < 150 && Truth.ask(arena, server, "rank", service -> service.rank("2026-01", "dan")) != 1; i++) {
+                    arena.world().runFor(20);
+                }
+                requirePushed(arena, Pushes.shownAfter(arena), "a win that followed a push had reached the board");
+            }
         });
     }
 

@@ -5,6 +5,7 @@ import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.leaderboard.LeaderboardSolution;
+import dev.assay.labs.leaderboard.testbed.Misuse;
 import dev.assay.labs.leaderboard.testbed.ShardBench;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
@@ -40,6 +41,9 @@ final class ShardingTest {
                 bench.requireAnswers();
                 if (!isHashed) {
                     bench.requireNobodyBehindGhost();
+                }
+                if (schedule.includes("invalid arguments")) {
+                    bench.ask("invalid arguments", 0, Misuse::ofBoard);
                 }
             }
         });

@@ -1,5 +1,6 @@
 package dev.assay.labs.leaderboard.stress;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.leaderboard.LeaderboardConfig;
 import dev.assay.labs.leaderboard.LeaderboardSolution;
 import dev.assay.labs.leaderboard.Ranked;
@@ -118,7 +119,7 @@ final class Audience {
             }
             Long replaced = replacedAt.get(Arrays.asList(row.userId(), row.nickname()));
             if (!nickname(row.userId()).equals(row.nickname())
-                    && (replaced == null || frame.calledAt() > replaced + renameMillis())) {
+                    && (replaced == null || Conventions.exceeds(frame.calledAt() - replaced, renameMillis(), renameMillis() + Pushes.shownAfter(arena)))) {
                 throw Violation.of(
                                 "nickname",
                                 "publish() pushed a nickname that the user did not have within the last time to live + throttle + 1 s.",

@@ -6,6 +6,7 @@ import dev.assay.exam.Schedules;
 import dev.assay.labs.leaderboard.LeaderboardSolution;
 import dev.assay.labs.leaderboard.Schema;
 import dev.assay.labs.leaderboard.testbed.Situation;
+import dev.assay.labs.leaderboard.testbed.Truth;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.service.Disturbance;
@@ -123,7 +124,8 @@ final class Recoveries {
                 Situation.COUNTING_OUTAGE.reachedIf(
                         outage.run(world, calls.and(call -> call.instance().equals("a")), fault));
                 // The contract's 5 s, a timeout or a repeated start, and time for the backlog.
-                season.requireCounted(7_500, "a long run of failed " + kind);
+                world.runFor(7_500);
+                Truth.of(season.arena).requireCaughtUp(season.arena, "7500 ms after a long run of failed " + kind);
             }
         });
     }

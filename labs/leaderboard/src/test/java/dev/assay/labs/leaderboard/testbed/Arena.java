@@ -1,5 +1,6 @@
 package dev.assay.labs.leaderboard.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.kit.port.Log;
 import dev.assay.kit.port.LogEntry;
@@ -58,6 +59,7 @@ public final class Arena {
     private int storedEvents;
     private long skippedMillis;
     private long maxReadWaitMillis;
+    private boolean chargesCosts;
 
     /**
      * Creates an empty store, log and channel. Start instances with {@link #counting} or {@link #publishing}.
@@ -202,6 +204,15 @@ public final class Arena {
         log.write(Schema.GAME_SCORE, event.userId() == null ? "nobody" : event.userId(), event);
     }
 
+    /** Makes a graded test fail for queries that wait and for needless pushes. Other graded tests tolerate them. */
+    public void chargeCosts() {
+        chargesCosts = true;
+    }
+
+    boolean chargesCosts() {
+        return chargesCosts;
+    }
+
     /** Runs a check. If it fails, the failure lists the kinds of the faults that have been injected. */
     public void namingFaults(Runnable check) {
         try {
@@ -218,20 +229,22 @@ public final class Arena {
         // Reads of 25 average at least 18 even so: each partition's last read takes what is left.
         Require.that(
                 "batches",
-                entriesRead >= 18 * batches,
+                !Conventions.fallsBelow(entriesRead, 18L * batches, 6L * batches),
                 "With a large backlog in the log, consume() read far fewer than 25 entries at a time.",
                 "With a large backlog in the log, consume() must read at least 25 entries at a time, but it read "
                         + entriesRead / Math.max(1, batches) + " on average.");
-        // What start() needs, and whoever looks for a position when there is nothing to read, is not meant: 100
-        // statements for that.
+        // 100 more statements cover start() and lookups of a position while there is nothing to read.
         long allowed = entriesRead + 4L * batches + 100;
-        Require.that(
-                "budget",
-                statements <= allowed,
-                "consume() used more than n + 4 store statements for batches of n entries.",
-                "consume() may use n + 4 store statements for a batch of n entries, which makes " + (allowed - 100)
-                        + " for " + entriesRead + " entries in " + batches + " batches, but it used "
-                        + statements + ".");
+        if (Conventions.exceeds(statements, allowed, allowed + entriesRead)) {
+            throw Violation.of(
+                            "budget",
+                            "consume() used more than n + 4 store statements for batches of n entries.",
+                            "consume() may use n + 4 store statements for a batch of n entries, which makes "
+                                    + (allowed - 100) + " for " + entriesRead + " entries in " + batches
+                                    + " batches, but it used " + statements + ".")
+                    .withHint("Use one transaction per batch and one insert per event. insert() keeps an existing row,"
+                            + " so you need not read it first.");
+        }
     }
 
     /** Requires that the instance a, which has started since the call {@code from}, read over 1,200 rows in pages. */

@@ -54,7 +54,7 @@ public record Costs(Work set, Work add, Work remove, Work rank, Work above, Work
                 "cost",
                 !few.isCounted() || many.steps() <= 3 * few.steps() + LITTLE * OPERATIONS,
                 FixedText.of("The cost of ", what, " grew faster than O(log n) with more members", where, "."),
-                what + " must take O(log n) steps. With " + members + " times as many members" + where
+                what + " must take O(log n) time. With " + members + " times as many members" + where
                         + ", it may cost about 3 times as many instructions, but it cost "
                         + Math.round(10 * many.stepsPerStepOf(few)) / 10.0 + " times as many.");
     }

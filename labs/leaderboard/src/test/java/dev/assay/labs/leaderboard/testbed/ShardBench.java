@@ -1,5 +1,6 @@
 package dev.assay.labs.leaderboard.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.kit.port.SortedSets;
 import dev.assay.kit.port.SortedSets.Scored;
@@ -33,6 +34,7 @@ public final class ShardBench {
     private final boolean isHashed;
     private final LeaderboardSolution solution;
     private ShardedBoard board;
+    private boolean chargesCosts;
 
     /** A board on as many shards as there are lower bounds of bands. A hash board uses only their number. */
     public ShardBench(
@@ -65,6 +67,15 @@ public final class ShardBench {
         return isHashed ? solution.hashed(all) : solution.bands(all, bounds);
     }
 
+    /** Makes a graded test fail for far too many calls or requested members. Other graded tests tolerate them. */
+    public void chargeCosts() {
+        chargesCosts = true;
+    }
+
+    private boolean exceedsBudget(long used, long budget) {
+        return Conventions.exceeds(used, budget, chargesCosts ? 2 * budget + shards.size() : Long.MAX_VALUE);
+    }
+
     /** The band of a total, by the definition. */
     int band(long total) {
         return (int) bounds.stream().filter(bound -> bound <= total).count() - 1;
@@ -82,7 +93,7 @@ public final class ShardBench {
         int calls = mover.calls() - before;
         Require.that(
                 "budget",
-                calls <= mostCalls,
+                !exceedsBudget(calls, mostCalls),
                 FixedText.of(
                         isHashed ? "A hash board" : "A board of bands",
                         " made more calls for one operation than the contract allows."),
@@ -205,13 +216,15 @@ public final class ShardBench {
         world.calls().stream()
                 .skip(k == 0 ? Long.MAX_VALUE : from)
                 .map(PortCall::operation)
+                .filter(operation -> operation.startsWith("zrevrange "))
                 .forEach(operation -> {
                     String[] words = operation.split(" ", -1);
+                    long last = Long.parseLong(words[3]);
+                    boolean asksForAll = last < 0 || last == Long.MAX_VALUE;
+                    long members = asksForAll ? Long.MAX_VALUE : last - Long.parseLong(words[2]) + 1;
                     Require.that(
                             "budget",
-                            !words[0].equals("zrevrange")
-                                    || (Long.parseLong(words[3]) >= 0
-                                            && Long.parseLong(words[3]) - Long.parseLong(words[2]) < k),
+                            !exceedsBudget(members, k),
                             "top(k) asked a shard for more than k members.",
                             "top(" + k + ") may ask a shard for the ranks 0 to " + (k - 1) + " at most, but it called "
                                     + operation + ".");
