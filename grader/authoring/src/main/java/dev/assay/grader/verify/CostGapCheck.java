@@ -13,6 +13,8 @@ import java.util.stream.Stream;
  */
 final class CostGapCheck {
     private static final int MAX_RATIO = 4;
+    /** A test is no risk if its budget allows a solution that is this many times slower than the reference. */
+    private static final int SAFE_HEADROOM = 1_000;
 
     private CostGapCheck() {}
 
@@ -26,6 +28,7 @@ final class CostGapCheck {
         long inPublic = maxCost(graded.stream().filter(one -> !test(manifest, one).isHidden()));
         List<Outcome> costly = graded.stream()
                 .filter(one -> test(manifest, one).points() > 0 && one.fuelSpent() > MAX_RATIO * inPublic)
+                .filter(one -> one.fuelSpent() > manifest.fuelPerTest() / SAFE_HEADROOM)
                 .toList();
         if (costly.isEmpty()) {
             return List.of();
