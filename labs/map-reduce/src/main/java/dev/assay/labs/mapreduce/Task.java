@@ -10,9 +10,10 @@ public sealed interface Task {
     /**
      * Apply {@link Job#map} to an input, and write its results into one file for each partition, empty ones included.
      *
-     * <p>A key belongs to the same partition in every attempt and on every worker. Partitions are of similar size: of
-     * 400 keys that differ only in a running number, each of 10 partitions gets 10 to 120. Any hash of the whole key
-     * will do, because all workers of a job run the same implementation.
+     * <p>A key belongs to the same partition in every attempt and on every worker. Partitions are of similar size. Any
+     * hash of the whole key will do, because all workers of a job run the same implementation.
+     *
+     * <p>Limits: of 400 keys that differ only in a running number, each of 10 partitions gets 10 to 120.
      *
      * @param id of this attempt; any number
      * @param input the file to read; it may be empty
@@ -38,9 +39,9 @@ public sealed interface Task {
         }
     }
 
-    /** There is nothing to do at the moment: sleep 100 to 1,000 ms, and ask again. */
+    /** There is nothing to do at the moment: sleep, and ask again. */
     record Wait() implements Task {}
 
-    /** The job is done: ask no more, and return from {@link Worker#run}. */
+    /** The job is done: return from {@link Worker#run}. */
     record Exit() implements Task {}
 }

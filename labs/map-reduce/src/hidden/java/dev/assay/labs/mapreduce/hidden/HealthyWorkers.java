@@ -41,7 +41,7 @@ final class HealthyWorkers {
                 "the tide comes in and the tide goes out\n\nthe boats go out with the tide",
                 "gulls follow the boats\nand the boats follow the herring in and out of the bay",
                 "no herring no boats no gulls\nonly the tide comes back to this empty bay");
-        schedules.forEach(schedule -> computed(solution, schedule, workload, "a").requireNothingComputedTwice());
+        schedules.forEach(schedule -> computed(solution, schedule, workload, "a").requireNoTaskRepeated());
     }
 
     @Test
@@ -88,7 +88,7 @@ final class HealthyWorkers {
                         .withInputs(List.of(pairs, pairs.subList(0, 4)))
                         .withFunctions((key, value) -> List.of(new Pair(key, value)),
                                 (key, values) -> key.equals("none") ? "" : "<" + Workload.joined(values) + ">");
-                computed(solution, schedule, workload, "a");
+                system(solution, schedule, workload).withGradedOrder().start("a").awaitResult();
             }
         });
     }
@@ -102,11 +102,15 @@ final class HealthyWorkers {
     }
 
     @Test
-    @Check(id = "A6", title = "Files of 0, 1, 19, 20, 21, 40 and 41 pairs, and a job without inputs", points = 2)
+    @Check(id = "A6", title = "Files of 0, 1, 19, 20, 21, 40 and 41 pairs, and a job without inputs", points = 2,
+            hint = "If other jobs work, check how you divide a file into appends of at most 20 pairs. Each pair must"
+                    + " be written once, including those of a last append that is not full.",
+            hintFor = "result")
     void sizes(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int size : List.of(0, 1, 19, 20, 21, 40, 41)) {
-                computed(solution, schedule, Workload.wordCount(1, Workload.words(size)), "a");
+                Workload workload = Workload.wordCount(1, Workload.words(size));
+                schedule.trial().runCase(() -> computed(solution, schedule, workload, "a"));
             }
             computed(solution, schedule, Workload.wordCount(2), "a");
         });

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 @Part(id = "B", title = "The coordinator")
 final class ScriptedCoordinator {
     private static final long TOO_EARLY_MILLIS = 4_999;
+    /** Just below the shortest timeout that the monitor tolerates. */
+    private static final long FAR_TOO_EARLY_MILLIS = 1_999;
     private static final long DUE_MILLIS = 10_001;
     /** What a real clock shows: more than an int holds. */
     private static final long EPOCH_MILLIS = 1_800_000_000_000L;
@@ -50,11 +52,12 @@ final class ScriptedCoordinator {
     @Check(id = "B2", title = "Maps and reduces without a report are handed out again and again", points = 6)
     void timeouts(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
+            long earlyMillis = schedule.isRevised("tolerated timeouts") ? FAR_TOO_EARLY_MILLIS : TOO_EARLY_MILLIS;
             for (long beginMillis : List.of(0L, EPOCH_MILLIS)) {
                 CoordinatorScript.play(solution, schedule, 3, 3, script -> {
                     script.pass(beginMillis);
-                    phaseWithTimeouts(script);
-                    phaseWithTimeouts(script);
+                    phaseWithTimeouts(script, earlyMillis);
+                    phaseWithTimeouts(script, earlyMillis);
                     script.pass(DUE_MILLIS);
                     script.ask();
                 });
@@ -63,7 +66,7 @@ final class ScriptedCoordinator {
     }
 
     /** Of three tasks one is done at once; the others begin at different times, and time out a dozen times. */
-    private static void phaseWithTimeouts(CoordinatorScript script) {
+    private static void phaseWithTimeouts(CoordinatorScript script, long earlyMillis) {
         script.report(script.take());
         script.take();
         script.pass(TOO_EARLY_MILLIS);
@@ -73,9 +76,9 @@ final class ScriptedCoordinator {
         script.pass(DUE_MILLIS);
         for (int round = 0; round < 12; round++) {
             script.takeAll();
-            script.pass(TOO_EARLY_MILLIS);
+            script.pass(earlyMillis);
             script.ask();
-            script.pass(DUE_MILLIS - TOO_EARLY_MILLIS);
+            script.pass(DUE_MILLIS - earlyMillis);
         }
         script.takeAll().forEach(script::report);
     }

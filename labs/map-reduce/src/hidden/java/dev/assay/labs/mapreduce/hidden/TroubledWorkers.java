@@ -79,7 +79,7 @@ final class TroubledWorkers {
     void losses(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> explorer(solution, schedule).everyCallOf(
                 TRIED.and(Trouble::canBeLost), Trouble.LOSSES,
-                world -> system(world, SHORT_FILES, solution).start("a").awaitResult().requireNothingComputedTwice()));
+                world -> system(world, SHORT_FILES, solution).start("a").awaitResult().requireNoTaskRepeated()));
     }
 
     @Test
@@ -109,8 +109,10 @@ final class TroubledWorkers {
                 for (Fault fault : List.of(new Fault.LostRequest(), new Fault.Refused())) {
                     // 120 tries of at most 200 + 1,000 ms end within half of the deadline.
                     Faults faults = Trouble.outage(method, fault, 120);
-                    World world = new World(MapReduceSystem.setup(solution, schedule).withFaults(faults));
-                    system(world, SHORT_FILES, solution).start("a").awaitResult();
+                    schedule.trial().runCase(() -> {
+                        World world = new World(MapReduceSystem.setup(solution, schedule).withFaults(faults));
+                        system(world, SHORT_FILES, solution).start("a").awaitResult();
+                    });
                 }
             }
         });

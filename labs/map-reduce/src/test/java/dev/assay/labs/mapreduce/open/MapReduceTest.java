@@ -43,7 +43,7 @@ final class MapReduceTest {
     void silence(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> CoordinatorScript.play(solution, schedule, 1, 1, script -> {
             script.take();
-            script.pass(4_000);
+            script.pass(schedule.isRevised("shortest timeout") ? 4_999 : 4_000);
             script.ask();
             script.pass(7_000);
             script.doAllDue();

@@ -61,7 +61,7 @@ final class JobStress {
             Workload workload = RandomJobs.draw(schedule, random.chance(800) ? 3 : 14);
             started(solution, MapReduceSystem.setup(solution, schedule), workload, 1 + random.nextInt(4))
                     .awaitResult()
-                    .requireNothingComputedTwice();
+                    .requireNoTaskRepeated();
         });
     }
 
@@ -95,7 +95,7 @@ final class JobStress {
                             RandomJobs.draw(schedule, 2),
                             1)
                     .awaitResult()
-                    .requireNothingComputedTwice();
+                    .requireNoTaskRepeated();
         });
     }
 

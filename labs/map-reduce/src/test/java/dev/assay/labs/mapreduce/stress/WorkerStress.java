@@ -53,7 +53,7 @@ final class WorkerStress {
         schedules.forEach(schedule -> {
             World.Setup setup = MapReduceSystem.setup(solution, schedule);
             Explorer.everyCase(schedule, largeJobs(), job -> {
-                MapReduceSystem system = system(solution, new World(setup), job).start("a");
+                MapReduceSystem system = system(solution, new World(setup), job).withGradedOrder().start("a");
                 if (job.inputs().size() + job.partitions() > 50) {
                     system.start("b", "c");
                 }
@@ -119,7 +119,7 @@ final class WorkerStress {
                                     && failures.incrementAndGet() <= one.count(),
                             one.rest(),
                             CALM_MILLIS);
-            system(solution, world, SMALL).start("a").awaitResult().requireNothingComputedTwice();
+            system(solution, world, SMALL).start("a").awaitResult().requireNoTaskRepeated();
         }));
     }
 

@@ -1,5 +1,6 @@
 package dev.assay.labs.mapreduce.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Returned;
 import dev.assay.labs.mapreduce.Task;
 import dev.assay.labs.mapreduce.Task.Exit;
@@ -17,6 +18,9 @@ import java.util.function.Predicate;
 final class CoordinatorMonitor {
     private static final long EARLIEST_MILLIS = 5_000;
     private static final long LATEST_MILLIS = 10_000;
+    private static final long TOLERATED_EARLIEST_MILLIS = 2_000;
+    private static final long TOLERATED_LATEST_MILLIS = 30_000;
+    private static final int TOLERATED_NEEDLESS_WAITS = 2;
 
     private final World world;
     private final RunLimits limits;
@@ -29,6 +33,8 @@ final class CoordinatorMonitor {
     private final Map<String, List<List<String>>> reports = new HashMap<>();
     /** For each map, those of its reports that agree with all reduces so far. */
     private final Map<String, List<List<String>>> reportsInUse = new HashMap<>();
+    /** How many answers in a row were Wait where a new task or Exit was due. */
+    private int needlessWaits;
 
     CoordinatorMonitor(World world, RunLimits limits, List<String> inputs, List<String> outputs) {
         this.world = world;
@@ -47,7 +53,21 @@ final class CoordinatorMonitor {
         world.writes("reports", task, all.size() - 1, all.size());
     }
 
+    /** Whether the latest Wait took the place of a new task or of Exit. */
+    boolean wasWaitNeedless() {
+        return needlessWaits > 0;
+    }
+
+    /** Whether a task was overdue at the given time, and has been neither handed out nor reported since. */
+    boolean hasTaskOverdueSince(long millis) {
+        return handedOutMillis.entrySet().stream()
+                .anyMatch(task -> !reports.containsKey(task.getKey()) && millis - task.getValue() > LATEST_MILLIS);
+    }
+
     void answered(Task answer) {
+        if (!(answer instanceof Wait)) {
+            needlessWaits = 0;
+        }
         switch (answer) {
             case null -> throw limits.broken("API", "next() returned null. It must return a task, Wait or Exit.");
             case MapTask map -> checkMap(map);
@@ -123,7 +143,8 @@ final class CoordinatorMonitor {
                     "The coordinator handed out a task again although one of its attempts had been reported.",
                     "next() handed out the task for " + task + " again, although it had been reported as finished.");
         }
-        if (handedOutMillis.containsKey(task) && ageMillis(task) < EARLIEST_MILLIS) {
+        if (handedOutMillis.containsKey(task)
+                && Conventions.fallsBelow(ageMillis(task), EARLIEST_MILLIS, TOLERATED_EARLIEST_MILLIS)) {
             throw limits.broken("again",
                     "The coordinator handed out a task again less than 5,000 ms after its latest attempt.",
                     "next() handed out the task for " + task + " again " + ageMillis(task)
@@ -140,6 +161,12 @@ final class CoordinatorMonitor {
 
     private void checkWait() {
         List<String> open = openInThisPhase();
+        if (open.isEmpty() || !handedOutMillis.keySet().containsAll(open)) {
+            needlessWaits++;
+            if (!Conventions.exceeds(needlessWaits, 0, TOLERATED_NEEDLESS_WAITS)) {
+                return;
+            }
+        }
         if (open.isEmpty()) {
             throw limits.broken("exit", "next() must return Exit once every task is reported, but returned Wait.");
         }
@@ -150,7 +177,7 @@ final class CoordinatorMonitor {
                         "next() returned Wait, although the task for " + task
                                 + " could start and had never been handed out.");
             }
-            if (ageMillis(task) > LATEST_MILLIS) {
+            if (Conventions.exceeds(ageMillis(task), LATEST_MILLIS, TOLERATED_LATEST_MILLIS)) {
                 throw limits.broken("due",
                         "The coordinator answered Wait although the latest attempt of an unreported task was more "
                                 + "than 10,000 ms old.",

@@ -1,7 +1,6 @@
 package dev.assay.labs.mapreduce.testbed;
 
 import dev.assay.kit.port.Time;
-import dev.assay.labs.mapreduce.Coordinator;
 import dev.assay.labs.mapreduce.MapReduceSolution;
 import dev.assay.labs.mapreduce.Task;
 import dev.assay.labs.mapreduce.Task.Exit;
@@ -28,13 +27,18 @@ import java.util.stream.Stream;
  * judged by {@link CoordinatorMonitor}, so a script only says what happens.
  */
 public final class CoordinatorScript {
-    private final Coordinator coordinator;
+    /** The pause before a coordinator that is late with a timeout is asked again. */
+    private static final long RETRY_MILLIS = 5_000;
+
+    private final CoordinatorService coordinator;
     private final Time clock;
     private final Map<Long, List<String>> filesOfAttempt = new HashMap<>();
     /** Counts down, so that a name tells nothing about its map or its partition. */
     private int fileNumber = 999;
+    /** When the script last let time pass. It expects the tasks that were overdue then. */
+    private long scriptMillis;
 
-    private CoordinatorScript(Coordinator coordinator, Time clock) {
+    private CoordinatorScript(CoordinatorService coordinator, Time clock) {
         this.coordinator = coordinator;
         this.clock = clock;
     }
@@ -48,25 +52,38 @@ public final class CoordinatorScript {
     /** The same with a clock that begins at {@code startMillis}, which is at least 0. */
     public static void play(MapReduceSolution solution, Schedule schedule, int maps, int reduces, long startMillis,
             Consumer<CoordinatorScript> script) {
-        World world = new World(MapReduceSystem.setup(solution, schedule).withLatency(Latency.NONE));
-        Coordinator coordinator = new CoordinatorService(world, new RunLimits(world), solution,
-                MapReduceSystem.inputNames(maps), MapReduceSystem.outputNames(reduces), startMillis);
-        Instance workers = world.instance("workers");
-        workers.begin("ask and report", () -> {
-            script.accept(new CoordinatorScript(coordinator, workers.clock()));
-            return "done";
+        schedule.trial().runCase(() -> {
+            World world = new World(MapReduceSystem.setup(solution, schedule).withLatency(Latency.NONE));
+            CoordinatorService coordinator = new CoordinatorService(world, new RunLimits(world), solution,
+                    MapReduceSystem.inputNames(maps), MapReduceSystem.outputNames(reduces), startMillis);
+            Instance workers = world.instance("workers");
+            workers.begin("ask and report", () -> {
+                script.accept(new CoordinatorScript(coordinator, workers.clock()));
+                return "done";
+            });
+            world.runToRest();
         });
-        world.runToRest();
     }
 
-    /** Asks once; empty if the answer is to wait or to exit. */
+    /** Asks for a task, and again after a Wait that a graded test merely tolerates; empty after Wait or Exit. */
     public Optional<Task> ask() {
-        return Optional.of(coordinator.next()).filter(task -> task instanceof MapTask || task instanceof ReduceTask);
+        CoordinatorMonitor monitor = coordinator.monitor();
+        Task answer = coordinator.next();
+        while (answer instanceof Wait && (monitor.wasWaitNeedless() || monitor.hasTaskOverdueSince(scriptMillis))) {
+            if (!monitor.wasWaitNeedless()) {
+                clock.sleep(RETRY_MILLIS);
+            }
+            answer = coordinator.next();
+        }
+        return Optional.of(answer).filter(task -> task instanceof MapTask || task instanceof ReduceTask);
     }
 
-    /** Asks once, at a moment at which a task is due. */
+    /** Takes a task of an unfinished job. If none is due, it first lets the running attempts time out. */
     public Task take() {
-        return ask().orElseThrow();
+        return ask().orElseGet(() -> {
+            pass(10_001);
+            return ask().orElseThrow();
+        });
     }
 
     /** Asks until the answer is to wait or to exit, and gives the tasks before that. */
@@ -119,6 +136,7 @@ public final class CoordinatorScript {
     /** Lets so many milliseconds pass. */
     public void pass(long millis) {
         clock.sleep(millis);
+        scriptMillis = clock.now();
     }
 
     /** Takes and reports tasks until the answer is to wait or to exit. */

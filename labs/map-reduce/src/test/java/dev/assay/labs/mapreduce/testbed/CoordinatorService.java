@@ -1,5 +1,6 @@
 package dev.assay.labs.mapreduce.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.kit.port.Time;
 import dev.assay.labs.mapreduce.Coordinator;
 import dev.assay.labs.mapreduce.MapReduceSolution;
@@ -16,6 +17,8 @@ import java.util.function.UnaryOperator;
 /** A solution's coordinator behind the network, with a monitor that sees each call when it takes effect. */
 final class CoordinatorService implements Coordinator {
     private static final long TIMEOUT_MILLIS = 200;
+    /** The sleep within one call that a graded test ignores. */
+    private static final long TOLERATED_SLEEP_MILLIS = 100;
 
     private final World world;
     private final RunLimits limits;
@@ -25,6 +28,7 @@ final class CoordinatorService implements Coordinator {
     private Coordinator coordinator;
     private int requestsBeforeLull = Integer.MAX_VALUE;
     private long lullEndMillis;
+    private long sleptMillis;
 
     CoordinatorService(World world, RunLimits limits, MapReduceSolution solution, List<String> inputs,
             List<String> outputs, long skewMillis) {
@@ -35,6 +39,10 @@ final class CoordinatorService implements Coordinator {
         Coordinator own = solution.coordinator(inputs, outputs, clockWithoutSleep(skewMillis));
         this.coordinator = own;
         world.show("memory of the coordinator", () -> own);
+    }
+
+    CoordinatorMonitor monitor() {
+        return monitor;
     }
 
     void renumber(UnaryOperator<Coordinator> numbering) {
@@ -76,6 +84,7 @@ final class CoordinatorService implements Coordinator {
 
     /** What a coordinator throws must not pass for trouble with the network, nor get lost with a late call. */
     private <R> R blamed(String name, Supplier<R> method) {
+        sleptMillis = 0;
         try {
             return method.get();
         } catch (RuntimeException thrown) {
@@ -96,7 +105,11 @@ final class CoordinatorService implements Coordinator {
             @Override
             public void sleep(long millis) {
                 machine.lease().require();
-                throw limits.broken("sleep", "The coordinator called Time.sleep. It must answer at once, with Wait if no task is due.");
+                sleptMillis += Math.clamp(millis, 1, Integer.MAX_VALUE);
+                if (Conventions.exceeds(sleptMillis, 0, TOLERATED_SLEEP_MILLIS)) {
+                    throw limits.broken("sleep",
+                            "The coordinator called Time.sleep. It must answer at once, with Wait if no task is due.");
+                }
             }
         };
     }

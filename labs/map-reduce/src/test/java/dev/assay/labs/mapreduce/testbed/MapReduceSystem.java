@@ -1,5 +1,6 @@
 package dev.assay.labs.mapreduce.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.labs.mapreduce.MapReduceSolution;
 import dev.assay.labs.mapreduce.Pair;
@@ -24,6 +25,8 @@ public final class MapReduceSystem {
 
     /** No test has more than four minutes of work and trouble, even for workers that sleep as much as they may. */
     private static final long DEADLINE_MILLIS = 300_000;
+    /** Leaves time for a coordinator whose timeout is longer than the convention. */
+    private static final long TOLERATED_DEADLINE_MILLIS = 2 * DEADLINE_MILLIS;
     /** A call that is late has arrived after so long. */
     private static final long LATEST_CALL_MILLIS = 1_000;
 
@@ -40,6 +43,8 @@ public final class MapReduceSystem {
     private final List<JobCall> jobCalls = new ArrayList<>();
     /** How many workers run, or are going to. */
     private int active;
+    private boolean hasComputedAfterReport;
+    private boolean gradesOrder;
 
     /**
      * A job without workers.
@@ -95,6 +100,12 @@ public final class MapReduceSystem {
         return this;
     }
 
+    /** Requires sorted outputs even in a graded test. Public and stress tests always require them. */
+    public MapReduceSystem withGradedOrder() {
+        gradesOrder = true;
+        return this;
+    }
+
     /** Starts workers now. One that dies stays dead. */
     public MapReduceSystem start(String... names) {
         return startAfter(0, names);
@@ -125,7 +136,11 @@ public final class MapReduceSystem {
 
     private String work(Instance machine) {
         WorkerMonitor monitor = new WorkerMonitor(machine, coordinator, files, limits);
-        monitor.run(workers.worker(monitor, files, new TimedJob(workload, machine, jobCalls), monitor));
+        TimedJob job = new TimedJob(workload, machine, call -> {
+            jobCalls.add(call);
+            hasComputedAfterReport |= monitor.hasReportedTask();
+        });
+        monitor.run(workers.worker(monitor, files, job, monitor));
         return "exits";
     }
 
@@ -158,7 +173,11 @@ public final class MapReduceSystem {
      * @return the values of all outputs, by key
      */
     public SortedMap<String, String> awaitOutputs() {
-        if (!world.runUntilPure(() -> active == 0, DEADLINE_MILLIS)) {
+        boolean hasEnded = world.runUntilPure(() -> active == 0, DEADLINE_MILLIS);
+        if (!hasEnded && !Conventions.areEnforced()) {
+            hasEnded = world.runUntilPure(() -> active == 0, TOLERATED_DEADLINE_MILLIS);
+        }
+        if (!hasEnded) {
             String statement = "Worker.run had not returned after five minutes of simulated time.";
             throw Violation.of("ends", statement, statement + world.waiting());
         }
@@ -176,7 +195,7 @@ public final class MapReduceSystem {
                             "The key \"" + pair.key() + "\" must be in the outputs once, but occurs again in " + output
                                     + ".");
                 }
-                if (previous.compareTo(pair.key()) > 0) {
+                if (previous.compareTo(pair.key()) > 0 && (gradesOrder || Conventions.areEnforced())) {
                     throw Violation.of("sorted", "An output is not sorted by key in the order of String.compareTo.",
                             "The output " + output + " is not sorted by key: \"" + pair.key() + "\" comes after \""
                                     + previous + "\".");
@@ -205,6 +224,13 @@ public final class MapReduceSystem {
     /** The calls so far of {@code map} or of {@code reduce}, in the order in which they began. */
     public List<JobCall> callsOf(String function) {
         return jobCalls.stream().filter(call -> call.function().equals(function)).toList();
+    }
+
+    /** Like {@link #requireNothingComputedTwice}, but a graded test ignores extra calls before a task's first report. */
+    public void requireNoTaskRepeated() {
+        if (hasComputedAfterReport || Conventions.areEnforced()) {
+            requireNothingComputedTwice();
+        }
     }
 
     /** Requires that no work was repeated; for runs in which no attempt is lost or overtaken by another. */

@@ -8,6 +8,7 @@ import dev.assay.simulator.Lease;
 import dev.assay.simulator.service.Instance;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /** A workload as one worker's job: its calls take their time, and are written down. */
@@ -15,9 +16,9 @@ final class TimedJob implements Job {
     private final Workload workload;
     private final Lease life;
     private final Time clock;
-    private final List<JobCall> calls;
+    private final Consumer<JobCall> calls;
 
-    TimedJob(Workload workload, Instance machine, List<JobCall> calls) {
+    TimedJob(Workload workload, Instance machine, Consumer<JobCall> calls) {
         this.workload = workload;
         this.life = machine.lease();
         this.clock = machine.clock();
@@ -41,7 +42,7 @@ final class TimedJob implements Job {
     private void spend(String function, String key, ToLongFunction<String> duration) {
         life.require();
         long millis = duration.applyAsLong(Objects.requireNonNull(key, "the key is null"));
-        calls.add(new JobCall(function, key, clock.now(), clock.now() + millis));
+        calls.accept(new JobCall(function, key, clock.now(), clock.now() + millis));
         if (millis > 0) {
             clock.sleep(millis);
         }

@@ -1,5 +1,6 @@
 package dev.assay.labs.mapreduce.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Returned;
 import dev.assay.kit.port.OutcomeUnknown;
 import dev.assay.kit.port.Time;
@@ -23,6 +24,9 @@ import java.util.Map;
 final class WorkerMonitor implements Coordinator, Time {
     private static final long LEAST_WAIT_MILLIS = 100;
     private static final long MOST_SLEEP_MILLIS = 1_000;
+    private static final long TOLERATED_MIN_WAIT_MILLIS = 10;
+    private static final long TOLERATED_MAX_SLEEP_MILLIS = 5_000;
+    private static final int TOLERATED_REQUESTS_AFTER_EXIT = 3;
 
     private final String name;
     private final Lease life;
@@ -36,6 +40,8 @@ final class WorkerMonitor implements Coordinator, Time {
     private Task pending;
     private long sleptMillis;
     private long idleSinceMillis;
+    private int exitAnswers;
+    private boolean hasReportedTask;
 
     WorkerMonitor(Instance machine, Coordinator coordinator, SimulatedFiles files, RunLimits limits) {
         this.name = machine.name();
@@ -51,18 +57,31 @@ final class WorkerMonitor implements Coordinator, Time {
     public Task next() {
         life.require();
         requireFreeToAsk();
+        if (pending instanceof Wait && sleptMillis < LEAST_WAIT_MILLIS) {
+            // Extend a tolerated pause, so that polling does not use up the job's calls.
+            clock.sleep(LEAST_WAIT_MILLIS - sleptMillis);
+        }
         sleptMillis = 0;
         pending = null; // and stays so if the call fails
         Task answer = coordinator.next();
         if (answer instanceof MapTask map) {
             given.put(map.id(), map);
+            hasReportedTask = false;
         } else if (answer instanceof ReduceTask reduce) {
             given.put(reduce.id(), reduce);
+            hasReportedTask = false;
+        } else if (answer instanceof Exit) {
+            exitAnswers++;
         }
         Situation.LONG_IDLE.reachedIf(
                 (answer instanceof MapTask || answer instanceof ReduceTask) && now() - idleSinceMillis > 180_000);
         pending = answer;
         return answer;
+    }
+
+    /** Whether the worker has tried to report its latest task, so that it has nothing left to compute. */
+    boolean hasReportedTask() {
+        return hasReportedTask;
     }
 
     private void requireFreeToAsk() {
@@ -71,13 +90,13 @@ final class WorkerMonitor implements Coordinator, Time {
                     "A worker asked for a new task before the report of its previous task had been answered.",
                     "Worker " + name + " called next() before a call of finished() for its last task had returned.");
         }
-        if (pending instanceof Wait && sleptMillis < LEAST_WAIT_MILLIS) {
+        if (pending instanceof Wait && Conventions.fallsBelow(sleptMillis, LEAST_WAIT_MILLIS, TOLERATED_MIN_WAIT_MILLIS)) {
             throw limits.broken("sleep",
                     "A worker that was told to wait asked again without sleeping for at least 100 ms.",
                     "Worker " + name + " must sleep at least 100 ms after Wait, but called next() after "
                             + sleptMillis + " ms.");
         }
-        if (pending instanceof Exit) {
+        if (Conventions.exceeds(exitAnswers, 0, TOLERATED_REQUESTS_AFTER_EXIT)) {
             throw limits.broken("exit", "A worker that was told to exit asked for a task again.",
                     "Worker " + name + " must return from run() after Exit, but called next() again.");
         }
@@ -86,8 +105,11 @@ final class WorkerMonitor implements Coordinator, Time {
     @Override
     public void finished(long id, List<String> reported) {
         life.require();
-        List<String> names = Returned.list("The list of files in a report", String.class, reported);
         Task task = given.get(id);
+        boolean omitsEmptyList = reported == null && task instanceof ReduceTask;
+        List<String> names = omitsEmptyList && !Conventions.areEnforced()
+                ? List.of()
+                : Returned.list("The list of files in a report", String.class, reported);
         switch (task) {
             case MapTask map -> checkReport(map, names);
             case ReduceTask reduce -> checkReport(reduce, names);
@@ -96,6 +118,7 @@ final class WorkerMonitor implements Coordinator, Time {
                     "Worker " + name + " called finished() with the id " + id + ", which it was never given.");
         }
         files.freeze(names);
+        hasReportedTask = true;
         sleptMillis = 0;
         coordinator.finished(id, names);
         idleSinceMillis = now();
@@ -123,7 +146,7 @@ final class WorkerMonitor implements Coordinator, Time {
     }
 
     private void checkReport(ReduceTask reduce, List<String> names) {
-        if (!names.isEmpty()) {
+        if (!names.isEmpty() && Conventions.areEnforced()) {
             throw limits.broken("report",
                     "A worker named files in the report of a reduce, where the list must be empty.",
                     "Worker " + name + " must pass an empty list to finished() for a reduce, but passed " + names + ".");
@@ -142,13 +165,15 @@ final class WorkerMonitor implements Coordinator, Time {
 
     @Override
     public void sleep(long millis) {
-        if (millis > MOST_SLEEP_MILLIS - sleptMillis) {
+        long allowedMillis = Math.max(0, MOST_SLEEP_MILLIS - sleptMillis);
+        if (Conventions.exceeds(millis, allowedMillis, TOLERATED_MAX_SLEEP_MILLIS - sleptMillis)) {
             throw limits.broken("sleep",
                     "A worker slept for more than 1,000 ms in total between two calls of the coordinator.",
                     "Worker " + name + " may sleep 1,000 ms in total between two calls of the coordinator, but slept "
                             + sleptMillis + " ms and then called sleep(" + millis + ").");
         }
-        clock.sleep(millis);
+        // A tolerated excess takes no time, so that it can neither outlast a race nor miss the job's deadline.
+        clock.sleep(Math.min(millis, allowedMillis));
         sleptMillis += millis;
     }
 
@@ -168,7 +193,7 @@ final class WorkerMonitor implements Coordinator, Time {
                     "Worker " + name + " called read or rename on " + missing.file
                             + ", which does not exist: nothing was appended to it, or an attempt has renamed it.");
         }
-        if (!(pending instanceof Exit)) {
+        if (exitAnswers == 0) {
             throw limits.broken("exit", "A worker returned from run() although it had not been told to exit.",
                     "Worker " + name + " returned from run(), although next() had not returned Exit.");
         }
