@@ -12,9 +12,8 @@ import dev.assay.kit.Node;
  * server may crash and restart.
  *
  * <p><b>Progress.</b> A group of servers is <em>connected</em> if they all run, their timers are on time, every message
- * between them arrives within 10 ms, and no message from outside the group or from earlier faults reaches them. The
- * <em>time limit</em> is 5 s, plus 25 ms for each slot that has a vote and that a member has yet to apply. In a
- * connected majority, whatever happened before:
+ * between them arrives within 10 ms, and no message from outside the group or from earlier faults reaches them.
+ * In a connected majority, whatever happened before:
  *
  * <ul>
  *   <li>Every member applies a command that a client waits for within the time limit, even if that command was
@@ -23,20 +22,18 @@ import dev.assay.kit.Node;
  *       arrive.
  * </ul>
  *
- * <p>To meet the limit, replace a silent leader after at most about 1 s.
+ * <p><b>Garbage collection.</b> While all servers are connected, each server discards the slots that all have applied,
+ * even if no more commands arrive.
  *
- * <p><b>Garbage collection.</b> While all servers are connected, each server discards a slot within 5 s after all have
- * applied it, even if no more commands arrive.
+ * <p><b>Steady state.</b> Once all servers have applied a command and have then stayed connected for 5 s, the leader
+ * stays until the next fault. No server promises a higher ballot, and the leader works on many slots at once.
  *
- * <p><b>Steady state.</b> Once all servers have applied a command and have then stayed connected for 5 s, these limits
- * hold until the next fault:
+ * <p>Limits: the time limit is 5 s, plus 25 ms for each slot that has a vote and that a member has yet to apply. To meet
+ * it, replace a silent leader after about 1 s at most. In the steady state, n servers send at most 15 n messages per
+ * command. If clients then submit up to 50 commands at once, each is applied by some server within 500 ms.
  *
- * <ul>
- *   <li>No server promises a higher ballot. The leader stays, and does not repeat phase one.
- *   <li>A cluster of n servers sends at most 15 n messages per command. In addition, it may send 100 n (n - 1) messages
- *       per second, which leaves room for heartbeats.
- *   <li>If clients submit up to 50 commands at once, each is applied by some server within 500 ms.
- * </ul>
+ * <p>Conventions: a slot is discarded within 5 s after all servers have applied it. Heartbeats and other periodic
+ * traffic add at most 100 n (n - 1) messages per second in the steady state.
  */
 public interface PaxosNode extends Node<Record, PaxosContext> {
     /**

@@ -12,6 +12,8 @@ import java.util.Map;
  *
  * <p>A <em>majority</em> is more than half of all servers. A command is <em>chosen</em> for a slot once a majority has
  * voted for it there in one and the same ballot.
+ *
+ * <p>Conventions: even the lowest ballot runs phase one, although it has no votes to recover.
  */
 public interface Stable {
     /** The ballot of the last {@link #promise}, or {@link Ballot#NONE}. */
@@ -38,8 +40,7 @@ public interface Stable {
      *
      * <ul>
      *   <li>A server votes only in the ballot that its disk has promised. For a higher ballot, promise it first.
-     *   <li>Nobody votes in a ballot before a majority has promised that ballot or a higher one. No ballot may skip
-     *       phase one, not even the first.
+     *   <li>Nobody votes in a ballot before a majority has promised that ballot or a higher one.
      *   <li>The command is one that a client has submitted, unchanged, or {@link Vote#NO_OP}.
      *   <li>All votes for one slot in one ballot have the same command, even if the leader restarts in between.
      *   <li>No other command is chosen for the slot in a lower ballot, or can still be chosen there. A ballot can still

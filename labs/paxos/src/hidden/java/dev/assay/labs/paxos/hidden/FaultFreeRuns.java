@@ -53,7 +53,7 @@ final class FaultFreeRuns {
         schedules.forEach(schedule -> {
             for (int size : new int[] {3, 5}) {
                 PaxosCluster cluster = new PaxosCluster(solution, size, schedule);
-                SteadyState steady = new SteadyState(cluster);
+                SteadyState steady = new SteadyState(cluster).withGradedLatency();
                 for (int burst = 0; burst < 3; burst++) {
                     steady.requireQuickDecisions(50);
                     cluster.world().runFor(1_130);
@@ -61,7 +61,7 @@ final class FaultFreeRuns {
             }
             for (int size = 1; size <= 7; size++) {
                 if (schedule.includes("steady size", size)) {
-                    new SteadyState(new PaxosCluster(solution, size, schedule)).requireQuickDecisions(50);
+                    new SteadyState(new PaxosCluster(solution, size, schedule)).withGradedLatency().requireQuickDecisions(50);
                 }
             }
         });

@@ -50,13 +50,13 @@ final class GarbageCollectionRuns {
                     IntStream.range(0, size).forEach(cluster.network()::isolate);
                     cluster.world().runFor(130);
                     cluster.network().heal();
-                    cluster.awaitGarbageCollection("messages were lost for a moment");
+                    cluster.awaitEmptyLogs("messages were lost for a moment");
                 }
                 IntStream.range(0, size).forEach(steering::repeatAll);
                 cluster.awaitRecovery("old messages named discarded slots");
                 for (int round = 0; round < 2; round++) {
                     IntStream.range(0, size).forEach(cluster::restart);
-                    cluster.awaitGarbageCollection("all servers restarted");
+                    cluster.awaitEmptyLogs("all servers restarted");
                 }
                 IntStream.range(0, size).forEach(cluster::restart);
                 cluster.awaitRecovery("all servers discarded their logs and restarted");

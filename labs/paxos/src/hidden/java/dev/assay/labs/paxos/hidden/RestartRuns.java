@@ -62,14 +62,17 @@ final class RestartRuns {
         }
         effectsByHandler.forEach((handler, effects) -> {
             for (int done = 0; done <= Math.min(effects, MAX_EFFECTS); done++) {
-                PaxosCluster cluster = new PaxosCluster(solution, 3, schedule);
-                Steering steering = prepare(cluster, start);
-                cluster.world().crashInHandler(victim, handler, done);
-                takeOverWithoutS2(steering);
-                cluster.restart(victim);
-                nextLeader.accept(steering);
-                steering.propose().propose().repeatAll(victim);
-                cluster.awaitRecovery("a server crashed inside a handler");
+                int effectsBeforeCrash = done;
+                schedule.trial().runCase(() -> {
+                    PaxosCluster cluster = new PaxosCluster(solution, 3, schedule);
+                    Steering steering = prepare(cluster, start);
+                    cluster.world().crashInHandler(victim, handler, effectsBeforeCrash);
+                    takeOverWithoutS2(steering);
+                    cluster.restart(victim);
+                    nextLeader.accept(steering);
+                    steering.propose().propose().repeatAll(victim);
+                    cluster.awaitRecovery("a server crashed inside a handler");
+                });
             }
         });
     }

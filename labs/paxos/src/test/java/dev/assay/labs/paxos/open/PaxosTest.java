@@ -36,6 +36,9 @@ final class PaxosTest {
         schedules.forEach(schedule -> {
             SteadyState steady = new SteadyState(new PaxosCluster(solution, 3, schedule));
             steady.requireFewMessages(10);
+            if (schedule.includes("idle messages")) {
+                steady.requireFewMessages(0);
+            }
             steady.requireQuickDecisions(40);
         });
     }
@@ -396,6 +399,28 @@ final class PaxosTest {
                     .repeatAll(0);
             steering.campaign(1, 2).reachOnly().repeatAll(1);
             cluster.awaitRecovery("a decision arrived late");
+        });
+    }
+
+    @Test
+    @Check(
+            id = "P27",
+            title = "A server that leads again has dropped the proposals of its earlier ballot",
+            hint = "Clear your open proposals and their answers when a new ballot begins. Other commands may have been"
+                    + " chosen for their slots, so propose only what phase one recovers.",
+            hintFor = {"recovery", "proposal", "order"})
+    void oldProposals(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            PaxosCluster cluster = new PaxosCluster(solution, 5, schedule);
+            Steering steering = new Steering(cluster);
+            steering.campaign(0, 1, 2).reachOnly().propose().propose();
+            // S4 has other commands chosen for both slots. S0 learns only the first, and S1 neither.
+            steering.campaign(4, 2, 3).reachOnly(2, 3).propose().reachOnly(0, 2, 3);
+            cluster.world().runUntil(() -> cluster.disk(0).applied() > 0, 1_000);
+            steering.reachOnly(2, 3).loseAnswers().propose();
+            steering.campaign(0, 2, 3).reachOnly(2, 3).propose();
+            cluster.world().runFor(300); // long enough to resend open proposals
+            cluster.awaitRecovery("a former leader led again");
         });
     }
 }

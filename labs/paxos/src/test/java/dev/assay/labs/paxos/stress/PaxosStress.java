@@ -18,6 +18,7 @@ import dev.assay.simulator.BareMajority;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Trial;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -128,23 +129,29 @@ final class PaxosStress {
     void backlog(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             int slots = schedule.size("slots", 520);
-            new Absences(new PaxosCluster(solution, 5, schedule), schedule).runBacklog(slots);
+            Trial trial = schedule.trial();
+            trial.runCase(() -> new Absences(new PaxosCluster(solution, 5, schedule), schedule).runBacklog(slots));
             for (boolean isReplaced : List.of(false, true)) {
-                new Absences(new PaxosCluster(solution, 3, schedule), schedule).runOpenSlots(slots / 2, isReplaced);
+                trial.runCase(() -> new Absences(new PaxosCluster(solution, 3, schedule), schedule)
+                        .runOpenSlots(slots / 2, isReplaced));
             }
-            if (schedule.includes("far behind")) {
-                new Absences(new PaxosCluster(solution, 3, schedule), schedule)
-                        .runFarBehind(schedule.size("missed slots", 1_100));
-            }
-            for (int messages = 1; messages <= 2; messages++) {
+            trial.runCase(() -> {
+                if (schedule.includes("far behind")) {
+                    new Absences(new PaxosCluster(solution, 3, schedule), schedule)
+                            .runFarBehind(schedule.size("missed slots", 1_100));
+                }
+            });
+            for (int messages : List.of(1, 2)) {
                 for (boolean reachesBoth : List.of(false, true)) {
                     String label = reachesBoth ? "report beside another" : "only report";
-                    if (schedule.includes(label, messages)) {
-                        Schedule part = schedule.part(label, messages);
-                        new Absences(new PaxosCluster(solution, 5, part), part, Start.draw(part))
-                                .runInterruptedReport(
-                                        part.size("reported slots", 140 / messages), messages, reachesBoth);
-                    }
+                    trial.runCase(() -> {
+                        if (schedule.includes(label, messages)) {
+                            Schedule part = schedule.part(label, messages);
+                            new Absences(new PaxosCluster(solution, 5, part), part, Start.draw(part))
+                                    .runInterruptedReport(
+                                            part.size("reported slots", 140 / messages), messages, reachesBoth);
+                        }
+                    });
                 }
             }
         });

@@ -70,11 +70,11 @@ public final class Absences {
     /** Tries each interruption after each of the first messages of a catch-up, in new clusters of three servers. */
     public static void sweepCatchUp(PaxosSolution solution, Schedule schedule) {
         SituationLog.everyCase(List.of(Interruption.values()), interruption -> {
-            for (int messages = 1; messages <= 4; messages++) {
+            for (int messages : List.of(1, 2, 3, 4)) {
                 Schedule part = schedule.part(interruption.name(), messages);
                 for (Start start : Start.emptyAndDrawn(part)) {
-                    new Absences(new PaxosCluster(solution, 3, part), part, start)
-                            .interruptCatchUp(interruption, messages);
+                    schedule.trial().runCase(() -> new Absences(new PaxosCluster(solution, 3, part), part, start)
+                            .interruptCatchUp(interruption, messages));
                 }
             }
         });

@@ -58,10 +58,26 @@ public final class Depositions {
         SituationLog.everyCase(
                 List.of(1, 2, 3, 4),
                 messages -> runCase(solution, schedule.part("decision", messages), one -> one.abandonSlot(messages)));
+        schedule.trial().runCase(() -> {
+            if (schedule.includes("lost command")) {
+                new Depositions(solution, schedule.part("lost command"), Start.EMPTY).retryLostCommand();
+            }
+        });
     }
 
     private static void runCase(PaxosSolution solution, Schedule schedule, Consumer<Depositions> faults) {
-        Start.emptyAndDrawn(schedule).forEach(start -> faults.accept(new Depositions(solution, schedule, start)));
+        Start.emptyAndDrawn(schedule).forEach(start ->
+                schedule.trial().runCase(() -> faults.accept(new Depositions(solution, schedule, start))));
+    }
+
+    /** The first leader learns that its command has lost its slot, and leads again with that vote still on its disk. */
+    private void retryLostCommand() {
+        steering.campaign(first, second).reachOnly().propose();
+        steering.campaign(rival, second).reachOnly(second).propose().reachOnly(first, second);
+        cluster.world().runUntil(() -> cluster.disk(first).applied() > 0, CAMPAIGN_MILLIS);
+        steering.campaign(first, second).reachOnly(second);
+        // If the rival returned, garbage collection would remove the vote.
+        cluster.awaitBareMajority(new BareMajority(3, List.of(first, second)));
     }
 
     /** The rival leads, and fails after so many messages about a command that only one of the two hears of. */

@@ -1,5 +1,6 @@
 package dev.assay.labs.paxos.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.paxos.Ballot;
 import dev.assay.labs.paxos.PaxosContext;
 import dev.assay.labs.paxos.PaxosNode;
@@ -15,6 +16,7 @@ import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -28,13 +30,18 @@ public final class PaxosCluster {
     public static final long TIME_LIMIT_MILLIS = 5_000;
 
     private static final long MILLIS_PER_OPEN_SLOT = 25;
+    private static final long TOLERATED_DISCARD_DELAY_MILLIS = 15_000;
+    private static final long TOLERATED_KEPT_SLOTS = 32;
     static final long CLIENT_RETRY_MILLIS = 100;
     private static final int AWAITED_COMMANDS = 3;
     private static final String NOT_PROPOSED_HINT =
             "Either no server leads, or the leader does not propose the command. A server must campaign after about 1"
                     + " s without a current leader: after every boot, after following, and after a failed campaign."
-                    + " Its own promise counts towards the majority. A leader proposes every command that it is"
-                    + " offered.";
+                    + " That timeout must not grow, and its own promise counts towards the majority. A leader proposes"
+                    + " every command that it is offered, so reset any window, queue or duplicate filter in a new ballot.";
+    private static final String LOST_SLOT_HINT =
+            "The command was proposed before, but another command was chosen for its slot. Check that submit proposes"
+                    + " it again: neither an old vote on the disk nor an earlier proposal means that it is still open.";
     private static final String NOT_CHOSEN_HINT =
             "Find the first slot that is not applied, and what it waits for. The leader must propose something for"
                     + " every slot, resend open proposals, and count its own vote; any majority is enough. Followers"
@@ -232,9 +239,12 @@ public final class PaxosCluster {
                 .filter(one -> !activity.isApplied(one))
                 .findFirst()
                 .orElseThrow();
-        boolean hasVote = IntStream.of(group)
-                .anyMatch(id -> disks[id].votes(1).values().stream()
-                        .anyMatch(vote -> vote.command().equals(command)));
+        boolean hasVote = hasVote(group, command, 1);
+        String hint = hasVote ? NOT_CHOSEN_HINT : NOT_PROPOSED_HINT;
+        boolean hasLostSlot = hasVote && !hasVote(group, command, appliedByAny(group) + 1);
+        if (hasLostSlot) {
+            hint = IntStream.of(group).anyMatch(this::leads) ? LOST_SLOT_HINT : NOT_PROPOSED_HINT;
+        }
         return Violation.of(
                         "progress",
                         FixedText.of(
@@ -246,8 +256,14 @@ public final class PaxosCluster {
                                         after,
                                         (hasVote ? "A" : "No") + " connected server has a vote for it.",
                                         describeStall(group)))
-                .withHint(hasVote ? NOT_CHOSEN_HINT : NOT_PROPOSED_HINT)
+                .withHint(hint)
                 .about(names(group));
+    }
+
+    private boolean hasVote(int[] group, String command, long fromSlot) {
+        return IntStream.of(group)
+                .anyMatch(id -> disks[id].votes(fromSlot).values().stream()
+                        .anyMatch(vote -> vote.command().equals(command)));
     }
 
     /** Requires that the members of a connected majority apply what any of them has applied, without a new command. */
@@ -278,11 +294,23 @@ public final class PaxosCluster {
 
     /** Requires that all servers, which must be connected, discard the slots that all have applied by now. */
     public void awaitGarbageCollection(String after) {
+        awaitDiscarding(after, TOLERATED_KEPT_SLOTS);
+    }
+
+    /** Like {@link #awaitGarbageCollection}, but even a graded test does not let a server keep its last few slots. */
+    public void awaitEmptyLogs(String after) {
+        awaitDiscarding(after, 0);
+    }
+
+    private void awaitDiscarding(String after, long toleratedSlots) {
         int[] group = everybody();
         long target = appliedByAll(group);
-        IntPredicate hasDiscarded = id -> disks[id].discarded() >= target;
-        if (!world.runUntil(() -> firstExcept(group, hasDiscarded) < 0, TIME_LIMIT_MILLIS)) {
-            int late = firstExcept(group, hasDiscarded);
+        BooleanSupplier haveAllDiscarded = () -> firstExcept(group, id -> disks[id].discarded() >= target) < 0;
+        if (!world.runUntil(haveAllDiscarded, TIME_LIMIT_MILLIS) && !Conventions.areEnforced()) {
+            world.runUntil(haveAllDiscarded, TOLERATED_DISCARD_DELAY_MILLIS);
+        }
+        int late = firstExcept(group, id -> !Conventions.exceeds(target - disks[id].discarded(), 0, toleratedSlots));
+        if (late >= 0) {
             throw Violation.of(
                             "garbage",
                             FixedText.of(

@@ -1,5 +1,6 @@
 package dev.assay.labs.paxos.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.paxos.Ballot;
 import dev.assay.labs.paxos.Stable;
 import dev.assay.labs.paxos.Vote;
@@ -32,6 +33,10 @@ final class SafetyRules implements Monitor<Record> {
     private final NavigableMap<Long, NavigableMap<Ballot, Tally>> tallies = new TreeMap<>();
 
     private long appliedByAll;
+    /** The lowest ballot that has a vote; null before the first vote. */
+    private Ballot lowestVoted;
+
+    private boolean hasSkippedPhaseOne;
 
     SafetyRules(int size) {
         promised = new Ballot[size];
@@ -123,14 +128,32 @@ final class SafetyRules implements Monitor<Record> {
             supporters.set(
                     server, !vote.ballot().equals(Ballot.NONE) && promised[server].compareTo(vote.ballot()) >= 0);
         }
-        if (!isMajority(supporters)) {
+        boolean isLowest = lowestVoted == null || vote.ballot().compareTo(lowestVoted) < 0;
+        if (isLowest && hasSkippedPhaseOne) {
             throw Violation.of(
-                            "phase1",
-                            "A server voted in a ballot before a majority had promised that ballot on their disks.",
-                            "%s, but no majority of the %d servers has promised that ballot or a higher one (promised by %s)."
-                                    .formatted(describe(id, vote), promised.length, names(supporters)))
-                    .about(everybody());
+                    "phase1",
+                    "A ballot skipped phase one, although a lower ballot could still get votes.",
+                    "%s, but the higher ballot %s has skipped phase one.".formatted(describe(id, vote), lowestVoted));
         }
+        if (isLowest) {
+            lowestVoted = vote.ballot();
+        }
+        if (!isMajority(supporters)) {
+            if (!isFirstBallot(vote.ballot()) || Conventions.areEnforced()) {
+                throw Violation.of(
+                                "phase1",
+                                "A server voted in a ballot before a majority had promised that ballot on their disks.",
+                                "%s, but no majority of the %d servers has promised that ballot or a higher one (promised by %s)."
+                                        .formatted(describe(id, vote), promised.length, names(supporters)))
+                        .about(everybody());
+            }
+            hasSkippedPhaseOne = true;
+        }
+    }
+
+    /** The first ballot of S0 has nothing to recover, as long as no lower ballot ever gets a vote. */
+    private boolean isFirstBallot(Ballot ballot) {
+        return ballot.server() == 0 && ballot.round() <= 1 && ballot.equals(lowestVoted);
     }
 
     private void requireSafe(int id, DiskWrite.Accept vote, Ballot lower, Tally earlier) {

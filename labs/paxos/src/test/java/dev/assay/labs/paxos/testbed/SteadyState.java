@@ -1,9 +1,11 @@
 package dev.assay.labs.paxos.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.paxos.Ballot;
 import dev.assay.labs.paxos.PaxosNode;
 import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.Violation;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /** Checks the limits that {@link PaxosNode} sets for a cluster without faults, on links that always take 10 ms. */
@@ -12,9 +14,12 @@ public final class SteadyState {
     private static final int MAX_BURST = 50;
     private static final long MESSAGES_PER_COMMAND_AND_SERVER = 15;
     private static final long MESSAGES_PER_SECOND_AND_LINK = 100;
+    private static final long TOLERATED_MESSAGES_PER_SECOND_AND_LINK = 200;
+    private static final long TOLERATED_DELAY_MILLIS = 500;
 
     private final PaxosCluster cluster;
     private final Ballot ballot;
+    private boolean gradesLatency;
 
     /** Brings a new cluster into the steady state. */
     public SteadyState(PaxosCluster cluster) {
@@ -30,9 +35,19 @@ public final class SteadyState {
         ballot = cluster.highestPromise(cluster.everybody());
     }
 
+    /** Enforces the exact limit on latency even in a graded test. Public and stress tests always enforce it. */
+    public SteadyState withGradedLatency() {
+        gradesLatency = true;
+        return this;
+    }
+
     /** Submits 1 to 50 commands at once, and requires that they are applied quickly and under the same leader. */
     public void requireQuickDecisions(int count) {
-        boolean isInTime = cluster.offer(cluster.newCommands(count), MAX_LATENCY_MILLIS);
+        List<String> commands = cluster.newCommands(count);
+        boolean isInTime = cluster.offer(commands, MAX_LATENCY_MILLIS);
+        if (!isInTime && !gradesLatency && !Conventions.areEnforced()) {
+            isInTime = cluster.offer(commands, TOLERATED_DELAY_MILLIS);
+        }
         requireSameBallot();
         if (!isInTime) {
             throw Violation.of(
@@ -83,10 +98,12 @@ public final class SteadyState {
         requireSameBallot();
         long millis = cluster.world().nowMillis() - startMillis;
         long size = cluster.size();
-        long allowed = MESSAGES_PER_COMMAND_AND_SERVER * size * commands
-                + MESSAGES_PER_SECOND_AND_LINK * size * (size - 1) * millis / 1_000;
+        long forCommands = MESSAGES_PER_COMMAND_AND_SERVER * size * commands;
+        long linkMillis = size * (size - 1) * millis;
+        long allowed = forCommands + MESSAGES_PER_SECOND_AND_LINK * linkMillis / 1_000;
+        long tolerated = forCommands + TOLERATED_MESSAGES_PER_SECOND_AND_LINK * linkMillis / 1_000;
         long sent = cluster.activity().messages() - before;
-        if (sent > allowed) {
+        if (Conventions.exceeds(sent, allowed, tolerated)) {
             throw Violation.of(
                     "messages",
                     "In the steady state, the servers sent more messages than the contract allows.",
