@@ -10,14 +10,16 @@ import dev.assay.kit.Node;
  * and the next operation has a higher one. Replies, refusals and views may arrive late or more than once, even while no
  * operation is in progress.
  *
- * <p><b>Views.</b> A client sends requests only to the primary of a view that it has received, and never goes back to an
- * older view. It remembers the view: while the primary answers and a round trip takes 2 ms, an operation takes at most
- * 10 ms, and the client asks for the view at most 40 times per second.
+ * <p><b>Views.</b> A client remembers the newest view that it has received, and sends each new operation to that view's
+ * primary at once.
  *
- * <p><b>Retries.</b> After a {@link NotPrimary} or after 50 to 500 ms of silence, the client asks for the view and tries
- * again. It may also treat a refusal as silence. It never gives up. Once the view service and the primary both answer,
- * the operation completes within 2 s. A client that gets no answers at all sends at most 20 requests per second. While
- * it waits for one operation and is not refused, it sends at most 200 messages per second in total.
+ * <p><b>Retries.</b> After a {@link NotPrimary} or a timeout, the client asks for the view and tries again. It may also
+ * treat a refusal as silence. It never gives up.
+ *
+ * <p>Conventions: a client sends requests only to the primary, and never goes back to an older view. It retries after 50
+ * to 500 ms of silence, with one request, and sends at most 200 messages per second while it waits without being refused.
+ * Once the view service and the primary both answer, the operation completes within 2 s. While the primary answers in
+ * 2 ms, an operation takes at most 10 ms, and the client asks for the view at most 40 times per second.
  */
 public interface ClientNode extends Node<Record, ClientContext> {
     /**

@@ -10,7 +10,7 @@ import dev.assay.kit.Entry;
  * working network. There are two exceptions, in which the service stops for good: a server of an unacknowledged view
  * crashes, or all servers of a view crash.
  *
- * <p>No node may send more than 5,000 messages within 100 ms. This limit ends runs in which messages multiply.
+ * <p>Limits: no node may send more than 5,000 messages within 100 ms.
  */
 @Entry("primarybackup.Solution")
 public interface PrimaryBackupSolution {

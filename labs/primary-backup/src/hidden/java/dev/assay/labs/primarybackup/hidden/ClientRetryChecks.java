@@ -15,7 +15,7 @@ final class ClientRetryChecks {
     @Test
     @Check(
             id = "D1",
-            title = "The client remembers the view, and ignores old replies and views",
+            title = "The client completes operations promptly, although old replies and views arrive",
             points = 4,
             keeps = "The points for a client that works but retries at the wrong pace.")
     void oldRepliesAndViews(PrimaryBackupSolution solution, Schedules schedules) {

@@ -11,6 +11,7 @@ import dev.assay.labs.primarybackup.testbed.ClientBench;
 import dev.assay.labs.primarybackup.testbed.FullSystem;
 import dev.assay.labs.primarybackup.testbed.ScriptedClient;
 import dev.assay.labs.primarybackup.testbed.ServerBench;
+import dev.assay.labs.primarybackup.testbed.SteadyCost;
 import dev.assay.labs.primarybackup.testbed.ViewBench;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -329,6 +330,11 @@ final class PrimaryBackupTest {
             bench.begin().runDuring(ClientBench.Outage.ALL_SILENT, 2_000).awaitResult();
             bench.begin().runDuring(ClientBench.Outage.ONLY_REFUSALS, 600).awaitResult();
             bench.repeatMessages().runFor(100);
+            if (schedule.includes("old view")) {
+                int beforeNewView = bench.runFor(500).messageCount();
+                bench.changePrimary(true).begin().awaitResult();
+                bench.repeatMessages(beforeNewView).begin().awaitResult();
+            }
         });
     }
 
@@ -341,6 +347,12 @@ final class PrimaryBackupTest {
             bench.tryAt(1, bench.client(1).append(KEY));
             bench.establishView(2, 3).runFor(100).appendTimes(1).finish();
         });
+    }
+
+    @Test
+    @Check(id = "P27", title = "Operations are quick and need few messages while the view stays the same")
+    void steadyCost(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> SteadyCost.require(new ServerBench(solution, schedule).withPrimaryAndBackup(), 50));
     }
 
     /** Promotes the backup as soon as the view is acknowledged, and requires that it has every answered append. */

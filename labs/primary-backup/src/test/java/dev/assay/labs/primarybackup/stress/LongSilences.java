@@ -18,12 +18,14 @@ final class LongSilences {
         SituationLog.everyCase(subsets, silent -> {
             for (boolean isAcknowledged : List.of(true, false)) {
                 String label = "silent " + silent + isAcknowledged;
-                if (schedule.includes(label)) {
-                    ViewBench bench =
-                            new ViewBench(solution, schedule).startPinging(1).runFor(200);
-                    bench.acknowledging(isAcknowledged).startPinging(2).runFor(200);
-                    fallSilent(bench, Draw.shuffled(schedule.stream(label), silent));
-                }
+                schedule.trial().runCase(() -> {
+                    if (schedule.includes(label)) {
+                        ViewBench bench =
+                                new ViewBench(solution, schedule).startPinging(1).runFor(200);
+                        bench.acknowledging(isAcknowledged).startPinging(2).runFor(200);
+                        fallSilent(bench, Draw.shuffled(schedule.stream(label), silent));
+                    }
+                });
             }
         });
         ViewBench bench =

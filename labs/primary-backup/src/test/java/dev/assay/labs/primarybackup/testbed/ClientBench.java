@@ -1,5 +1,6 @@
 package dev.assay.labs.primarybackup.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.labs.primarybackup.NotPrimary;
 import dev.assay.labs.primarybackup.Operation;
@@ -48,6 +49,14 @@ public final class ClientBench {
     private static final int MAX_UNANSWERED_REQUESTS_PER_SECOND = 20;
     private static final int MAX_MESSAGES_PER_SECOND = 200;
     private static final int MAX_VIEW_QUERIES_PER_SECOND = 40;
+
+    /** A graded test accepts this multiple of each limit on time. */
+    private static final int TOLERATED_TIME_FACTOR = 4;
+
+    /** A graded test accepts this rate in place of each lower one. A busy loop sends 500 messages per second. */
+    private static final int TOLERATED_MESSAGES_PER_SECOND = 400;
+
+    private static final int TOLERATED_VIEW_QUERIES_PER_OPERATION = 2;
 
     /** Allows for the first tries, and for a period that ends in the middle of a cycle. */
     private static final int EXTRA_MESSAGES = 3;
@@ -111,7 +120,7 @@ public final class ClientBench {
 
     /** Requires that the operation in progress completes in time. There must be a primary. */
     public ClientBench awaitResult() {
-        if (!runUntil(() -> !rules.isWaiting(), PROGRESS_WITHIN_MILLIS)) {
+        if (!completesWithin(PROGRESS_WITHIN_MILLIS)) {
             throw Violation.of(
                             "progress",
                             "A client did not call complete within 2 s, although the view service and the primary"
@@ -128,6 +137,11 @@ public final class ClientBench {
         int messagesBefore = requests + viewQueries;
         outage = kind;
         runUntil(() -> false, millis);
+        // The outage outlasts a tolerated silence, because a later message could wake a client that has given up.
+        if (rules.isWaiting() && now() - lastActivityMillis > MAX_SILENCE_MILLIS) {
+            long silentSinceMillis = lastActivityMillis;
+            runUntil(() -> lastActivityMillis > silentSinceMillis, TOLERATED_TIME_FACTOR * MAX_SILENCE_MILLIS);
+        }
         outage = null;
         if (kind == Outage.ALL_SILENT) {
             requireRate(
@@ -177,7 +191,7 @@ public final class ClientBench {
         int queriesBefore = viewQueries;
         for (int done = 0; done < count; done++) {
             begin();
-            if (!runUntil(() -> !rules.isWaiting(), RESULT_WITHIN_MILLIS)) {
+            if (!completesWithin(RESULT_WITHIN_MILLIS)) {
                 throw Violation.of(
                                 "retry",
                                 "More than 10 ms passed from begin to complete, although the client knew the primary"
@@ -185,11 +199,14 @@ public final class ClientBench {
                         .withHint("Keep the view from one operation to the next, and send the request in begin.");
             }
         }
-        requireRate(
-                viewQueries - queriesBefore,
-                MAX_VIEW_QUERIES_PER_SECOND,
-                now() - startMillis,
-                "A client asked for the view more than 40 times per second while the primary answered.");
+        int queries = viewQueries - queriesBefore;
+        long millis = now() - startMillis;
+        long tolerated = allowance(TOLERATED_MESSAGES_PER_SECOND, millis) + (long) TOLERATED_VIEW_QUERIES_PER_OPERATION * count;
+        if (Conventions.exceeds(queries, allowance(MAX_VIEW_QUERIES_PER_SECOND, millis), tolerated)) {
+            String statement = "A client asked for the view more than 40 times per second while the primary answered.";
+            throw Violation.of("retry", statement, statement + " S4 sent " + queries + " in " + millis + " ms.")
+                    .withHint("Keep the view from one operation to the next. Ask again only after silence or a refusal.");
+        }
         return this;
     }
 
@@ -255,6 +272,12 @@ public final class ClientBench {
         }
     }
 
+    private boolean completesWithin(long millis) {
+        BooleanSupplier isComplete = () -> !rules.isWaiting();
+        return runUntil(isComplete, millis)
+                || (!Conventions.areEnforced() && runUntil(isComplete, (TOLERATED_TIME_FACTOR - 1) * millis));
+    }
+
     private boolean runUntil(BooleanSupplier condition, long withinMillis) {
         boolean reached = nodes.cluster().runUntil(condition, withinMillis);
         requireRecentActivity();
@@ -263,7 +286,8 @@ public final class ClientBench {
 
     private void requireRecentActivity() {
         long silenceMillis = now() - lastActivityMillis;
-        if (rules.isWaiting() && silenceMillis > MAX_SILENCE_MILLIS) {
+        if (rules.isWaiting()
+                && Conventions.exceeds(silenceMillis, MAX_SILENCE_MILLIS, TOLERATED_TIME_FACTOR * MAX_SILENCE_MILLIS)) {
             throw Violation.of(
                             "retry",
                             "A client with an operation in progress did nothing after more than 500 ms of silence.",
@@ -277,9 +301,14 @@ public final class ClientBench {
     private static void requireRate(int messages, int maxPerSecond, long millis, String statement) {
         Require.that(
                 "retry",
-                messages <= maxPerSecond * millis / 1_000 + EXTRA_MESSAGES,
+                !Conventions.exceeds(
+                        messages, allowance(maxPerSecond, millis), allowance(TOLERATED_MESSAGES_PER_SECOND, millis)),
                 statement,
                 statement + " S4 sent " + messages + " in " + millis + " ms.");
+    }
+
+    private static long allowance(int perSecond, long millis) {
+        return perSecond * millis / 1_000 + EXTRA_MESSAGES;
     }
 
     private long now() {

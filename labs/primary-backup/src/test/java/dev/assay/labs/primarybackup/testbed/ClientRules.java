@@ -1,5 +1,6 @@
 package dev.assay.labs.primarybackup.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.primarybackup.Operation;
 import dev.assay.labs.primarybackup.Reply;
 import dev.assay.labs.primarybackup.Request;
@@ -14,6 +15,9 @@ import java.util.TreeMap;
 
 /** Checks the rules for one of the solution's clients that do not depend on time. */
 final class ClientRules implements Monitor<Record> {
+    /** How often a graded test lets a client repeat the request of a completed operation, which servers ignore. */
+    private static final int TOLERATED_LATE_REQUESTS = 2_000;
+
     private final int id;
 
     /** The primaries of the views that the client has received and has not yet left behind, by view number. */
@@ -29,6 +33,11 @@ final class ClientRules implements Monitor<Record> {
     private Request request;
 
     private long previousNumber = -1;
+
+    /** Null until an operation is complete. */
+    private Request previousRequest;
+
+    private int lateRequests;
 
     /** The oldest view that can explain the client's latest request. */
     private long usedView;
@@ -65,6 +74,12 @@ final class ClientRules implements Monitor<Record> {
         if (from != id || !(message instanceof Request next)) {
             return;
         }
+        if (!isWaiting() && next.equals(previousRequest)) {
+            lateRequests++;
+            if (!Conventions.exceeds(lateRequests, 0, TOLERATED_LATE_REQUESTS)) {
+                return;
+            }
+        }
         require(
                 "request",
                 next.operation().equals(operation),
@@ -76,7 +91,14 @@ final class ClientRules implements Monitor<Record> {
                     "gave an operation a number that is negative, or not greater than that of its previous operation.");
             request = next;
         }
+        boolean isRenumberedRead = operation instanceof Operation.Get && next.number() > request.number();
+        if (isRenumberedRead && !Conventions.areEnforced()) {
+            request = next;
+        }
         require("request", next.number() == request.number(), "retried an operation with a different number.");
+        if (!primaries.containsValue(to) && !Conventions.areEnforced()) {
+            return; // Only the current primary can complete a request, whichever servers receive it.
+        }
         while (!primaries.isEmpty() && primaries.firstEntry().getValue() != to) {
             primaries.pollFirstEntry();
         }
@@ -86,7 +108,8 @@ final class ClientRules implements Monitor<Record> {
                     "A client sent a request to a server that is not the primary of a view that it has received, or"
                             + " went back to an older view.",
                     "The client S" + id + " sent a Request to S" + to + ", which is not the primary of any view that it"
-                            + " has received from view " + usedView + " on.");
+                            + " has received from view " + usedView + " on.")
+                    .about(Deployment.name(id));
         }
         usedView = primaries.firstKey();
     }
@@ -100,6 +123,8 @@ final class ClientRules implements Monitor<Record> {
                     replies.contains(completed.value()),
                     "called complete() with a value that was not in a Reply with the number of that operation.");
             previousNumber = request.number();
+            previousRequest = request;
+            lateRequests = 0;
             operation = null;
             request = null;
             replies.clear();
@@ -108,7 +133,8 @@ final class ClientRules implements Monitor<Record> {
 
     private void require(String rule, boolean holds, String what) {
         if (!holds) {
-            throw Violation.of(rule, FixedText.of("A client ", what), "The client S" + id + " " + what);
+            throw Violation.of(rule, FixedText.of("A client ", what), "The client S" + id + " " + what)
+                    .about(Deployment.name(id));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.assay.labs.primarybackup.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.kit.Context;
 import dev.assay.kit.Node;
 import dev.assay.labs.primarybackup.ClientNode;
@@ -29,6 +30,9 @@ final class Deployment {
 
     /** How much of the end of a stall its report covers. */
     static final long REPORTED_MILLIS = 1_000;
+
+    /** How much later than its time limit a graded test still accepts progress. */
+    private static final long TOLERATED_DELAY_MILLIS = 2_000;
 
     private final Cluster<Record, Node<Record, Context<Record>>, Context<Record>> cluster;
     private final PrimaryBackupSolution solution;
@@ -91,7 +95,11 @@ final class Deployment {
     /** Runs until a condition is true. Otherwise it throws the failure, with each node's view, messages and timers. */
     void requireProgress(BooleanSupplier isDone, long maxMillis, Supplier<Violation> failure) {
         long reportedMillis = Math.min(maxMillis, REPORTED_MILLIS);
-        if (!cluster.runUntil(isDone, maxMillis - reportedMillis)) {
+        boolean hasProgressed = cluster.runUntil(isDone, maxMillis - reportedMillis);
+        if (!hasProgressed && !Conventions.areEnforced()) {
+            hasProgressed = cluster.runUntil(isDone, TOLERATED_DELAY_MILLIS);
+        }
+        if (!hasProgressed) {
             Stall.requireProgress(
                     cluster, isDone, reportedMillis, id -> "knows of view " + newestView[id].number(), failure);
         }

@@ -21,7 +21,7 @@ public final class FullSystem {
 
     private final Deployment nodes;
     private final RandomStream workload;
-    private final ViewRules views = new ViewRules();
+    private final ViewRules views;
     private final ValueHistory history = new ValueHistory();
 
     /** The operation in progress of each client that has one. */
@@ -32,6 +32,7 @@ public final class FullSystem {
     /** Starts all nodes. */
     public FullSystem(PrimaryBackupSolution solution, Schedule schedule, int servers, int clients) {
         this.nodes = new Deployment(solution, schedule, servers, clients);
+        this.views = new ViewRules(nodes);
         this.workload = schedule.stream("workload");
         nodes.cluster().watch(views);
         for (int client : nodes.clients()) {

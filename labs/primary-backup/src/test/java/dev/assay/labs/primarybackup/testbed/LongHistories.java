@@ -41,14 +41,16 @@ public final class LongHistories {
     /** Runs one history of each size, up to 1,100 clients, 135 views or a text of 20,000 characters. */
     public static void run(PrimaryBackupSolution solution, Schedule schedule) {
         SituationLog.everyCase(SIZES, size -> {
-            if (schedule.includes("clients", size.clients())) {
-                ServerBench bench = new ServerBench(solution, schedule, size.clients());
-                try {
-                    play(bench, size, schedule.stream("size", size.clients()));
-                } catch (Violation violation) {
-                    throw violation.during("", "with " + size.clients() + " clients");
+            schedule.trial().runCase(() -> {
+                if (schedule.includes("clients", size.clients())) {
+                    ServerBench bench = new ServerBench(solution, schedule, size.clients());
+                    try {
+                        play(bench, size, schedule.stream("size", size.clients()));
+                    } catch (Violation violation) {
+                        throw violation.during("", "with " + size.clients() + " clients");
+                    }
                 }
-            }
+            });
         });
     }
 

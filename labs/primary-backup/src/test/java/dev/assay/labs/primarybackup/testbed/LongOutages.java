@@ -34,10 +34,12 @@ public final class LongOutages {
             RandomStream random = schedule.stream("outage", link.from(), link.to());
             long longMillis = link.from() == ViewServiceNode.ID ? MAX_MILLIS / 5 : MAX_MILLIS;
             long[] millis = {Draw.scaled(random, 5, 80) * 100L, longMillis + random.nextInt(30) * 100L};
-            for (int index = 0; index < millis.length; index++) {
-                if (schedule.includes("outage", link.from(), link.to(), index)) {
-                    play(new ServerBench(solution, schedule, 4), link, millis[index], duringTransfer);
-                }
+            for (int index : List.of(0, 1)) {
+                schedule.trial().runCase(() -> {
+                    if (schedule.includes("outage", link.from(), link.to(), index)) {
+                        play(new ServerBench(solution, schedule, 4), link, millis[index], duringTransfer);
+                    }
+                });
             }
         });
     }

@@ -1,5 +1,6 @@
 package dev.assay.labs.primarybackup.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.primarybackup.GetView;
 import dev.assay.labs.primarybackup.NotPrimary;
 import dev.assay.labs.primarybackup.Ping;
@@ -33,7 +34,8 @@ final class MessageRules implements Monitor<Record> {
                     "A node sent a kind of message that the contract does not allow between it and the receiver.",
                     "S" + from + " sent " + message.getClass().getSimpleName() + " to S" + to
                             + ", but the contract does not allow that message from " + role(from) + " to " + role(to)
-                            + ".");
+                            + ".")
+                    .about(Deployment.name(from), Deployment.name(to));
         }
         long now = nodes.cluster().nowMillis() / WINDOW_MILLIS;
         if (now != window) {
@@ -44,7 +46,8 @@ final class MessageRules implements Monitor<Record> {
             throw Violation.of(
                     "flood",
                     "A node sent more than 5,000 messages within 100 ms.",
-                    "S" + from + " sent more than 5,000 messages within 100 ms.");
+                    "S" + from + " sent more than 5,000 messages within 100 ms.")
+                    .about(Deployment.name(from));
         }
     }
 
@@ -58,7 +61,9 @@ final class MessageRules implements Monitor<Record> {
         if (nodes.isClient(from)) {
             return message instanceof Request && nodes.isServer(to);
         }
-        return nodes.isServer(to) || message instanceof Reply || message instanceof NotPrimary;
+        boolean isAnswer = message instanceof Reply || message instanceof NotPrimary;
+        // A client can ignore any other message from a server.
+        return nodes.isServer(to) || isAnswer || !Conventions.areEnforced();
     }
 
     private String role(int id) {

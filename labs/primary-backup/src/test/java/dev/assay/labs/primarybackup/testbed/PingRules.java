@@ -1,5 +1,6 @@
 package dev.assay.labs.primarybackup.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.primarybackup.Ping;
 import dev.assay.labs.primarybackup.ViewServiceNode;
 import dev.assay.simulator.Monitor;
@@ -8,6 +9,8 @@ import dev.assay.simulator.Violation;
 /** Checks that servers ping often enough, and never with the number of a view that does not exist. */
 final class PingRules implements Monitor<Record> {
     private static final long MAX_GAP_MILLIS = 50;
+    /** After a longer gap, a view service may declare the server dead. */
+    private static final long TOLERATED_GAP_MILLIS = 100;
 
     private final Deployment nodes;
     private final ScriptedViewService views;
@@ -31,7 +34,8 @@ final class PingRules implements Monitor<Record> {
                                 "A server pinged with the number of a view that does not exist yet.",
                                 "S" + from + " pinged with number " + ping.viewNumber() + " during "
                                         + Deployment.describe(views.view()) + ".")
-                        .withHint("Ping with 0, or with the number of a View that you have received.");
+                        .withHint("Ping with 0, or with the number of a View that you have received.")
+                        .about(Deployment.name(from));
             }
         }
     }
@@ -43,12 +47,13 @@ final class PingRules implements Monitor<Record> {
 
     private void requireRecentPing(int server) {
         long gapMillis = nodes.cluster().nowMillis() - lastPingMillis[server];
-        if (gapMillis > MAX_GAP_MILLIS && nodes.isRunning(server)) {
+        if (nodes.isRunning(server) && Conventions.exceeds(gapMillis, MAX_GAP_MILLIS, TOLERATED_GAP_MILLIS)) {
             throw Violation.of(
                             "ping",
                             "A server let more than 50 ms pass without a ping.",
                             "S" + server + " sent no ping for " + gapMillis + " ms; at most 50 ms are allowed.")
-                    .withHint("Ping in start, and again from a timer every PING_MILLIS, in every role.");
+                    .withHint("Ping in start, and again from a timer every PING_MILLIS, in every role.")
+                    .about(Deployment.name(server));
         }
     }
 }

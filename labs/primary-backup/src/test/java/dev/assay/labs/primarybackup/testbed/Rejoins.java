@@ -46,9 +46,12 @@ public final class Rejoins {
         for (Route route : ROUTES) {
             for (Loss loss : Loss.values()) {
                 for (OtherAppend other : OtherAppend.values()) {
-                    if (schedule.includes("scene", ++scene)) {
-                        play(new ServerBench(solution, schedule), route, loss, other, schedule.stream("scene", scene));
-                    }
+                    int number = ++scene;
+                    schedule.trial().runCase(() -> {
+                        if (schedule.includes("scene", number)) {
+                            play(new ServerBench(solution, schedule), route, loss, other, schedule.stream("scene", number));
+                        }
+                    });
                 }
             }
         }

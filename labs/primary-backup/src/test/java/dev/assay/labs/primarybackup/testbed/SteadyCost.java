@@ -1,35 +1,32 @@
 package dev.assay.labs.primarybackup.testbed;
 
-import dev.assay.labs.primarybackup.ViewServiceNode;
+import dev.assay.exam.Conventions;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Violation;
-import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /** Checks the contract's limits on time, messages and snapshots while the view stays the same. */
 public final class SteadyCost {
     private static final long REPLY_WITHIN_MILLIS = 100;
     private static final int MAX_MESSAGES_PER_OPERATION = 8;
-    private static final int MAX_BACKGROUND_MESSAGES_PER_SECOND = 400;
-    private static final int MAX_VIEW_MESSAGES_PER_SECOND = 80;
+    private static final int MAX_BACKGROUND_MESSAGES_PER_SECOND = 700;
     private static final int MIN_OPERATIONS_PER_SNAPSHOT = 50;
+    private static final long TOLERATED_DELAY_MILLIS = 300;
+    private static final int TOLERATED_MESSAGE_FACTOR = 2;
+    private static final int TOLERATED_SNAPSHOT_FACTOR = 5;
 
     private final ServerBench bench;
     private final Deployment nodes;
-    private final int[] toViewService;
-    private int betweenServers;
+    private int messages;
 
     private SteadyCost(ServerBench bench) {
         this.bench = bench;
         this.nodes = bench.nodes();
-        this.toViewService = new int[nodes.cluster().size()];
         nodes.cluster().watch(new Monitor<>() {
             @Override
             public void sent(int from, int to, Record message) {
-                if (to == ViewServiceNode.ID) {
-                    toViewService[from]++;
-                } else if (nodes.isServer(from) && nodes.isServer(to)) {
-                    betweenServers++;
+                if (nodes.isServer(from) && !nodes.isClient(to)) {
+                    messages++;
                 }
             }
         });
@@ -57,7 +54,10 @@ public final class SteadyCost {
         ScriptedClient client = bench.client(index % 3);
         (index % 2 == 0 ? client.append(ServerBench.KEY) : client.get(ServerBench.KEY))
                 .sendTo(bench.view().primary());
-        if (!bench.runUntil(() -> !client.isWaiting(), REPLY_WITHIN_MILLIS)) {
+        if (!bench.runUntil(() -> !client.isWaiting(), REPLY_WITHIN_MILLIS) && !Conventions.areEnforced()) {
+            bench.runUntil(() -> !client.isWaiting(), TOLERATED_DELAY_MILLIS);
+        }
+        if (client.isWaiting()) {
             throw Violation.of(
                             "cost",
                             "A request that was sent once got no reply within 100 ms, although nothing had failed.",
@@ -71,13 +71,13 @@ public final class SteadyCost {
     private void measure(int operations, Runnable work) {
         long startMillis = nodes.cluster().nowMillis();
         int snapshotsBefore = nodes.snapshots();
-        betweenServers = 0;
-        Arrays.fill(toViewService, 0);
+        messages = 0;
         work.run();
         long millis = nodes.cluster().nowMillis() - startMillis;
         String period = " during " + operations + " operations and " + millis + " ms";
         requireAtMost(
                 Math.ceilDiv(operations, MIN_OPERATIONS_PER_SNAPSHOT) + 1,
+                TOLERATED_SNAPSHOT_FACTOR,
                 nodes.snapshots() - snapshotsBefore,
                 "The servers took more than one snapshot per 50 operations while the view stayed the same.",
                 "snapshots" + period,
@@ -85,24 +85,19 @@ public final class SteadyCost {
         requireAtMost(
                 (long) MAX_MESSAGES_PER_OPERATION * operations
                         + MAX_BACKGROUND_MESSAGES_PER_SECOND * millis / 1_000
-                        + 2,
-                betweenServers,
-                "The servers sent each other more than 8 messages per operation plus 400 per second.",
+                        + 8,
+                TOLERATED_MESSAGE_FACTOR,
+                messages,
+                "The servers sent more than 8 messages per operation plus 700 per second, not counting those to clients.",
                 "messages" + period,
-                "Send each operation once, and resend only what the backup has not confirmed.");
-        for (int server : nodes.servers()) {
-            requireAtMost(
-                    MAX_VIEW_MESSAGES_PER_SECOND * millis / 1_000 + 2,
-                    toViewService[server],
-                    "A server sent the view service more than 80 messages per second.",
-                    "messages from S" + server + period,
-                    "Ping every PING_MILLIS. The answers tell a server the view often enough.");
-        }
+                "Send each operation once, and resend only what the backup has not confirmed. Ping from a timer, every"
+                        + " PING_MILLIS.");
     }
 
     /** The limits above include a small allowance, because a period may begin or end in the middle of a cycle. */
-    private static void requireAtMost(long limit, long actual, String statement, String what, String hint) {
-        if (actual > limit) {
+    private static void requireAtMost(
+            long limit, int toleratedFactor, long actual, String statement, String what, String hint) {
+        if (Conventions.exceeds(actual, limit, toleratedFactor * limit)) {
             throw Violation.of("cost", statement, statement + " There were " + actual + " " + what + ".")
                     .withHint(hint);
         }

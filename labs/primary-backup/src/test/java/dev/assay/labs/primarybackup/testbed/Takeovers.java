@@ -26,9 +26,12 @@ public final class Takeovers {
         int scene = 0;
         for (List<Event> order : Orders.of(List.of(Event.values()))) {
             for (boolean firstIsRead : List.of(true, false)) {
-                if (schedule.includes("scene", ++scene)) {
-                    play(new ServerBench(solution, schedule), firstIsRead, order, schedule.stream("scene", scene));
-                }
+                int number = ++scene;
+                schedule.trial().runCase(() -> {
+                    if (schedule.includes("scene", number)) {
+                        play(new ServerBench(solution, schedule), firstIsRead, order, schedule.stream("scene", number));
+                    }
+                });
             }
         }
     }

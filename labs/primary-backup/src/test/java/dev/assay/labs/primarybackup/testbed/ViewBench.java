@@ -21,11 +21,13 @@ public final class ViewBench {
 
     private static final int CLIENT = SERVERS + 1;
     private static final long STEP_MILLIS = 5;
+    private static final long MAX_OVERTIME_MILLIS = 1_000;
     private static final long SILENT = 0;
 
     private final Deployment nodes;
     private final Schedule schedule;
-    private final ViewRules rules = new ViewRules();
+    private final ViewRules rules;
+    private final ViewTiming timing;
     private final long[] periodMillis = new long[SERVERS + 1];
     private final long[] nextPingMillis = new long[SERVERS + 1];
     private final View[] received = new View[CLIENT + 1];
@@ -35,6 +37,8 @@ public final class ViewBench {
     public ViewBench(PrimaryBackupSolution solution, Schedule schedule) {
         this.nodes = new Deployment(solution, schedule, SERVERS, 1);
         this.schedule = schedule;
+        this.rules = new ViewRules(nodes);
+        this.timing = new ViewTiming(nodes, rules);
         Arrays.fill(received, View.INITIAL);
         for (int id = 1; id <= CLIENT; id++) {
             int peer = id;
@@ -42,7 +46,7 @@ public final class ViewBench {
         }
         nodes.cluster().network().options(Deployment.FAST_LINKS);
         nodes.cluster().watch(rules);
-        nodes.cluster().watch(new ViewTiming(nodes, rules));
+        nodes.cluster().watch(timing);
         nodes.cluster().bootAll();
         // The pings must not always coincide with a timer of the view service.
         nodes.cluster().runFor(schedule.stream("first ping").nextInt(100));
@@ -97,9 +101,9 @@ public final class ViewBench {
         return deliver(node, new GetView());
     }
 
-    /** Lets time pass while the servers ping. */
+    /** Lets time pass while the servers ping. A graded test also waits for a change of view that is overdue. */
     public ViewBench runFor(long millis) {
-        for (long passed = 0; passed < millis; passed += STEP_MILLIS) {
+        for (long passed = 0; passed < millis || (timing.isOverdue() && passed < millis + MAX_OVERTIME_MILLIS); passed += STEP_MILLIS) {
             nodes.cluster().runFor(STEP_MILLIS);
             for (int server = 1; server <= SERVERS; server++) {
                 if (periodMillis[server] != SILENT && nodes.cluster().nowMillis() >= nextPingMillis[server]) {
@@ -143,6 +147,9 @@ public final class ViewBench {
         boolean withholds = view.primary() == server && !acknowledging;
         nextPingMillis[server] = nodes.cluster().nowMillis() + periodMillis[server];
         deliver(server, new Ping(withholds ? view.number() - 1 : view.number()));
+        if (rules.hasOmittedAnswer()) {
+            getView(); // The monitors see only the views that are sent.
+        }
     }
 
     private ViewBench deliver(int from, Record message) {

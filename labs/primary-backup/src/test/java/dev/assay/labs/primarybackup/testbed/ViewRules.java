@@ -1,5 +1,6 @@
 package dev.assay.labs.primarybackup.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.primarybackup.Ping;
 import dev.assay.labs.primarybackup.View;
 import dev.assay.labs.primarybackup.ViewServiceNode;
@@ -7,16 +8,38 @@ import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** Checks the rules for the solution's view service that do not depend on time. */
+/** Checks that the solution's view service answers, and that each view is a valid successor of the previous one. */
 final class ViewRules implements Monitor<Record> {
+    private static final long TOLERATED_ANSWER_MILLIS = 100;
+
+    private final Deployment nodes;
+
+    /** For each node that waits for a view, when its oldest unanswered message arrived. */
+    private final Map<Integer, Long> askedMillis = new TreeMap<>();
+
     /** The servers in the order of their first pings. */
     private final List<Integer> known = new ArrayList<>();
 
     private View view = View.INITIAL;
     private boolean acknowledged = true;
-    private int unanswered = View.NONE;
     private boolean crashed;
+
+    /** The sender of the message that is being handled, if that is a ping with the current number. */
+    private int informed = View.NONE;
+
+    private boolean hasOmittedAnswer;
+
+    ViewRules(Deployment nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Whether the latest handler left a message unanswered, which only a graded test tolerates. */
+    boolean hasOmittedAnswer() {
+        return hasOmittedAnswer;
+    }
 
     /** The newest view that the view service has sent. */
     View view() {
@@ -33,7 +56,8 @@ final class ViewRules implements Monitor<Record> {
         if (to != ViewServiceNode.ID) {
             return;
         }
-        unanswered = from;
+        askedMillis.putIfAbsent(from, nodes.cluster().nowMillis());
+        informed = message instanceof Ping(long number) && number == view.number() ? from : View.NONE;
         if (message instanceof Ping ping) {
             acknowledged |= from == view.primary() && ping.viewNumber() == view.number();
             if (!known.contains(from)) {
@@ -47,9 +71,7 @@ final class ViewRules implements Monitor<Record> {
         if (from != ViewServiceNode.ID || !(message instanceof View next)) {
             return;
         }
-        if (to == unanswered) {
-            unanswered = View.NONE;
-        }
+        askedMillis.remove(to);
         if (!next.equals(view)) {
             checkChange(next);
             view = next;
@@ -59,12 +81,20 @@ final class ViewRules implements Monitor<Record> {
 
     @Override
     public void handled(int id) {
-        if (id == ViewServiceNode.ID && unanswered != View.NONE && !crashed) {
-            throw Violation.of(
-                    "answer",
-                    "The view service did not answer a Ping or GetView in the handler that received it.",
-                    "S0, the view service, did not answer the message from S" + unanswered + " with a View.");
+        if (id != ViewServiceNode.ID || crashed) {
+            return;
         }
+        askedMillis.forEach((sender, millis) -> {
+            if (nodes.cluster().nowMillis() - millis > TOLERATED_ANSWER_MILLIS || Conventions.areEnforced()) {
+                throw Violation.of(
+                                "answer",
+                                "The view service did not answer a Ping or GetView in the handler that received it.",
+                                "S0, the view service, did not answer the message from S" + sender + " with a View.")
+                        .about("S0", Deployment.name(sender));
+            }
+        });
+        // A server that knows the current view loses nothing if it gets no answer.
+        hasOmittedAnswer = askedMillis.remove(informed) != null;
     }
 
     @Override
@@ -73,19 +103,24 @@ final class ViewRules implements Monitor<Record> {
     }
 
     private void checkChange(View next) {
-        require(next.number() == view.number() + 1, next, "A new view must have the next number.");
+        boolean skipsNumbers = next.number() > view.number() + 1;
+        require(
+                skipsNumbers ? !Conventions.areEnforced() : next.number() == view.number() + 1,
+                next,
+                "A new view must have the next number.");
         require(acknowledged, next, "A view must not change before its primary has acknowledged it.");
         if (view.number() == 0) {
+            boolean isFirstServerAlone = known.indexOf(next.primary()) == 0 && next.backup() == View.NONE;
             require(
-                    !known.isEmpty() && next.primary() == known.getFirst() && next.backup() == View.NONE,
+                    isFirstServerAlone || (known.contains(next.primary()) && !Conventions.areEnforced()),
                     next,
                     "View 1 must have the first server that pinged as its primary, and no backup.");
-            return;
+        } else {
+            require(
+                    next.primary() != View.NONE && (next.primary() == view.primary() || next.primary() == view.backup()),
+                    next,
+                    "The primary of a view must be the primary or the backup of the previous view.");
         }
-        require(
-                next.primary() != View.NONE && (next.primary() == view.primary() || next.primary() == view.backup()),
-                next,
-                "The primary of a view must be the primary or the backup of the previous view.");
         require(next.primary() != next.backup(), next, "A server must not be both primary and backup.");
         require(
                 next.primary() != view.primary() || next.backup() != view.backup(),
@@ -102,7 +137,8 @@ final class ViewRules implements Monitor<Record> {
             throw Violation.of(
                     "view",
                     statement,
-                    "S0 sent " + Deployment.describe(next) + " after " + Deployment.describe(view) + ". " + statement);
+                    "S0 sent " + Deployment.describe(next) + " after " + Deployment.describe(view) + ". " + statement)
+                    .about("S0");
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.assay.labs.primarybackup.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.primarybackup.Ping;
 import dev.assay.labs.primarybackup.View;
 import dev.assay.labs.primarybackup.ViewServiceNode;
@@ -16,6 +17,9 @@ final class ViewTiming implements Monitor<Record> {
     private static final long ALIVE_MILLIS = 100;
     private static final long DEAD_MILLIS = 200;
     private static final long CHANGE_WITHIN_MILLIS = 100;
+    private static final long TOLERATED_ALIVE_MILLIS = 50;
+    private static final long TOLERATED_DEAD_MILLIS = 500;
+    private static final long TOLERATED_CHANGE_MILLIS = 400;
     private static final long NEVER = Integer.MIN_VALUE;
 
     private final Deployment nodes;
@@ -24,6 +28,8 @@ final class ViewTiming implements Monitor<Record> {
 
     /** The same, without a ping that the view service is handling now. It may decide before it notes that ping. */
     private final long[] handledPingMillis;
+
+    private final long[] lastMessageMillis;
 
     private View view = View.INITIAL;
     private long lastSentMillis;
@@ -40,11 +46,19 @@ final class ViewTiming implements Monitor<Record> {
         this.lastPingMillis = new long[nodes.cluster().size()];
         Arrays.fill(lastPingMillis, NEVER);
         this.handledPingMillis = lastPingMillis.clone();
+        this.lastMessageMillis = lastPingMillis.clone();
+    }
+
+    /** Whether the view was last sent after its change was due, and still has to change. Only a graded test gets so far. */
+    boolean isOverdue() {
+        boolean wasSentLate = !reason.isEmpty() && lastSentMillis - reasonSinceMillis > CHANGE_WITHIN_MILLIS;
+        return wasSentLate && reason.equals(currentReason());
     }
 
     @Override
     public void delivered(int from, int to, Record message) {
         updateReason(); // The reason may have lapsed since the last message.
+        lastMessageMillis[from] = now();
         if (to == ViewServiceNode.ID && view.backup() != View.NONE) {
             Situation.BOTH_SILENT.reachedIf(isLongDead(view.primary()) && isLongDead(view.backup()));
         }
@@ -71,7 +85,8 @@ final class ViewTiming implements Monitor<Record> {
             view = next;
         }
         updateReason();
-        if (!reason.isEmpty() && now() - reasonSinceMillis > CHANGE_WITHIN_MILLIS) {
+        if (!reason.isEmpty()
+                && Conventions.exceeds(now() - reasonSinceMillis, CHANGE_WITHIN_MILLIS, TOLERATED_CHANGE_MILLIS)) {
             throw Violation.of(
                     "overdue",
                     FixedText.of("The view service kept an acknowledged view for over 100 ms although ", reason, "."),
@@ -102,26 +117,32 @@ final class ViewTiming implements Monitor<Record> {
     }
 
     private void requireDead(int server, View next, String statement) {
-        if (now() - handledPingMillis[server] < ALIVE_MILLIS) {
+        if (Conventions.fallsBelow(now() - handledPingMillis[server], ALIVE_MILLIS, TOLERATED_ALIVE_MILLIS)) {
             throw unjustified(server, next, statement);
         }
     }
 
     private void requireAlive(int server, View next, String statement) {
-        if (lastSentMillis - lastPingMillis[server] > DEAD_MILLIS) {
+        if (Conventions.exceeds(lastSentMillis - signOfLifeMillis(server), DEAD_MILLIS, TOLERATED_DEAD_MILLIS)) {
             throw unjustified(server, next, statement);
         }
     }
 
     private void requireSurvivor(int survivor, int dead, View next, String statement) {
         requireAlive(survivor, next, statement);
-        if (lastPingMillis[survivor] < handledPingMillis[dead]) {
+        if (signOfLifeMillis(survivor) < handledPingMillis[dead]) {
             throw Violation.of(
                     "detector",
                     statement,
                     statement + " In " + Deployment.describe(next) + ", S0 treats S" + dead + " as dead and S"
                             + survivor + " as alive, although S" + survivor + " has been silent for longer.");
         }
+    }
+
+    /** A graded test lets a GetView count too, because a server that sends one is running. */
+    private long signOfLifeMillis(int server) {
+        boolean hasAskedSincePing = lastMessageMillis[server] > lastPingMillis[server];
+        return hasAskedSincePing && !Conventions.areEnforced() ? lastMessageMillis[server] : lastPingMillis[server];
     }
 
     private Violation unjustified(int server, View next, String statement) {
