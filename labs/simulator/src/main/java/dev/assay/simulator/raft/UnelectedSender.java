@@ -13,8 +13,8 @@ final class UnelectedSender<M> implements Monitor<M> {
     private final Cluster<M, ?, ?> cluster;
     private final ElectionView<M> view;
     private final MajorityCertificate<M> certificate;
-    /** A handler of a vote reply may make its server the leader, which the view shows only after that handler. */
-    private boolean isHandlingVoteReply;
+    /** The kind of message that the running handler received; null in other handlers. */
+    private Kind received;
 
     UnelectedSender(Cluster<M, ?, ?> cluster, ElectionView<M> view, MajorityCertificate<M> certificate) {
         this.cluster = cluster;
@@ -24,35 +24,47 @@ final class UnelectedSender<M> implements Monitor<M> {
 
     @Override
     public void delivered(int from, int to, M message) {
-        Kind kind = view.kind(message);
-        isHandlingVoteReply = !cluster.isPuppet(to) && (kind == Kind.GRANT || kind == Kind.DENIAL);
+        received = cluster.isPuppet(to) ? null : view.kind(message);
     }
 
     @Override
     public void handled(int id) {
-        isHandlingVoteReply = false;
+        received = null;
     }
 
     @Override
     public void crashed(int id) {
-        isHandlingVoteReply = false;
+        received = null;
     }
 
     @Override
     public void sent(int from, int to, M message) {
-        if (view.kind(message) != Kind.LEADER || cluster.isPuppet(from) || isHandlingVoteReply) {
+        boolean countsVotes = received == Kind.GRANT || received == Kind.DENIAL;
+        if (view.kind(message) != Kind.LEADER || cluster.isPuppet(from) || countsVotes) {
             return;
         }
         long term = view.term(message);
         if (!view.isLeader(from) && term == view.term(from) && !certificate.hasMajority(from, term)) {
-            String role = view.isCandidate(from) ? "candidate" : "follower";
-            String details = "S%d is a %s in term %d, but sent %s to S%d. Only the leader may send this message."
-                    .formatted(from, role, term, message, to);
-            String hint = view.isCandidate(from)
-                    ? "A leader must not start a campaign, and must stop its heartbeats when it steps down."
-                    : "Stop sending heartbeats when a leader steps down. Is its heartbeat timer still armed?";
-            throw Violation.of("deposed", "A server that is not the leader sent a leader's message.", details)
-                    .withHint(hint);
+            // The message names no role, because the view shows a new role only after the handler has ended.
+            String details = "S%d sent %s to S%d, but does not have the votes of a majority in term %d."
+                    .formatted(from, message, to, term);
+            throw Violation.of(
+                            "deposed",
+                            "A server sent a leader's message without the votes of a majority in that term.",
+                            details)
+                    .withHint(hint(from));
         }
+    }
+
+    private String hint(int sender) {
+        if (received == Kind.ASIDE) {
+            return "Count only a granted RequestVoteReply of the current term as a vote. A pre-vote is not a vote,"
+                    + " even if it arrives during the campaign.";
+        }
+        return view.isCandidate(sender)
+                ? "Lead only after a majority has voted for you. A leader must not start a campaign, and must stop"
+                        + " its heartbeats when it steps down."
+                : "Send as a leader only while you lead. Does a heartbeat timer or a late reply still make a former"
+                        + " leader send?";
     }
 }
