@@ -69,6 +69,10 @@ final class Crashes {
     @Check(
             id = "D2",
             title = "A crash at any point while granting a vote does not lead to a second vote",
+            hint = "Save the term and the vote in one write, because a crash between two writes leaves a vote"
+                    + " with the wrong term. After a restart, a vote that is free or belongs to the same candidate"
+                    + " must be granted.",
+            hintFor = "vote",
             points = 6,
             schedules = 2,
             feedback = Feedback.TRACE)
@@ -128,6 +132,9 @@ final class Crashes {
     @Check(
             id = "D3",
             title = "Terms and votes that were sent to other servers survive crashes",
+            hint = "Save a higher term as soon as you learn of it, whether from a request, a heartbeat or a"
+                    + " reply, and before you send anything. Read it again in start().",
+            hintFor = "value",
             points = 2,
             schedules = 2,
             feedback = Feedback.TRACE,
@@ -236,7 +243,7 @@ final class Crashes {
             for (int effects = 0; effects <= EFFECTS; effects++) {
                 Bench bench = new Bench(solution, 3, schedule, new HardState(2, NONE)).boot();
                 bench.cluster().world().crashInHandler(0, handler, effects);
-                bench.cluster().world().runUntil(() -> !bench.cluster().world().isAlive(0), LATEST_CAMPAIGN_MILLIS);
+                bench.cluster().world().runUntil(() -> !bench.cluster().world().isAlive(0), 2 * LATEST_CAMPAIGN_MILLIS);
                 bench.restart();
                 boolean campaigned = bench.hasSent(0, RequestVote.class::isInstance);
                 for (int other = 1; other < 3; other++) {

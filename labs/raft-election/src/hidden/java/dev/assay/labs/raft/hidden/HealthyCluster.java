@@ -8,6 +8,7 @@ import dev.assay.labs.raft.testbed.RaftCluster;
 import dev.assay.labs.raft.testbed.Repeatability;
 import dev.assay.labs.raft.testbed.SteadyState;
 import dev.assay.simulator.LinkOptions;
+import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
@@ -86,12 +87,8 @@ final class HealthyCluster {
         schedules.forEach(schedule -> {
             long[] waits = new long[101];
             for (int run = 0; run < waits.length; run++) {
-                RaftCluster cluster = new RaftCluster(solution, 5, schedule.part("run", run)).boot();
-                int leader = cluster.awaitSettledLeader("five servers booted");
-                long crashed = cluster.world().nowMillis();
-                cluster.world().crash(leader);
-                cluster.awaitLeader("the leader crashed", cluster.allBut(leader));
-                waits[run] = cluster.world().nowMillis() - crashed;
+                int number = run;
+                schedule.trial().runCase(() -> waits[number] = replaceLeader(solution, schedule.part("run", number)));
             }
             Arrays.sort(waits);
             if (waits[50] > 2_000) {
@@ -102,5 +99,15 @@ final class HealthyCluster {
                                 + " ms or more; 2000 ms is the limit.");
             }
         });
+    }
+
+    /** Returns how many milliseconds five servers need to replace a crashed leader. */
+    private static long replaceLeader(RaftSolution solution, Schedule schedule) {
+        RaftCluster cluster = new RaftCluster(solution, 5, schedule).boot();
+        int leader = cluster.awaitSettledLeader("five servers booted");
+        long crashed = cluster.world().nowMillis();
+        cluster.world().crash(leader);
+        cluster.awaitLeader("the leader crashed", cluster.allBut(leader));
+        return cluster.world().nowMillis() - crashed;
     }
 }

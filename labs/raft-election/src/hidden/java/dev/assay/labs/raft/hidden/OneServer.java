@@ -2,6 +2,7 @@ package dev.assay.labs.raft.hidden;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.raft.AppendEntries;
@@ -22,6 +23,7 @@ import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
@@ -75,7 +77,11 @@ final class OneServer {
     }
 
     @Test
-    @Check(id = "A2", title = "Grants and denies votes by the rules", points = 5, schedules = 2)
+    @Check(id = "A2", title = "Grants and denies votes by the rules",
+            hint = "In receive(), adopt the higher term of a vote request even if you deny it, save a vote"
+                    + " before you grant it, and reply with the new term. A pre-vote needs the same log check, but"
+                    + " changes no term.",
+            hintFor = "value", points = 5, schedules = 2)
     void voteTable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long past : new long[] {0, schedule.isRevised("ordinary terms") ? 1_000 : 1L << 40}) {
@@ -375,7 +381,8 @@ final class OneServer {
 
     private static void requireCampaign(Bench bench, String what, IntFunction<RaftMessage> nuisance) {
         long term = bench.status().term();
-        for (int round = 0; round < LATEST_CAMPAIGN_MILLIS / 50; round++) {
+        long rounds = LATEST_CAMPAIGN_MILLIS / 50;
+        for (int round = 0; !Conventions.exceeds(round + 1, rounds, 2 * rounds); round++) {
             bench.deliver(1, nuisance.apply(round));
             bench.runFor(50);
             if (bench.hasSent(0, sent -> sent instanceof RequestVote request && request.term() > term)) {
@@ -485,34 +492,25 @@ final class OneServer {
         }
         bench.requireRole(Role.LEADER, term, "the votes it got and its own are a majority");
         requireAnnounced(bench, 0);
-        int before = bench.sentCount();
         for (int voter = 1; voter < size; voter++) {
             bench.deliver(voter, new RequestVoteReply(term, true));
         }
-        bench.runFor(20);
-        // One heartbeat a follower may be due by chance, or greet a late voter. To tell everybody of every vote is too
-        // much.
-        long heartbeats = bench.sent().stream()
-                .skip(before)
-                .filter(sent -> sent.message() instanceof AppendEntries)
-                .count();
-        if (heartbeats > size - 1) {
-            throw Violation.of(
-                    "announce",
-                    "A server that was already leader announced itself to all servers again for each late vote.",
-                    "S0 already leads term " + term + ", but late votes made it send all its heartbeats again.")
-                    .withHint("Count a vote only while the server is a candidate.");
-        }
+        bench.runFor(20); // The monitors check what the late votes make it send.
     }
 
     /** Gives a new leader 20 ms, and requires heartbeats to all others since it had sent {@code since} messages. */
     private static void requireAnnounced(Bench bench, int since) {
+        long toleratedUntil = bench.now() + 300;
         bench.runFor(20);
         for (int other = 1; other < bench.cluster().size(); other++) {
             int follower = other;
-            if (bench.sent().stream()
+            BooleanSupplier isTold = () -> bench.sent().stream()
                     .skip(since)
-                    .noneMatch(sent -> sent.to() == follower && sent.message() instanceof AppendEntries)) {
+                    .anyMatch(sent -> sent.to() == follower && sent.message() instanceof AppendEntries);
+            if (!isTold.getAsBoolean() && !Conventions.areEnforced()) {
+                bench.cluster().world().runUntil(isTold, toleratedUntil - bench.now());
+            }
+            if (!isTold.getAsBoolean()) {
                 throw Violation.of(
                         "announce",
                         "A new leader did not send a heartbeat to every other server within 20 ms.",
@@ -595,7 +593,13 @@ final class OneServer {
     void largeNumbers() {}
 
     private static void vote(Bench bench, int from, RequestVote request, boolean granted, long term, String because) {
-        RequestVoteReply reply = bench.ask(from, request, RequestVoteReply.class);
+        boolean mayIgnore = request.term() < term && !Conventions.areEnforced();
+        RequestVoteReply reply = mayIgnore
+                ? bench.askQuietly(from, request, RequestVoteReply.class)
+                : bench.ask(from, request, RequestVoteReply.class);
+        if (reply == null) {
+            return;
+        }
         if (reply.granted() != granted) {
             throw Violation.of(
                     "vote",

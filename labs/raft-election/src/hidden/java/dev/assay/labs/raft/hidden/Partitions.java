@@ -144,7 +144,8 @@ final class Partitions {
                 throw Violation.of(
                         "deposed",
                         "A leader kept leading for 3 s although it received the heartbeats of its successor.",
-                        "S" + old + " still leads 3 s after its successor was elected, whose heartbeats it gets.");
+                        "S" + old + " still leads 3 s after its successor was elected, whose heartbeats it gets.")
+                        .about("S" + old);
             }
             mute.network().heal();
             mute.awaitLeader("the old leader's outgoing links were repaired");

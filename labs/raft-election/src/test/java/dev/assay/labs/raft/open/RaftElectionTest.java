@@ -16,6 +16,7 @@ import dev.assay.labs.raft.Role;
 import dev.assay.labs.raft.testbed.Bench;
 import dev.assay.labs.raft.testbed.ElectionTimeouts;
 import dev.assay.labs.raft.testbed.RaftCluster;
+import dev.assay.labs.raft.testbed.SteadyState;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import java.util.TreeSet;
@@ -276,7 +277,17 @@ final class RaftElectionTest {
     void sendsHeartbeats(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = monitored(new Bench(solution, 3, schedule, FRESH));
-            lead(bench, bench.makeLeader(), 3_300);
+            long term = bench.makeLeader();
+            lead(bench, term, 3_300);
+            if (schedule.includes("idle leader")) {
+                int before = bench.sentCount();
+                int writes = bench.cluster().disk(0).writes();
+                lead(bench, term, 10_000);
+                int[] messages = new int[3];
+                bench.sent().stream().skip(before).forEach(sent -> messages[sent.to()]++);
+                SteadyState.requireFewMessages(0, Math.max(messages[1], messages[2]), 10, 0);
+                SteadyState.requireNoWrites(0, bench.cluster().disk(0).writes() - writes, 10);
+            }
         });
     }
 
@@ -315,6 +326,14 @@ final class RaftElectionTest {
                         "A server did not campaign in time while it received only heartbeats of an older term.",
                         "S0 did not campaign within " + LATEST_CAMPAIGN_MILLIS + " ms while it received only heartbeats"
                                 + " of an older term. They must not restart its election timer.");
+            }
+            if (schedule.includes("idle follower")) {
+                AppendEntries heartbeat = new AppendEntries(bench.status().term() + 1);
+                int writes = bench.deliver(1, heartbeat).runFor(100).cluster().disk(0).writes();
+                for (int beat = 0; beat < 10; beat++) {
+                    bench.deliver(1, heartbeat).runFor(100);
+                }
+                SteadyState.requireNoWrites(0, bench.cluster().disk(0).writes() - writes, 1);
             }
         });
     }

@@ -171,7 +171,8 @@ final class ElectionStress {
                     RequestVote request = new RequestVote(term, log[0], log[1]);
                     Require.matches(
                             "vote",
-                            "A server gave the wrong answer to a vote request with very large numbers.",
+                            "A server gave the wrong answer to a vote request whose term or log index does not fit"
+                                    + " into an int.",
                             "The answer to " + request,
                             new RequestVoteReply(term, log[1] >= jump),
                             bench.ask(1, request, RequestVoteReply.class));

@@ -7,6 +7,7 @@ import dev.assay.labs.raft.Role;
 import dev.assay.labs.raft.testbed.Bench;
 import dev.assay.labs.raft.testbed.ElectionTimeouts;
 import dev.assay.labs.raft.testbed.Situation;
+import dev.assay.labs.raft.testbed.SteadyState;
 import java.util.Arrays;
 
 /** Ends a history on a bench: whatever happened before, the server must follow, campaign and lead as if it were new. */
@@ -21,7 +22,7 @@ final class RoleAudit {
             bench.deliver(leader, new AppendEntries(term)).runFor(100);
         }
         bench.requireRole(Role.FOLLOWER, term, "its leader sends a heartbeat every 100 ms");
-        requireNoWrites(bench, writes);
+        SteadyState.requireNoWrites(0, bench.cluster().disk(0).writes() - writes, 1);
     }
 
     /** A leader whose heartbeats only a bare majority answers keeps its term, and keeps a steady rate to everyone. */
@@ -40,7 +41,7 @@ final class RoleAudit {
         }
         bench.requireRole(Role.LEADER, term, "it won that term and a majority keeps answering");
         Situation.LONG_SILENCE.reachedIf(size > 2 && seconds >= 10);
-        requireNoWrites(bench, writes);
+        SteadyState.requireNoWrites(0, bench.cluster().disk(0).writes() - writes, seconds);
         int[] counts = new int[size];
         long gapMillis = 0;
         for (Bench.Sent sent : bench.sent().subList(before, bench.sentCount())) {
@@ -48,12 +49,7 @@ final class RoleAudit {
             gapMillis = Math.max(gapMillis, sent.atMillis() - lastMillis[sent.to()]);
             lastMillis[sent.to()] = sent.atMillis();
         }
-        int count = Arrays.stream(counts).max().orElseThrow();
-        Require.that(
-                "M10",
-                count <= 10.5 * seconds + 2,
-                "A leader sent a follower more than 10.5 messages a second while nothing changed.",
-                "S0 leads term " + term + " and sent one follower " + count + " messages in " + seconds + " s.");
+        SteadyState.requireFewMessages(0, Arrays.stream(counts).max().orElseThrow(), seconds, 2);
         long since = bench.deliver(1, new AppendEntries(term + 1)).now();
         bench.awaitCampaign("its leader's last heartbeat", ElectionTimeouts.LATEST_CAMPAIGN_MILLIS);
         Require.that(
@@ -62,12 +58,5 @@ final class RoleAudit {
                 "A leader left a follower without a heartbeat for longer than one of its own election timeouts.",
                 "As the leader of term " + term + ", S0 left a follower without a heartbeat for " + gapMillis
                         + " ms. As a follower, it campaigned after " + (bench.now() - since) + " ms.");
-    }
-
-    private static void requireNoWrites(Bench bench, int before) {
-        Require.that(
-                "M10",
-                bench.cluster().disk(0).writes() == before,
-                "A server wrote to its disk while neither its term nor its vote changed.");
     }
 }

@@ -1,5 +1,6 @@
 package dev.assay.labs.raft.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.raft.AppendEntries;
 import dev.assay.labs.raft.RaftMessage;
 import dev.assay.labs.raft.RaftStatus;
@@ -10,6 +11,7 @@ import dev.assay.simulator.Violation;
 /** A new leader sends a heartbeat to everybody within 20 ms, unless it has lost its office by then. */
 final class Announcement implements Monitor<RaftMessage> {
     private static final long LIMIT_NANOS = 20_000_000;
+    private static final long TOLERATED_NANOS = 300_000_000;
     private static final long NO_TERM = -1;
 
     private final RaftCluster cluster;
@@ -54,15 +56,17 @@ final class Announcement implements Monitor<RaftMessage> {
 
     private void requireTold(int leader) {
         int everybody = (1 << cluster.size()) - 1 & ~(1 << leader);
-        boolean late = cluster.world().timerNanos(leader) - sinceNanos[leader] > LIMIT_NANOS;
-        if (ledTerm[leader] != NO_TERM && late && told[leader] != everybody) {
+        boolean isPending = ledTerm[leader] != NO_TERM && told[leader] != everybody;
+        long ledNanos = cluster.world().timerNanos(leader) - sinceNanos[leader];
+        if (isPending && Conventions.exceeds(ledNanos, LIMIT_NANOS, TOLERATED_NANOS)) {
             int forgotten = Integer.numberOfTrailingZeros(everybody & ~told[leader]);
             throw Violation.of(
                     "announce",
                     "A new leader did not send a heartbeat to every other server within 20 ms.",
-                    "S" + leader + " has led term " + ledTerm[leader] + " for 20 ms and has not yet sent a heartbeat"
+                    "S" + leader + " has led term " + ledTerm[leader] + " for over 20 ms and has not yet sent a heartbeat"
                             + " to S" + forgotten
-                            + ". A new leader must send AppendEntries to every other server at once.");
+                            + ". A new leader must send AppendEntries to every other server at once.")
+                    .about("S" + leader);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.assay.labs.raft.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.raft.RaftMessage;
 import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.Monitor;
@@ -8,6 +9,11 @@ import java.util.Arrays;
 
 /** While a leader has a majority, it keeps its term, sends few messages, and no server writes to its disk. */
 public final class SteadyState {
+    private static final int TOLERATED_MESSAGES_PER_SECOND = 35;
+
+    /** Leaves room for a leader of five that saves at every heartbeat and every reply. */
+    private static final int TOLERATED_WRITES_PER_SECOND = 100;
+
     private SteadyState() {}
 
     /** Watches a booted cluster of at least five servers for a minute; two followers crash in the last ten seconds. */
@@ -35,25 +41,44 @@ public final class SteadyState {
             int[] alive = window == 5 ? cluster.allBut(followers[0], followers[1]) : cluster.everybody();
             cluster.requireCalm(leader, 10_000, "of an idle cluster", alive);
             for (int to : followers) {
-                if (messages[to] > 105) {
-                    throw Violation.of(
-                            "M10",
-                            "A leader sent a follower more than 10.5 messages a second while nothing changed.",
-                            "S" + leader + " leads and sent " + messages[to] + " messages to S" + to
-                                    + " in 10 idle seconds; 105 is the limit.");
-                }
+                requireFewMessages(leader, messages[to], 10, 0);
             }
         }
         int[] after = writes(cluster);
         for (int id = 0; id < cluster.size(); id++) {
-            if (after[id] != writes[id]) {
-                throw Violation.of(
-                        "M10",
-                        "A server wrote to its disk while neither its term nor its vote changed.",
-                        "S" + id + " wrote to its disk " + (after[id] - writes[id])
-                                + " times in a minute in which its term and vote did not change. It must write only"
-                                + " when they change.");
-            }
+            requireNoWrites(id, after[id] - writes[id], 60);
+        }
+    }
+
+    /**
+     * Checks how many messages an idle leader sent to one follower.
+     *
+     * @param slack additional messages to allow, for a period too short to measure a rate exactly
+     */
+    public static void requireFewMessages(int leader, long messages, int seconds, int slack) {
+        long limit = 105L * seconds / 10 + slack;
+        if (Conventions.exceeds(messages, limit, (long) TOLERATED_MESSAGES_PER_SECOND * seconds + slack)) {
+            throw Violation.of(
+                            "M10",
+                            "A leader sent a follower more than 10.5 messages a second while nothing changed.",
+                            "S" + leader + " leads and sent one follower " + messages + " messages in " + seconds
+                                    + " idle seconds. The limit is " + limit + ".")
+                    .withHint("Send heartbeats from one timer, at an interval of 100 ms or more. A follower that"
+                            + " does not reply needs no additional ones.")
+                    .about("S" + leader);
+        }
+    }
+
+    /** Checks how often a server wrote to its disk in a period in which its term and vote did not change. */
+    public static void requireNoWrites(int id, int writes, int seconds) {
+        if (Conventions.exceeds(writes, 0, (long) TOLERATED_WRITES_PER_SECOND * seconds)) {
+            throw Violation.of(
+                            "M10",
+                            "A server wrote to its disk while neither its term nor its vote changed.",
+                            "S" + id + " wrote to its disk while neither its term nor its vote changed (writes: "
+                                    + writes + ").")
+                    .withHint("Save only when the term or the vote has changed, not for every heartbeat or timer.")
+                    .about("S" + id);
         }
     }
 
