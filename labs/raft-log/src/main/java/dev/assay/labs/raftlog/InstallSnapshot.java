@@ -2,7 +2,7 @@ package dev.assay.labs.raftlog;
 
 /**
  * A leader sends its snapshot to a follower whose next entry it no longer has. It must be answered, even when its term
- * is old. The tests send snapshots in one piece; your servers may send them to each other in several.
+ * is old. A follower must accept a snapshot in one piece. Sending it in several is optional.
  *
  * @param term the leader's term
  * @param lastIncludedIndex the snapshot's index

@@ -7,14 +7,12 @@ import java.util.Set;
  * A Raft server: elections, the log, snapshots. You write {@code RaftServer implements RaftNode}.
  *
  * <p><b>Elections</b> already work in the skeleton; you may replace them with your own. Any message with a higher term
- * than yours makes you a follower in that term. The only exception is pre-votes, which change no server's term.
- * A denied {@link PreVoteReply} carries its sender's real term, so adopt that one if you ask for pre-votes. A
- * server has one vote per term, and never votes for a candidate whose log is older than its own. The term and the vote
- * that a message reveals must be on disk before the message is sent. Election timeouts are between 150 and 1,000 ms,
- * and one is running whenever you do not lead. A server that has heard from its leader within the shortest timeout may
- * ignore vote requests. After a boot a server is a follower, even in a term that it has led, and only a leader sends
- * entries or snapshots. As in Figure 2 of the Raft paper, each campaign increments the term by one, and a candidate
- * becomes leader as soon as a majority has voted for it.
+ * than yours makes you a follower in that term. Ignore an {@link Extension}, including its term, unless you implement
+ * its optional feature. A server has one vote per term, and never votes for a candidate whose log is older than its
+ * own. The term and the vote that a message reveals must be on disk before the message is sent. The election timer is
+ * running whenever you do not lead. After a boot a server is a follower, even in a term that it has led, and only a
+ * leader sends entries or snapshots. As in Figure 2 of the Raft paper, each campaign increments the term by one, and a
+ * candidate becomes leader as soon as a majority has voted for it.
  *
  * <p><b>Following.</b> Your log is the one on your disk. A request of an older term is refused, and changes nothing,
  * not even the election timer. An {@link AppendEntries} is also refused if its {@code prevLogIndex} and
@@ -27,8 +25,8 @@ import java.util.Set;
  * <p><b>Leading.</b> A leader never deletes an entry. It keeps sending each follower the entries that the follower
  * lacks until it gets an answer. You may send them at once or with the next heartbeat, which is also soon enough for
  * resending unanswered entries. An answer counts only in the term that it carries, and may come late or twice. A new
- * leader may append an entry with an empty command, which is applied like any other. This is optional: no test waits
- * for entries of older terms to commit without submitting a new command.
+ * leader may append an entry with an empty command, which is applied like any other. Without one, entries of older
+ * terms wait for the next command.
  *
  * <p><b>Committing.</b> An entry is committed when it is on the disks of a majority and has the leader's own term. All
  * entries before it are then committed too. The leader's own disk counts, and in a cluster of one it is the majority.
@@ -37,10 +35,9 @@ import java.util.Set;
  * shown both logs to be equal.
  *
  * <p><b>The state machine</b> gets each committed entry once in every incarnation of the server (from a boot to the
- * next crash), in the order of the log, within 20 ms after the server knows that it is committed. After a boot it
- * begins with the snapshot, if there is one: restore it in {@code start}, and use its index as the {@code commitIndex}.
- * The entries after it wait until they are known to be committed again. The {@code commitIndex} of {@link #status}
- * never decreases while a server runs.
+ * next crash), in the order of the log. After a boot it begins with the snapshot, if there is one: restore it in
+ * {@code start}, and use its index as the {@code commitIndex}. The entries after it wait until they are known to be
+ * committed again. The {@code commitIndex} of {@link #status} never decreases while a server runs.
  *
  * <p><b>Snapshots.</b> After {@link #compact} the log no longer has the entries that the snapshot covers. To help slow
  * followers, you may lag one {@code compact} call behind. A follower whose next entry is gone gets the snapshot. An
@@ -49,16 +46,17 @@ import java.util.Set;
  * {@code commitIndex}, change nothing. If it ends exactly there, you do not need it. Send the same answer in all three
  * cases.
  *
- * <p><b>Limits.</b> Answers are sent within 20 ms. A cluster is <em>healthy</em> when all servers run, reach each other
- * and have a leader. A command that is submitted to a healthy cluster reaches every state machine within one second.
- * While no command comes, a leader sends each follower at most 10.5 messages a second, and no server writes to its
- * disk. Commands that come one after the other are sent to each healthy follower once; a heartbeat may repeat entries
- * that are in flight, up to twice the characters in total. Twelve commands that come together cost at most 36 requests
- * for each follower. A leader finds where a follower's log diverges from its own with at most eight refusals, if that
- * point is up to 90 entries and four terms back. Three servers that boot together elect a leader with at most 60
- * messages. In a cluster of five, repairing two logs with fifty wrong entries each takes at most 400 messages,
- * including an election. If {@link #compact} is called every ten entries, a log whose entries are all applied has at
- * most 60 entries.
+ * <p><b>Limits:</b> Election timeouts are between 150 and 1,000 ms, and answers are sent within 20 ms. In a
+ * <em>healthy</em> cluster, whose servers all run, reach each other and have a leader, a command reaches every state
+ * machine within one second. Twelve commands that come together cost at most 36 requests for each follower. A leader
+ * finds a divergence of up to 90 entries and four terms with at most eight refusals. Three servers elect their first
+ * leader with at most 60 messages. Five servers need at most 400 for an election and the repair of two logs with fifty
+ * wrong entries each. If {@link #compact} is called every ten entries, a log whose entries are all applied has at most
+ * 60 entries.
+ *
+ * <p><b>Conventions:</b> An entry is applied within 20 ms after the server knows that it is committed. Commands that
+ * come one after the other are sent to each healthy follower at most twice on average. While no command comes, a leader
+ * sends each follower at most 10.5 messages a second, and no server writes to its disk.
  */
 public interface RaftNode extends Node<RaftMessage, RaftContext> {
     /** The value of {@code votedFor} when the server has not voted. */

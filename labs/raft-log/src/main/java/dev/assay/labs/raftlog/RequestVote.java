@@ -3,6 +3,9 @@ package dev.assay.labs.raftlog;
 /**
  * A candidate asks for a vote. It must be answered, even when its term is old.
  *
+ * <p>Optional (Raft thesis, section 4.2.3): a server that has heard from its leader within the shortest election
+ * timeout may ignore the request.
+ *
  * @param term the candidate's term
  * @param lastLogIndex index of the last entry of the candidate's log, 0 when there never was one
  * @param lastLogTerm term of that entry, 0 when there never was one

@@ -56,14 +56,14 @@ public interface Stable {
     /**
      * Appends entries to the log.
      *
-     * @param entries what to add, at least one, none of them null
+     * @param entries what to add, none of them null; an empty list changes nothing
      */
     void append(List<LogEntry> entries);
 
     /**
      * Deletes an entry and all that follow it.
      *
-     * @param index from {@link #firstLogIndex} to {@link #lastLogIndex}; anything else fails the run
+     * @param index at least {@link #firstLogIndex}, or the run fails; an index beyond the log changes nothing
      */
     void truncateFrom(long index);
 
@@ -74,7 +74,7 @@ public interface Stable {
      * Replaces the snapshot, and deletes the entries that it covers. Later entries stay if the log has the snapshot's
      * last entry, with the same index and term. Otherwise the log is empty afterwards.
      *
-     * @param snapshot one with a higher index than that on the disk; any other fails the run
+     * @param snapshot one with the same index as that on the disk changes nothing; an older one fails the run
      */
     void saveSnapshot(Snapshot snapshot);
 }

@@ -2,6 +2,7 @@ package dev.assay.labs.raftlog.hidden;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Feedback;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -89,7 +90,7 @@ final class Snapshots {
             requireEnd(bench, 9, "the log has the snapshot's last entry, so what follows it stays");
             OneServer.accepted(bench, 1, Bench.append(3, 9, 3, 9));
             bench.runFor(20);
-            if (!bench.applied().getLast().equals("t3i9")) {
+            if (!bench.awaitLateApply().applied().getLast().equals("t3i9")) {
                 throw Violation.of(
                         "apply",
                         "A follower did not apply the committed entry that follows an installed snapshot.",
@@ -236,7 +237,8 @@ final class Snapshots {
         InstallSnapshotReply reply = bench.ask(
                 1, new InstallSnapshot(term, index, lastTerm, 0, state, true), InstallSnapshotReply.class);
         InstallSnapshotReply right = new InstallSnapshotReply(term, index, state.length());
-        if (!right.equals(reply)) {
+        // Where conventions are not enforced, the monitors check the term and bound the index.
+        if (!right.equals(reply) && Conventions.areEnforced()) {
             throw Violation.of(
                     "answer",
                     "A follower did not answer a snapshot with its term, the snapshot's index and the length of its"

@@ -507,6 +507,14 @@ final class RaftLogTest {
             }
             cluster.agree("a follower crashed", cluster.allBut(down));
             cluster.boot().agree("the follower booted again");
+            if (schedule.includes("entries between snapshots")) {
+                // Unlike agree(), this does not retry, so a later snapshot cannot deliver both commands.
+                for (int i = 0; i < 2; i++) {
+                    int current = cluster.awaitLeader("a command was applied");
+                    long index = cluster.submit(current, cluster.command()).index();
+                    cluster.awaitApplied(index, "a follower had installed a snapshot");
+                }
+            }
         });
     }
 }

@@ -15,6 +15,7 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.SentMessages.Sent;
 import dev.assay.simulator.SituationLog;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -109,23 +110,28 @@ final class CatchUp implements Monitor<RaftMessage> {
     /** Tries each interruption after each message of a catch-up, and three long outages. */
     static void sweep(RaftSolution solution, Schedule schedule, int stateLength) {
         SituationLog.everyCase(List.of(Interruption.values()), interruption -> {
-            boolean isBehind = true;
-            for (int count = 0; isBehind && count <= MAX_MESSAGES; count++) {
+            AtomicBoolean isBehind = new AtomicBoolean(true);
+            for (int next = 0; isBehind.get() && next <= MAX_MESSAGES; next++) {
+                int count = next;
                 // The last piece is full in some runs, and shorter in others.
                 int length = Math.max(0, stateLength - count % 3);
                 Schedule part = schedule.part(interruption.name(), count);
-                CatchUp run = StartingState.draw(part)
-                        .map(state -> new CatchUp(new RaftCluster(solution, 3, part), part, length, state))
-                        .orElseGet(() -> new CatchUp(solution, part, length));
-                isBehind = run.begin(count) || count < 2;
-                run.interrupt(interruption);
-                run.finish();
+                Sweep.runCase(schedule, interruption + " " + count, () -> {
+                    CatchUp run = StartingState.draw(part)
+                            .map(state -> new CatchUp(new RaftCluster(solution, 3, part), part, length, state))
+                            .orElseGet(() -> new CatchUp(solution, part, length));
+                    isBehind.set(run.begin(count) || count < 2);
+                    run.interrupt(interruption);
+                    run.finish();
+                });
             }
         });
         SituationLog.everyCase(
                 List.of(false, true),
-                isDown -> new CatchUp(solution, schedule, stateLength, isDown ? 130 : 0).longOutage(isDown, schedule));
-        new CatchUp(solution, schedule.part("long term"), stateLength).reelectAfterLongTerm();
+                isDown -> Sweep.runCase(schedule, "outage " + isDown, () -> new CatchUp(solution, schedule, stateLength, isDown ? 130 : 0).longOutage(isDown, schedule)));
+        Sweep.runCase(schedule, "long term", () -> {
+            new CatchUp(solution, schedule.part("long term"), stateLength).reelectAfterLongTerm();
+        });
     }
 
     /** Tries half of the interruptions from each state. Afterwards the follower leads, and passes on what it got. */
@@ -134,12 +140,14 @@ final class CatchUp implements Monitor<RaftMessage> {
             List<Interruption> all = Draw.shuffled(schedule.stream(state.name()), List.of(Interruption.values()));
             for (Interruption interruption : all.subList(0, all.size() / 2)) {
                 Schedule part = schedule.part(state + " " + interruption);
-                CatchUp run =
-                        new CatchUp(new RaftCluster(solution, 3, part).varyStateLength(), part, stateLength, state);
-                run.begin(run.random.nextInt(7));
-                run.interrupt(interruption);
-                run.finish();
-                run.operator.connect(run.cluster.allBut(run.leader)).commit(2);
+                Sweep.runCase(schedule, state + " " + interruption, () -> {
+                    CatchUp run =
+                            new CatchUp(new RaftCluster(solution, 3, part).varyStateLength(), part, stateLength, state);
+                    run.begin(run.random.nextInt(7));
+                    run.interrupt(interruption);
+                    run.finish();
+                    run.operator.connect(run.cluster.allBut(run.leader)).commit(2);
+                });
             }
         });
     }

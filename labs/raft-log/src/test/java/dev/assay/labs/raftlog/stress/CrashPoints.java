@@ -68,11 +68,13 @@ final class CrashPoints {
         for (StartingState state : StartingState.values()) {
             for (Role role : Role.values()) {
                 for (Arrival arrival : hasSnapshots ? snapshots : EnumSet.complementOf(snapshots)) {
-                    new CrashPoints(solution, schedule, state, role).survive(arrival);
-                    boolean hasMore = state.conflicting() + state.missed() < 10; // Longer logs add no crash points.
-                    for (int effects = 1; hasMore && effects <= MAX_EFFECTS; effects++) {
-                        hasMore = new CrashPoints(solution, schedule, state, role).crash(arrival, effects);
-                    }
+                    Sweep.runCase(schedule, state + " " + role + " " + arrival, () -> {
+                        new CrashPoints(solution, schedule, state, role).survive(arrival);
+                        boolean hasMore = state.conflicting() + state.missed() < 10; // Longer logs add no crash points.
+                        for (int effects = 1; hasMore && effects <= MAX_EFFECTS; effects++) {
+                            hasMore = new CrashPoints(solution, schedule, state, role).crash(arrival, effects);
+                        }
+                    });
                 }
             }
         }

@@ -106,7 +106,7 @@ final class RandomLeaders {
         }
         take(Draw.oneOf(random, Step.NEXT_ENTRIES, Step.ANY_ENTRIES, Step.SNAPSHOT, Step.VOTE));
         isBurst = false;
-        bench.runFor(21);
+        bench.runFor(21).awaitLateApply();
     }
 
     private void take(Step step) {

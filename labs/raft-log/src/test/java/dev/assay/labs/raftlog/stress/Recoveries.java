@@ -37,24 +37,34 @@ final class Recoveries {
     static void sweep(RaftSolution solution, Schedule schedule, List<StartingState> states, int stateLength) {
         for (StartingState state : states) {
             int size = Draw.oneOf(schedule.stream("size", state.ordinal()), 3, 5);
-            new Recoveries(solution, schedule.part(state.name(), size), state, size, stateLength).underFaults();
-            new Recoveries(solution, schedule.part(state.name()), state, 5, stateLength).onSlowNetwork();
+            Sweep.runCase(schedule, "faults " + state, () -> {
+                new Recoveries(solution, schedule.part(state.name(), size), state, size, stateLength).underFaults();
+            });
+            Sweep.runCase(schedule, "slow " + state, () -> {
+                new Recoveries(solution, schedule.part(state.name()), state, 5, stateLength).onSlowNetwork();
+            });
         }
         int shortLength = Math.min(32, stateLength);
         for (long millis : List.of(15_000L, 70_000L)) {
-            new Recoveries(solution, schedule.part("outage", millis), StartingState.SHORT_LOG, 3, shortLength)
-                    .afterOutage(millis);
+            Sweep.runCase(schedule, "outage " + millis, () -> {
+                new Recoveries(solution, schedule.part("outage", millis), StartingState.SHORT_LOG, 3, shortLength)
+                        .afterOutage(millis);
+            });
         }
         for (int size : List.of(1, 2, 4)) {
-            Recoveries run = new Recoveries(
-                    solution, schedule.part("size", size), StartingState.SHORT_CONFLICT, size, shortLength);
-            run.underFaults();
-            new Traffic(run.cluster.runFor(3_000)).requireQuiet();
-            IntStream.range(0, size).forEach(run.cluster.world()::crash);
-            run.operator.connect(run.cluster.everybody()).commit(1);
+            Sweep.runCase(schedule, "size " + size, () -> {
+                Recoveries run = new Recoveries(
+                        solution, schedule.part("size", size), StartingState.SHORT_CONFLICT, size, shortLength);
+                run.underFaults();
+                new Traffic(run.cluster.runFor(3_000)).requireQuiet();
+                IntStream.range(0, size).forEach(run.cluster.world()::crash);
+                run.operator.connect(run.cluster.everybody()).commit(1);
+            });
         }
         // If a snapshot is sent in pieces, this transfer outlasts every election timeout.
-        new Recoveries(solution, schedule.part("long"), StartingState.SHORT_LOG, 3, 4 * stateLength).onSlowNetwork();
+        Sweep.runCase(schedule, "long transfer", () -> {
+            new Recoveries(solution, schedule.part("long"), StartingState.SHORT_LOG, 3, 4 * stateLength).onSlowNetwork();
+        });
     }
 
     /** The leader stays in office, so any pause between its resends has had time to grow. */

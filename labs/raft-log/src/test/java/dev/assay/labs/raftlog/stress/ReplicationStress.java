@@ -222,7 +222,7 @@ final class ReplicationStress {
     @Test
     @Check(id = "X7", title = "Logs and commands of very different lengths are replicated")
     void sizes(RaftSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> SituationLog.everyCase(List.of(17, 140, 1_100), size -> {
+        schedules.forEach(schedule -> SituationLog.everyCase(List.of(17, 140, 1_100), size -> Sweep.runCase(schedule, "size " + size, () -> {
             RandomStream random = schedule.stream("sizes", size);
             long[] newer = new long[schedule.size("entries", size)];
             long[] older = new long[newer.length / 2];
@@ -242,7 +242,7 @@ final class ReplicationStress {
                 cluster.submit(leader, command);
             }
             operator.commit(1).connect(1, 2).commit(1).commit(schedule.size("burst", 2_400 / size));
-        }));
+        })));
     }
 
     @Test

@@ -60,7 +60,7 @@ public final class CheckedFollower {
         }
         long before = bench.status().commitIndex();
         keeping(kept, request, () -> bench.ask(leader, request, AppendEntriesReply.class));
-        bench.runFor(APPLIED_WITHIN_MILLIS);
+        bench.runFor(APPLIED_WITHIN_MILLIS).awaitLateApply();
         requireState(request, log, last, committed);
         List<String> commands = LongStream.rangeClosed(before + 1, committed)
                 .mapToObj(index -> log.get(index).command())
@@ -85,7 +85,7 @@ public final class CheckedFollower {
         }
         long kept = disk.covers(request.lastIncludedIndex(), request.lastIncludedTerm()) ? last : 0;
         keeping(kept, request, () -> bench.ask(leader, request, InstallSnapshotReply.class));
-        bench.runFor(APPLIED_WITHIN_MILLIS);
+        bench.runFor(APPLIED_WITHIN_MILLIS).awaitLateApply();
         requireState(request, log, last, committed);
     }
 

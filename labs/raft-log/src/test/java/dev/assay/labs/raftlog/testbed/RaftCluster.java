@@ -581,7 +581,7 @@ public final class RaftCluster {
 
         @Override
         public AnswerCheck<RaftMessage> answerTo(int id, RaftMessage request) {
-            return new FollowerAnswer(disks[id], term(id), request);
+            return new FollowerAnswer(disks[id], term(id), statuses[id].commitIndex(), request);
         }
 
         @Override

@@ -15,6 +15,7 @@ import java.util.List;
 /** The context of a simulated Raft server: writes to the disk and what the state machine gets are outside effects. */
 final class SimulatedRaftContext extends NodeContext<RaftMessage> implements RaftContext {
     private final Stable stable;
+    private boolean isStateEmpty = true;
 
     SimulatedRaftContext(Machine<RaftMessage> machine, Disk disk) {
         super(machine);
@@ -34,7 +35,7 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
                     "applied null; a command is never null.",
                     "applied null as entry " + index + "; a command is never null.");
         }
-        effect(new Delivery.Apply(index, command), () -> {});
+        effect(new Delivery.Apply(index, command), () -> isStateEmpty = false);
     }
 
     @Override
@@ -42,7 +43,11 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
         if (snapshot == null || snapshot.state() == null) {
             throw misuse("restored null; a snapshot and its state are never null.");
         }
-        effect(new Delivery.Restore(snapshot), () -> {});
+        if (isStateEmpty && snapshot.equals(Snapshot.NONE)) {
+            life().require();
+            return;
+        }
+        effect(new Delivery.Restore(snapshot), () -> isStateEmpty = false);
     }
 
     @Override
@@ -90,26 +95,30 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
 
         @Override
         public long termAt(long index) {
-            require("called termAt() with index", index, disk.snapshot().index(), disk.lastLogIndex());
+            require("called termAt()", index, disk.snapshot().index(), disk.lastLogIndex());
             return disk.termAt(index);
         }
 
         @Override
         public LogEntry entry(long index) {
-            require("called entry() with index", index, disk.firstLogIndex(), disk.lastLogIndex());
+            require("called entry()", index, disk.firstLogIndex(), disk.lastLogIndex());
             return disk.entry(index);
         }
 
         @Override
         public List<LogEntry> entriesFrom(long index) {
-            require("called entriesFrom() with index", index, disk.firstLogIndex(), disk.lastLogIndex() + 1);
+            require("called entriesFrom()", index, disk.firstLogIndex(), disk.lastLogIndex() + 1);
             return disk.entriesFrom(index);
         }
 
         @Override
         public void append(List<LogEntry> entries) {
-            if (entries == null || entries.isEmpty()) {
-                throw misuse("called append() without entries; pass at least one.");
+            if (entries == null) {
+                throw misuse("called append() with null instead of a list.");
+            }
+            if (entries.isEmpty()) {
+                life().require();
+                return;
             }
             for (LogEntry entry : entries) {
                 if (entry == null || entry.command() == null) {
@@ -122,7 +131,10 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
 
         @Override
         public void truncateFrom(long index) {
-            require("called truncateFrom() with index", index, disk.firstLogIndex(), disk.lastLogIndex());
+            if (index > lastLogIndex()) {
+                return;
+            }
+            require("called truncateFrom()", index, disk.firstLogIndex(), disk.lastLogIndex());
             effect(new DiskWrite.Truncate(index), () -> disk.truncateFrom(index));
         }
 
@@ -137,9 +149,12 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
             if (snapshot == null || snapshot.state() == null) {
                 throw misuse("saved null; a snapshot and its state are never null.");
             }
-            if (snapshot.index() <= disk.snapshot().index()) {
+            if (snapshot.index() == snapshot().index()) {
+                return;
+            }
+            if (snapshot.index() < disk.snapshot().index()) {
                 throw misuse(
-                        "saved a snapshot that is not newer than the one on its disk.",
+                        "saved a snapshot that is older than the one on its disk.",
                         "saved a snapshot of entry " + snapshot.index() + ", and had one of entry "
                                 + disk.snapshot().index() + "; a snapshot is never replaced by an older one.");
             }
@@ -150,8 +165,8 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
             life().require();
             if (index < first || index > last) {
                 throw misuse(
-                        FixedText.of(what, " N, where N is an index that its log does not have."),
-                        what + " " + index + ", but "
+                        FixedText.of(what, " with an index that its log does not have."),
+                        what + " with index " + index + ", but "
                                 + (last < first
                                         ? "its log is empty."
                                         : "only the indexes " + first + " to " + last + " are valid."));

@@ -1,5 +1,6 @@
 package dev.assay.labs.raftlog.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.labs.raftlog.AppendEntries;
 import dev.assay.labs.raftlog.AppendEntriesReply;
@@ -7,27 +8,31 @@ import dev.assay.labs.raftlog.RaftMessage;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Violation;
+import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /** Counts what the servers of a cluster send, and checks it against the limits in {@code RaftNode}. */
 public final class Traffic {
     private static final int MAX_REFUSALS = 8;
+    private static final int TOLERATED_IDLE_REQUESTS = 260;
+    private static final int TOLERATED_IDLE_WRITES = 1_000;
 
     private final RaftCluster cluster;
     private long messages;
-    private long characters;
+    private final long[] charactersTo;
     private long refusals;
 
     /** Counts from now on. */
     public Traffic(RaftCluster cluster) {
         this.cluster = cluster;
+        this.charactersTo = new long[cluster.size()];
         cluster.world().watch(new Monitor<>() {
             @Override
             public void sent(int from, int to, RaftMessage message) {
                 messages++;
                 if (message instanceof AppendEntries request) {
                     request.entries()
-                            .forEach(entry -> characters += entry.command().length());
+                            .forEach(entry -> charactersTo[to] += entry.command().length());
                 } else if (message instanceof AppendEntriesReply reply && !reply.success()) {
                     refusals++;
                 }
@@ -38,7 +43,7 @@ public final class Traffic {
     /** Starts counting from zero. */
     public void reset() {
         messages = 0;
-        characters = 0;
+        Arrays.fill(charactersTo, 0);
         refusals = 0;
     }
 
@@ -48,7 +53,11 @@ public final class Traffic {
      * @param what a string constant that says what they were sent for
      */
     public void requireMessages(long limit, String what) {
-        if (messages > limit) {
+        requireMessages(limit, limit, what);
+    }
+
+    private void requireMessages(long limit, long toleratedLimit, String what) {
+        if (Conventions.exceeds(messages, limit, toleratedLimit)) {
             throw Violation.of(
                     "M10",
                     FixedText.of("The servers sent more messages for ", what, " than the contract allows."),
@@ -59,7 +68,9 @@ public final class Traffic {
     /** Requires that commands of this total length were sent to each follower at most twice. */
     public void requireSentOnce(long commandCharacters) {
         long limit = 2 * commandCharacters * (cluster.size() - 1);
-        if (characters > limit) {
+        long characters = Arrays.stream(charactersTo).sum();
+        boolean floodsFollower = Arrays.stream(charactersTo).anyMatch(sent -> sent > commandCharacters * 7 / 2);
+        if (characters > limit && (floodsFollower || Conventions.areEnforced())) {
             throw Violation.of(
                     "M10",
                     "A leader sent its healthy followers more than twice the characters of the submitted commands.",
@@ -75,7 +86,9 @@ public final class Traffic {
                     "M10",
                     "A leader needed more than eight refusals to find where a follower's log differs from its own.",
                     "A follower refused " + refusals + " requests before the leader found where their logs diverge."
-                            + " The limit is " + MAX_REFUSALS + ".");
+                            + " The limit is " + MAX_REFUSALS + ".")
+                    .withHint("Do not go back one entry at a time. Let the rejection name the index at which the"
+                            + " conflicting term starts, or the end of the follower's log, and continue from there.");
         }
     }
 
@@ -84,8 +97,12 @@ public final class Traffic {
         reset();
         int writes = writes();
         cluster.runFor(10_000);
-        requireMessages(2L * 105 * (cluster.size() - 1), "ten idle seconds");
-        Require.that("M10", writes == writes(), "A server wrote to its disk while nothing changed.");
+        long directions = 2L * (cluster.size() - 1);
+        requireMessages(directions * 105, directions * TOLERATED_IDLE_REQUESTS, "ten idle seconds");
+        Require.that(
+                "M10",
+                !Conventions.exceeds(writes() - writes, 0, (long) TOLERATED_IDLE_WRITES * cluster.size()),
+                "A server wrote to its disk while nothing changed.");
     }
 
     private int writes() {
