@@ -21,17 +21,17 @@ public interface RaftKeyValueSolution {
     /**
      * A client of the group, which is used for one operation at a time.
      *
-     * <p><b>Retries.</b> For an operation it sends that command and no other, until a server replies {@code DONE},
-     * however long that takes. It begins with the server that replied {@code DONE} last. It may try the servers in any
-     * order, but must reach every server within 200 attempts.
-     *
-     * <p><b>Pauses.</b> It pauses only after a failed attempt, and for at most 1,000 ms. After two rounds at the latest
-     * (twice as many attempts as there are servers) it has paused for at least 10 ms, and the same applies to further
-     * rounds.
+     * <p><b>Retries.</b> It sends the operation's command, unchanged, until a server replies {@code DONE}, however long
+     * that takes. It may try the servers in any order, but must reach every server within 200 attempts. While attempts
+     * keep failing, it pauses so that it does not flood the servers.
      *
      * <p><b>Results.</b> A write returns {@code DONE} only if it wrote the value, and {@code REFUSED} only if it did
      * not and never will. It returns {@code MAYBE} only if it was refused after an attempt of the same operation that
      * ended with {@code UNKNOWN} or without a reply.
+     *
+     * <p><b>Conventions:</b> It begins with the server that replied {@code DONE} last, and sends no additional reads.
+     * It pauses only after a failed attempt, and for at most 1,000 ms. In every two rounds (twice as many attempts as
+     * there are servers), it pauses for at least 10 ms.
      *
      * @param servers all servers of the group, 1 to 7; the list cannot be changed
      */

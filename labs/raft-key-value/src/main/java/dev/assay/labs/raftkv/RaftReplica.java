@@ -17,12 +17,16 @@ import dev.assay.kit.StateMachine;
  * only reply is {@code DONE}, as soon as it has executed the command. Once it has been told that it no longer leads, no
  * request is left waiting.
  *
- * <p><b>Snapshots.</b> When {@link #committed} returns, its index is at most 30 beyond the server's latest snapshot,
- * taken or restored. On average a replica takes at most one snapshot per 5 entries.
+ * <p><b>Snapshots.</b> Every server, in any role, keeps its log short with {@link ReplicaContext#compact}. A snapshot
+ * writes the whole state, so it must not be taken after every entry.
  *
- * <p><b>Costs.</b> A request that comes to an idle leader is answered after one round trip between the servers. Without
- * requests and elections the log does not grow. Neither a replica nor its snapshot grows with the number of requests
- * that have been answered.
+ * <p><b>Limits:</b> A request that comes to an idle leader is answered after one round trip between the servers.
+ * Without requests and elections the log does not grow. Neither a replica nor its snapshot grows with the number of
+ * requests that have been answered.
+ *
+ * <p><b>Conventions:</b> When {@link #committed} returns, its index is at most 30 beyond the server's latest snapshot,
+ * taken or restored. On average a replica takes at most one snapshot per 5 entries. A request that arrives at a
+ * follower gets {@code ELSEWHERE} rather than {@code UNKNOWN}, and no reply is repeated.
  *
  * @param <C> the machine's commands, plain data; pass them on as they are
  * @param <A> the machine's answers

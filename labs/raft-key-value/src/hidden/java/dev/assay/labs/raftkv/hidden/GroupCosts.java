@@ -33,7 +33,7 @@ final class GroupCosts {
     void absent(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueWorkload workload = new KeyValueWorkload(solution, 3, schedule);
-            ReplicaGroup<KeyCommand, KeyAnswer> group = workload.group().judgeSnapshots();
+            ReplicaGroup<KeyCommand, KeyAnswer> group = workload.group().judgeSnapshotCosts();
             int leader = group.boot();
             group.execute(leader, new Put("y", "early", 0));
             group.network().isolate((leader + 1) % 3);

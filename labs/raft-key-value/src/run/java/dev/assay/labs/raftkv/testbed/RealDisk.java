@@ -85,11 +85,17 @@ final class RealDisk implements Stable {
 
     @Override
     public void truncateFrom(long index) {
+        if (index > lastLogIndex()) {
+            return;
+        }
         write(new Truncate(index));
     }
 
     @Override
     public void saveSnapshot(Snapshot newer) {
+        if (newer.index() == snapshot().index()) {
+            return;
+        }
         if (newer.index() < firstLogIndex()) {
             throw new IllegalArgumentException("a snapshot is only replaced by a newer one");
         }

@@ -46,7 +46,7 @@ final class Comebacks {
                 scenes.add(new Scene(2, missed + 2, missed, hearsLeader));
             }
         }
-        SituationLog.everyCase(scenes, scene -> {
+        SituationLog.everyCase(scenes, scene -> schedule.trial().runCase(() -> {
             int index = scenes.indexOf(scene);
             if (schedule.includes("scene", index)) {
                 RandomStream random = schedule.stream("scene", index);
@@ -58,27 +58,30 @@ final class Comebacks {
                 new Comebacks(group, StartingState.draw(schedule, index), random)
                         .play(scene, random.nextInt(maxEarlierCommands + 1));
             }
-        });
+        }));
     }
 
     /** Runs a comeback with a replaced entry, without any entry, and with a snapshot, from each starting state. */
     static void runFromEveryState(RaftKeyValueSolution solution, Schedule schedule) {
         List<Scene> scenes = List.of(new Scene(2, 3, 1, true), new Scene(0, 3, 0, false), new Scene(2, 34, 32, true));
         SituationLog.everyCase(List.of(StartingState.values()), start -> {
-            for (int index = 0; index < scenes.size(); index++) {
-                if (schedule.includes(start.name(), index)) {
-                    ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule.part(start.name(), index))
-                            .judgeSnapshots();
-                    new Comebacks(group, start, schedule.stream(start.name(), index))
-                            .play(scenes.get(index), 4 * index);
-                }
+            for (Scene scene : scenes) {
+                int index = scenes.indexOf(scene);
+                schedule.trial().runCase(() -> {
+                    if (schedule.includes(start.name(), index)) {
+                        ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule.part(start.name(), index))
+                                .judgeSnapshots();
+                        new Comebacks(group, start, schedule.stream(start.name(), index))
+                                .play(scene, 4 * index);
+                    }
+                });
             }
         });
     }
 
     /** Lets ever more requests wait, first at a leader that commits them, and then at one that is replaced. */
     static void runCrowds(RaftKeyValueSolution solution, Schedule schedule) {
-        SituationLog.everyCase(List.of(10, 70, 1_100), count -> {
+        SituationLog.everyCase(List.of(10, 70, 1_100), count -> schedule.trial().runCase(() -> {
             if (schedule.includes("crowd", count)) {
                 ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule);
                 // Short delays let a replica that submits one request at a time finish soon.
@@ -88,7 +91,7 @@ final class Comebacks {
                                 new Scene(1, count, 1, true),
                                 schedule.size("crowd of " + count, Math.min(count, MAX_COMMITTED_CROWD)));
             }
-        });
+        }));
     }
 
     private void play(Scene scene, int earlierCommands) {

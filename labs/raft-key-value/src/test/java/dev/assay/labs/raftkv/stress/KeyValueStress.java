@@ -192,12 +192,14 @@ final class KeyValueStress {
         schedules.forEach(schedule -> {
             LargeStores.run(solution, schedule);
             for (int keys : List.of(2, 20, 150)) {
-                if (schedule.includes("random commands", keys)) {
-                    List<String> names =
-                            IntStream.range(0, keys).mapToObj(key -> "k" + key).toList();
-                    new RandomCommands(solution, schedule.stream("random commands", keys), names)
-                            .run(600 / keys, schedule.size("commands", 2_000));
-                }
+                schedule.trial().runCase(() -> {
+                    if (schedule.includes("random commands", keys)) {
+                        List<String> names =
+                                IntStream.range(0, keys).mapToObj(key -> "k" + key).toList();
+                        new RandomCommands(solution, schedule.stream("random commands", keys), names)
+                                .run(600 / keys, schedule.size("commands", 2_000));
+                    }
+                });
             }
         });
     }
@@ -233,13 +235,15 @@ final class KeyValueStress {
                 Costs.requireBoundedMemoryInBursts(group, _ -> new Get("k0"));
             }
             for (StartingState start : StartingState.values()) {
-                if (schedule.includes("speed from " + start)) {
-                    ReplicaGroup<Plus, Long> group =
-                            RunningTotal.group(solution, schedule).judgeSnapshots();
-                    start.establish(group, Plus::new);
-                    group.settle(new Plus(1));
-                    Costs.requireSpeed(group, 2, Plus::new);
-                }
+                schedule.trial().runCase(() -> {
+                    if (schedule.includes("speed from " + start)) {
+                        ReplicaGroup<Plus, Long> group =
+                                RunningTotal.group(solution, schedule).judgeSnapshots();
+                        start.establish(group, Plus::new);
+                        group.settle(new Plus(1));
+                        Costs.requireSpeed(group, 2, Plus::new);
+                    }
+                });
             }
         });
     }

@@ -29,7 +29,7 @@ final class LargeStores {
     private LargeStores() {}
 
     static void run(RaftKeyValueSolution solution, Schedule schedule) {
-        SituationLog.everyCase(SIZES, size -> {
+        SituationLog.everyCase(SIZES, size -> schedule.trial().runCase(() -> {
             String text = Draw.text(schedule.stream("text"), "aZ09 ,;:=|%\\\"\t\r\n\0é€", size.textLength());
             StateMachine<KeyCommand, KeyAnswer> source = solution.keyValues();
             StateMachine<KeyCommand, KeyAnswer> target = solution.keyValues();
@@ -54,6 +54,6 @@ final class LargeStores {
                                     + " have any length and any characters.");
                 }
             }
-        });
+        }));
     }
 }

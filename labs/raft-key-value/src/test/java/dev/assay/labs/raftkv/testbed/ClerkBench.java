@@ -195,10 +195,23 @@ public final class ClerkBench {
             operations.add(operation);
         }
 
+        /** Leaves the script alone, so that its failures still strike the write. */
+        private ServerReply<KeyAnswer> readAside(ClerkOperation write, int server, KeyCommand read) {
+            long beganMillis = world.nowMillis();
+            nextFault = Faults.NONE;
+            KeyAnswer found =
+                    world.call(servers.get(server), "get " + read.key(), TIMEOUT_MILLIS, () -> machine.apply(read));
+            write.extraReadEnded(read.key(), found, world.nowMillis() - beganMillis);
+            return ServerReply.done(found);
+        }
+
         private ServerReply<KeyAnswer> ask(int server, KeyCommand command) {
             ClerkOperation present = operation;
             if (present == null) {
                 throw Violation.of("tries", "A clerk asks a server before it has been given an operation.");
+            }
+            if (present.toleratesRead(command)) {
+                return readAside(present, server, command);
             }
             present.tries(server, command);
             if (isRevised) {

@@ -1,5 +1,6 @@
 package dev.assay.labs.raftkv.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.kit.port.PutResult;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.raftkv.KeyAnswer;
@@ -23,6 +24,15 @@ final class ClerkOperation {
     private static final long SHORTEST_PAUSE_MILLIS = 10;
     private static final long LONGEST_PAUSE_MILLIS = 1_000;
 
+    /** Half the delay of a late attempt, so that one pause cannot outlast it. */
+    private static final long TOLERATED_PAUSE_MILLIS = 2_500;
+
+    private static final long TOLERATED_NEEDLESS_PAUSE_MILLIS = 250;
+    private static final long TOLERATED_ROUNDS = 8;
+
+    /** A write may send this many reads, and one more for each of its attempts. */
+    private static final int TOLERATED_READS = 3;
+
     private final World world;
     private final KeyCommand command;
     private final int lastLeader;
@@ -30,6 +40,7 @@ final class ClerkOperation {
     private final int[] lastTry;
 
     private int tries;
+    private int extraReads;
     private long idleSinceMillis;
     private int triesWithoutPause;
     private long pausedMillis;
@@ -39,6 +50,8 @@ final class ClerkOperation {
     private boolean isCalledRefused;
     /** Null until a server has replied DONE. */
     private KeyAnswer answer;
+    /** The answer to an additional read that found another version than the write needs; null if there is none. */
+    private KeyAnswer mismatch;
 
     ClerkOperation(World world, KeyCommand command, int servers, int lastLeader) {
         this.world = world;
@@ -58,7 +71,8 @@ final class ClerkOperation {
         if (answer != null) {
             throw Violation.of("tries", "The clerk sent another request after a server had replied DONE.");
         }
-        if (tries == 0 && lastLeader != NOBODY && server != lastLeader) {
+        boolean skipsLeader = tries == 0 && lastLeader != NOBODY && server != lastLeader;
+        if (skipsLeader && Conventions.areEnforced()) {
             throw Violation.of(
                     "tries",
                     "A clerk did not begin an operation with the server that had replied DONE last.",
@@ -78,6 +92,21 @@ final class ClerkOperation {
         }
     }
 
+    /** Whether this is a read during a write, which a graded test answers without counting it as an attempt. */
+    boolean toleratesRead(KeyCommand sent) {
+        return command instanceof Put
+                && sent instanceof KeyCommand.Get
+                && !Conventions.exceeds(extraReads + 1, 0, TOLERATED_READS + tries);
+    }
+
+    void extraReadEnded(String key, KeyAnswer found, long tookMillis) {
+        extraReads++;
+        idleSinceMillis += tookMillis;
+        if (command instanceof Put put && put.key().equals(key) && put.version() != found.current().version()) {
+            mismatch = found;
+        }
+    }
+
     void requireNoRecursion() {
         if (Fuel.depth() > MAX_DEPTH) {
             throw Violation.of("tries", "The clerk retries by recursion, so a long enough outage overflows its stack.")
@@ -87,10 +116,10 @@ final class ClerkOperation {
 
     private void requirePace() {
         long pause = world.nowMillis() - idleSinceMillis;
-        if (tries == 0 && pause > 0) {
+        if (tries == 0 && Conventions.exceeds(pause, 0, TOLERATED_NEEDLESS_PAUSE_MILLIS)) {
             throw Violation.of("pause", "The clerk paused before its first attempt, when nothing had failed.");
         }
-        if (pause > LONGEST_PAUSE_MILLIS) {
+        if (Conventions.exceeds(pause, LONGEST_PAUSE_MILLIS, TOLERATED_PAUSE_MILLIS)) {
             throw Violation.of(
                     "pause",
                     "A clerk paused for more than 1,000 ms between two attempts.",
@@ -101,7 +130,7 @@ final class ClerkOperation {
             pausedMillis = 0;
             triesWithoutPause = 0;
         }
-        if (++triesWithoutPause > 2 * lastTry.length) {
+        if (Conventions.exceeds(++triesWithoutPause, 2L * lastTry.length, TOLERATED_ROUNDS * lastTry.length)) {
             throw Violation.of("pause", "The clerk began a third round of attempts without pausing for 10 ms.");
         }
     }
@@ -136,6 +165,9 @@ final class ClerkOperation {
     }
 
     void endsWith(PutResult result) {
+        if (answer == null) {
+            answer = mismatch; // Such a read says as much as a refusal.
+        }
         requireAnswered();
         if (result == null) {
             throw Violation.of("API", "put() returned null.");
@@ -179,7 +211,7 @@ final class ClerkOperation {
         if (answer == null) {
             throw Violation.of("tries", "get() or put() returned before any server had replied DONE.");
         }
-        if (world.nowMillis() > idleSinceMillis) {
+        if (Conventions.exceeds(world.nowMillis() - idleSinceMillis, 0, TOLERATED_NEEDLESS_PAUSE_MILLIS)) {
             throw Violation.of("pause", "The clerk paused after a server had replied DONE. It must return at once.");
         }
     }

@@ -16,6 +16,8 @@ public final class ClientRequest<C, A> {
     A answer;
     /** Null as long as there is none. */
     ServerReply<A> reply;
+    /** How often its server has sent that same reply again. */
+    int repeatedReplies;
     /** Runs inside the server's handler. */
     Runnable whenReplied = () -> {};
 

@@ -44,6 +44,8 @@ public final class Costs {
             group.world().runFor(10L * oneWayMillis);
             if (group.lastIndex(leader) > length) {
                 throw Violation.of("log", "The log grew although there was neither a request nor an election.")
+                        .withHint("Submit entries only for requests, or once after an election. A committed entry"
+                                + " must not lead to a chain of further entries.")
                         .about("S" + leader);
             }
         }

@@ -70,8 +70,7 @@ final class ExecutionOrder<C, A> implements Monitor<RaftMessage> {
         } else if (!request.answer.equals(answer)) {
             throw Violation.of(
                     "state",
-                    "Two machines gave different answers to the same request. Their states differ, perhaps because a"
-                            + " snapshot is incomplete.",
+                    "Two machines gave different answers to the same request. Their states differ.",
                     "The machine of S" + id + " answered request " + request.id + " with " + answer
                             + ", but another server's machine answered it with " + request.answer + ".");
         }

@@ -84,12 +84,18 @@ final class RaftDisk {
 
         @Override
         public void append(List<LogEntry> entries) {
+            if (entries.isEmpty()) {
+                return;
+            }
             List<LogEntry> added = List.copyOf(PlainValues.copy(LogEntry.class, entries, "the disk"));
             server.perform(new ServerEffect.LogAppend(lastIndex() + 1, added.size()), () -> log.addAll(added));
         }
 
         @Override
         public void truncateFrom(long index) {
+            if (index > lastLogIndex()) {
+                return;
+            }
             server.perform(new ServerEffect.LogTruncate(index), log.subList(offset(index), log.size())::clear);
         }
 
@@ -101,6 +107,9 @@ final class RaftDisk {
 
         @Override
         public void saveSnapshot(Snapshot newer) {
+            if (newer.index() == snapshot().index()) {
+                return;
+            }
             if (newer.index() < firstLogIndex()) {
                 throw new IllegalArgumentException("a snapshot is only replaced by a newer one");
             }

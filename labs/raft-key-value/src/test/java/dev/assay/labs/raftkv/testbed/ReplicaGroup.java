@@ -104,7 +104,13 @@ public final class ReplicaGroup<C, A> {
 
     /** Before the boot: it is judged too how often snapshots are taken. */
     public ReplicaGroup<C, A> judgeSnapshots() {
-        world.watch(new SnapshotPace(this));
+        world.watch(new SnapshotPace(this, 1));
+        return this;
+    }
+
+    /** Like {@link #judgeSnapshots}, but a snapshot after every entry also fails a graded test. */
+    public ReplicaGroup<C, A> judgeSnapshotCosts() {
+        world.watch(new SnapshotPace(this, 2));
         return this;
     }
 

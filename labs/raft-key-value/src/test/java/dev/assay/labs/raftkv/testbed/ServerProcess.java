@@ -1,5 +1,6 @@
 package dev.assay.labs.raftkv.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.kit.Node;
 import dev.assay.kit.StateMachine;
 import dev.assay.labs.raftkv.LogPosition;
@@ -19,6 +20,8 @@ import java.util.function.Supplier;
 
 /** One boot of a server: a Raft, and above it a replica with its machine. */
 final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
+    private static final int TOLERATED_REPEATS = 3;
+
     private final ReplicaGroup<C, A> group;
     private final RaftNode raft;
     private final RaftReplica<C, A> replica;
@@ -188,6 +191,10 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
                 throw server.failure(
                         "replied with a client and id that belong to no request.",
                         "replied to request " + id + " of client " + client + ", which was never made.");
+            }
+            boolean isRepeat = request.server == server.self() && reply.equals(request.reply);
+            if (isRepeat && !Conventions.exceeds(++request.repeatedReplies, 0, TOLERATED_REPEATS)) {
+                return;
             }
             server.perform(new ServerEffect.Replied(request.id, reply.status()), () -> {
                 request.reply = reply;
