@@ -46,7 +46,8 @@ final class Answers<M> implements Monitor<M> {
 
     /** A request has arrived. If it needs no answer, the server may also ignore it. */
     void expect(int from, int to, M request, AnswerCheck<M> check, boolean needsAnswer) {
-        recent.get(to).add(new Recent<>(from, request, check, cluster.timerNanos(to), needsAnswer));
+        boolean mayIgnore = view.term(request) < view.term(to) && !view.enforcesConventions();
+        recent.get(to).add(new Recent<>(from, request, check, cluster.timerNanos(to), needsAnswer && !mayIgnore));
     }
 
     @Override

@@ -16,11 +16,14 @@ final class ElectionTimer<M> implements Monitor<M> {
     /** 1,000 ms, and a tenth more for servers that poll a clock. */
     private static final long MAX_NANOS = 1_100 * ServerRules.NANOS_PER_MILLI;
 
+    private static final long TOLERATED_MIN_NANOS = 129 * ServerRules.NANOS_PER_MILLI;
     private static final long NEVER = Long.MIN_VALUE / 2;
     private static final String LEADER_SPOKE = "it heard from its leader";
 
     private final Cluster<M, ?, ?> cluster;
     private final ServerView<M> view;
+    private final long minNanos;
+    private final long maxNanos;
     /** Null for a server that does not run. */
     private final Timing[] timings;
     /** The message that the running handler received; null in other handlers. */
@@ -43,6 +46,8 @@ final class ElectionTimer<M> implements Monitor<M> {
     ElectionTimer(Cluster<M, ?, ?> cluster, ServerView<M> view) {
         this.cluster = cluster;
         this.view = view;
+        this.minNanos = view.enforcesConventions() ? MIN_NANOS : TOLERATED_MIN_NANOS;
+        this.maxNanos = view.enforcesConventions() ? MAX_NANOS : 2 * MAX_NANOS;
         this.timings = new Timing[cluster.size()];
     }
 
@@ -123,7 +128,7 @@ final class ElectionTimer<M> implements Monitor<M> {
 
     private void requirePatience(int id, Timing timing) {
         long waitedNanos = cluster.nowNanos() - timing.armedNanos;
-        if (waitedNanos < MIN_NANOS) {
+        if (waitedNanos < minNanos) {
             throw Violation.of(
                     "timeout",
                     FixedText.of("A server started a campaign less than 150 ms after ", timing.armedBecause, "."),
@@ -136,7 +141,7 @@ final class ElectionTimer<M> implements Monitor<M> {
 
     private void requireCampaign(int id) {
         Timing timing = timings[id];
-        if (timing != null && !timing.leads && cluster.timerNanos(id) - timing.mayBeArmedNanos > MAX_NANOS) {
+        if (timing != null && !timing.leads && cluster.timerNanos(id) - timing.mayBeArmedNanos > maxNanos) {
             throw Violation.of(
                     "timeout",
                     "A server did not campaign for more than a second, although nothing happened that may restart"

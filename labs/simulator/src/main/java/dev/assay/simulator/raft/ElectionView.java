@@ -44,4 +44,12 @@ public interface ElectionView<M> {
 
     /** Whether a running server is a candidate. */
     boolean isCandidate(int id);
+
+    /**
+     * Whether harmless deviations fail the run. Otherwise, election timeouts may last from 130 to 2,000 ms, and requests
+     * of older terms need no answer.
+     */
+    default boolean enforcesConventions() {
+        return true;
+    }
 }

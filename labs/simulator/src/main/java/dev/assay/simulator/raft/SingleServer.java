@@ -123,7 +123,8 @@ public final class SingleServer<M> {
     public long awaitCampaign(String since, long withinMillis, long elapsedMillis) {
         int before = sent.size();
         long lastTerm = campaignAfter(0, -1);
-        if (!cluster.runUntil(() -> campaignAfter(before, lastTerm) >= 0, withinMillis - elapsedMillis)) {
+        long limitMillis = view.enforcesConventions() ? withinMillis : 2 * withinMillis;
+        if (!cluster.runUntil(() -> campaignAfter(before, lastTerm) >= 0, limitMillis - elapsedMillis)) {
             throw Violation.of(
                     "timeout",
                     FixedText.of("A server did not start a campaign in time after ", since, "."),

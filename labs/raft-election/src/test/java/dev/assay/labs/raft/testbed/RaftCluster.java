@@ -1,5 +1,6 @@
 package dev.assay.labs.raft.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.raft.AppendEntries;
 import dev.assay.labs.raft.AppendEntriesReply;
 import dev.assay.labs.raft.HardState;
@@ -339,6 +340,11 @@ public final class RaftCluster {
         @Override
         public boolean listsTimerEvents() {
             return true;
+        }
+
+        @Override
+        public boolean enforcesConventions() {
+            return Conventions.areEnforced();
         }
     }
 

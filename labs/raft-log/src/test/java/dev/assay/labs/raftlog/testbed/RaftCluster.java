@@ -1,5 +1,6 @@
 package dev.assay.labs.raftlog.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.labs.raftlog.AppendEntries;
 import dev.assay.labs.raftlog.AppendEntriesReply;
@@ -587,6 +588,11 @@ public final class RaftCluster {
         @Override
         public boolean listsTimerEvents() {
             return false;
+        }
+
+        @Override
+        public boolean enforcesConventions() {
+            return Conventions.areEnforced();
         }
     }
 
