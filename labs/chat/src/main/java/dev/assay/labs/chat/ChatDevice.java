@@ -13,14 +13,17 @@ package dev.assay.labs.chat;
  * conversation, and keeps one clientMessageId forever. An offline device sends when it is online again. Its text may
  * contain any character. A message that the server rejects must not hold up other messages.
  *
- * <p><b>Heartbeats and receipts.</b> While it is online it sends a heartbeat every beatMillis. It acknowledges what it
- * has shown, and reports what its user has read, within 2,000 ms, and repeats this until a server has received it, also
- * after a reconnect. Acknowledgements must also survive a crash. The device never acknowledges a message that it has
- * yet to show. It retries a failed call within 2,000 ms.
+ * <p><b>Recovery.</b> While it is online it sends a heartbeat every beatMillis. It fetches missing messages when it
+ * comes online, and when a push or a heartbeat's reply reveals them. It retries every failed call.
  *
- * <p><b>Latency,</b> when nothing else goes wrong: an online device shows a message within 500 ms after it was
- * accepted. If a push is lost, the message is shown within 2,000 ms after the next push of that conversation, or within
- * beatMillis + 5,000 ms if none comes. Up to 200 missed messages are shown within 5,000 ms after {@link #onOnline}.
+ * <p><b>Receipts.</b> It acknowledges what it has shown, and reports what its user has read, however busy it is. It
+ * repeats this until a server has received it, also after a reconnect. Acknowledgements must also survive a crash. The
+ * device never acknowledges a message that it has yet to show.
+ *
+ * <p>Conventions: Receipts and retries are sent within 2,000 ms. Without other faults, an online device shows a message
+ * within 500 ms after it was accepted. If its push is lost, it does so within 2,000 ms after the conversation's next
+ * push, or within beatMillis + 5,000 ms if none comes. It shows up to 200 missed messages within 5,000 ms after
+ * {@link #onOnline}.
  */
 public interface ChatDevice {
     /** Called before any other method. The device is offline. */

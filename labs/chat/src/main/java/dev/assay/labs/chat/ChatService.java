@@ -5,15 +5,20 @@ import java.util.List;
 
 /**
  * One server of the messenger. Several share the store and the log. A request can go to any server, requests run
- * concurrently, and some arrive twice. Servers get no ticks; the only background work is {@link #fanout}.
+ * concurrently, and some arrive twice. The only background work is {@link #fanout}. Any other method may let a port's
+ * exception propagate; the caller then retries.
  *
- * <p>Words in capitals, such as INVALID, are the reasons of a {@link Reply.Rejected}.
+ * <p>Words in capitals are the reasons of a {@link Reply.Rejected}. If a name is not valid ({@link Names#isName}), a
+ * number is negative or a text is out of its range, the reason is INVALID. Methods that return no {@link Reply} throw
+ * {@link IllegalArgumentException} instead.
  *
- * <p><b>Misuse.</b> If a name is not valid ({@link Names#isName}), a number is negative or a text is out of its range,
- * a method that returns a {@link Reply} returns {@code Rejected(INVALID)}. The other methods throw
- * {@link IllegalArgumentException}.
- *
- * <p><b>Failures.</b> Any method may let a port's exception propagate; the caller then retries.
+ * <p>Conventions: A rejection gives the first listed reason that applies. A repeated request gets the original time,
+ * and adding a member or removing a non-member gets {@code Done}. A page has at most {@link ChatConfig#pageSize}
+ * messages, and promises more only if there are more. A user who was never a member gets an empty page up to
+ * {@code after}. Heads include empty conversations. Nothing is pushed to a closed connection, and a late {@code read}
+ * does not push its older position. Without faults, a message reaches the screen within 500 ms. {@code send} makes at
+ * most 12 port calls; {@code sync} 4, plus one for each stay and one for every 50 messages that it returns; and
+ * {@code fanout} 2 + 2 * members + open connections per message, plus those that discover it.
  */
 public interface ChatService extends Service {
     /**
@@ -50,22 +55,20 @@ public interface ChatService extends Service {
      * Stores a message. User, device and clientMessageId identify it forever. A repeated request gets the same reply
      * and stores no second message, at any time, on any server, and when both run concurrently. This is so even when
      * the sender is no longer a member. A request with the same id but a different conversation or body gets
-     * {@code ID_REUSED}. Makes at most 12 port calls, however large the group is.
+     * {@code ID_REUSED}. The number of port calls does not grow with the group.
      *
      * @param body 1 to {@link ChatConfig#maxBody} characters
      * @return {@code Accepted(seq, at)}: the message is durable, and its seq is the previous seq plus 1; or INVALID,
-     *     NO_SUCH_CONVERSATION, ID_REUSED, NOT_A_MEMBER, checked in this order
+     *     NO_SUCH_CONVERSATION, ID_REUSED, NOT_A_MEMBER
      */
     Reply send(String user, String device, String conversation, String clientMessageId, String body);
 
     /**
-     * Returns messages that a user may see. A stay is one period of membership, and the user sees the messages from the
-     * JOINED to the LEFT of each stay, both included. The stay of an initial member starts at seq 1. Makes at most 4
-     * port calls, plus one for each stay and one for every 50 messages that it returns.
+     * Returns the next page of messages that a user may see. A stay is one period of membership, and the user sees the
+     * messages from the JOINED to the LEFT of each stay, both included. The stay of an initial member starts at seq 1.
      *
      * @param after only messages with a larger seq, at least 0
-     * @return a Page, which is empty and covered up to {@code after} if the user was never a member; or INVALID,
-     *     NO_SUCH_CONVERSATION
+     * @return a Page, or INVALID, NO_SUCH_CONVERSATION
      */
     Reply sync(String user, String device, String conversation, long after);
 
@@ -113,19 +116,16 @@ public interface ChatService extends Service {
 
     /**
      * Pushes {@link Frame.Deliver} for every stored message to all open connections of all users who may see it. This
-     * includes the sender's devices and a user who was just removed. If a user has already left when an earlier message
-     * is pushed, that push may be skipped; the device fetches the message when it receives the {@link Kind#LEFT}. The
-     * push may also be missing if the request that stored the message met a fault or a crash after its commit, and a
-     * repeated request need not cause another push. Without faults, a device must be able to show a message within 500
-     * ms after it was accepted.
+     * includes the sender's devices and a user who was just removed. A push is optional if its user has left since, or
+     * if the request that stored the message met a fault or a crash after its commit; the device then fetches the
+     * message.
      *
      * <p>Runs forever, on a fiber of its own; no port's exception may end it. For each partition of
-     * {@link ChatPorts#FANOUT}, one server calls this method every time it starts. Makes at most 2 + 2 * members + open
-     * connections port calls per message, plus the calls that discover the message. If you do not use the log, you can
-     * poll for new messages here.
+     * {@link ChatPorts#FANOUT}, one server calls this method every time it starts. It saves its position, and continues
+     * from there after an outage or a restart. If you do not use the log, you can poll for new messages here.
      *
-     * <p>It saves its position. Messages that were stored while its server or the store was down are pushed within
-     * 6,000 ms after they are back. A restart after a quiet second pushes fewer than 30 old messages again.
+     * <p>Limits: Pushing catches up within 6,000 ms after an outage. A restart after a quiet second pushes fewer than
+     * 30 old messages again.
      *
      * @param partition 0 to 3
      */

@@ -2,7 +2,7 @@ package dev.assay.labs.chat;
 
 /**
  * Capacity questions: a messenger with 500 million users online at some time of a day, 50 million of them at the same
- * moment, who send 15 billion messages a day. Answers within 3 % count.
+ * moment, who send 15 billion messages a day. Give each answer to three significant digits.
  */
 public interface Estimates {
     /** Messages a second, on average over the day. */

@@ -3,9 +3,9 @@ package dev.assay.labs.chat;
 /**
  * Whether a user is online.
  *
- * @param online whether a device of the user's has an open connection that was last active less than
- *     {@link ChatConfig#offlineMillis} ago
- * @param lastSeen when a device of the user's last connected or sent a heartbeat, milliseconds on a server's clock; 0
- *     if never
+ * @param online whether one of the user's devices has an open connection that was active within the last
+ *     {@link ChatConfig#offlineMillis}
+ * @param lastSeen when one of the user's devices last connected or sent a heartbeat, in milliseconds on a server's
+ *     clock; 0 if never
  */
 public record Presence(boolean online, long lastSeen) {}

@@ -24,6 +24,9 @@ import dev.assay.kit.port.BadMessage;
  * has been derived.
  *
  * <p><b>Misuse.</b> A {@code null} is an {@link IllegalArgumentException}.
+ *
+ * <p>Conventions: The limit on missing messages, which bounds the work that a forgery can cause, is no larger than
+ * {@link #MAX_SKIP}.
  */
 public interface Session {
     /**

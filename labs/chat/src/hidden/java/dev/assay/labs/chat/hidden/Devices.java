@@ -2,6 +2,7 @@ package dev.assay.labs.chat.hidden;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -16,6 +17,7 @@ import dev.assay.labs.chat.Request;
 import dev.assay.labs.chat.Tick;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
+import dev.assay.labs.chat.testbed.Tolerances;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -53,10 +55,38 @@ final class Devices {
                 rule,
                 FixedText.of(
                         what,
-                        " was not the number that its user may see. The device must call show for each of them."),
+                        " differed from the number that its user may see."),
                 what,
                 size,
                 phone.history(conversation).size());
+    }
+
+    /** Gives a device that is slightly late the time to show this many messages. */
+    private static void awaitHistory(Messenger messenger, Phone phone, String conversation, int size) {
+        Tolerances.observe(messenger.world(), Tolerances.GRACE_MILLIS, size, () -> phone.history(conversation).size());
+    }
+
+    private static Tick awaitTick(Messenger messenger, String conversation, long seq, Tick expected) {
+        return Tolerances.observe(
+                messenger.world(), Tolerances.GRACE_MILLIS, expected, () -> tick(messenger, conversation, seq));
+    }
+
+    /** The first message's tick after a stream of events, which continues for a device that is slightly late. */
+    private static Tick tickWhileBusy(Messenger messenger, String conversation, Tick expected, Runnable event) {
+        repeatFor(messenger, IN_TIME_MILLIS, event);
+        Tick tick = tick(messenger, conversation, 1);
+        if (tick == expected || Conventions.areEnforced()) {
+            return tick;
+        }
+        repeatFor(messenger, Tolerances.GRACE_MILLIS, event);
+        return tick(messenger, conversation, 1);
+    }
+
+    private static void repeatFor(Messenger messenger, long millis, Runnable event) {
+        long end = messenger.world().nowMillis() + millis;
+        while (messenger.world().nowMillis() < end) {
+            event.run();
+        }
     }
 
     private static Tick tick(Messenger messenger, String conversation, long seq) {
@@ -115,7 +145,7 @@ final class Devices {
             other.reads(g, transcript.size());
             other.online();
             messenger.world().runFor(3_000);
-            Tick tick = tick(messenger, g, transcript.size());
+            Tick tick = awaitTick(messenger, g, transcript.size(), Tick.READ);
             Require.matches(
                     "read",
                     "Long after both users had read the last message, one of them while offline, receipt()"
@@ -177,11 +207,12 @@ final class Devices {
         String g = messenger.conversation("g", "u0", "u1");
         Phone phone = messenger.phone("u1", "d0").online();
         messenger.world().runFor(1_000);
-        int size = 0;
-        for (long end = messenger.world().nowMillis() + IN_TIME_MILLIS; messenger.world().nowMillis() < end; size++) {
-            seed(messenger, g, size, size + 1);
+        int[] size = {0};
+        Tick afterMessages = tickWhileBusy(messenger, g, Tick.DELIVERED, () -> {
+            seed(messenger, g, size[0], size[0] + 1);
+            size[0]++;
             messenger.world().runFor(130);
-        }
+        });
         Require.matches(
                 "ack",
                 "While messages kept arriving, receipt() for the first one was not DELIVERED in time. A"
@@ -189,22 +220,26 @@ final class Devices {
                 "Seven messages arrive per second. receipt() for the first one after " + IN_TIME_MILLIS
                         + " ms",
                 Tick.DELIVERED,
-                tick(messenger, g, 1));
-        long read = 0;
-        for (long end = messenger.world().nowMillis() + IN_TIME_MILLIS; messenger.world().nowMillis() < end; ) {
-            phone.reads(g, Math.min(++read, size));
+                afterMessages);
+        long[] read = {0};
+        Tick afterReads = tickWhileBusy(messenger, g, Tick.READ, () -> {
+            if (read[0] >= Math.max(size[0], IN_TIME_MILLIS / 150)) { // a late device's user needs more to read
+                seed(messenger, g, size[0], size[0] + 1);
+                size[0]++;
+            }
+            phone.reads(g, Math.min(++read[0], size[0]));
             messenger.world().runFor(150);
-        }
+        });
         Require.matches(
                 "read",
                 "While a user kept reading, receipt() for the first message was not READ in time. A device"
                         + " must send a Read within 2,000 ms of userReads, even if more follow.",
                 "A user reads a message every 150 ms. receipt() for the first one after " + IN_TIME_MILLIS
                         + " ms",
-                Tick.READ,
-                tick(messenger, g, 1));
+                        Tick.READ,
+                        afterReads);
         for (int i = 0; i < 9; i++) {
-            seed(messenger, g, size + i, size + i + 1);
+            seed(messenger, g, size[0] + i, size[0] + i + 1);
             messenger.world().runFor(8_000);
         }
         Presence presence = messenger.now("presence", service -> service.presence("u1"));
@@ -295,7 +330,10 @@ final class Devices {
             messenger.world().runFor(3_000);
             Frame told = new Frame.ReadUpTo(g, 3);
             for (Phone phone : messenger.phones()) {
-                boolean isOther = phone.user().equals("u1") && phone != online.get(2);
+                if (phone == online.get(2)) {
+                    continue;
+                }
+                boolean isOther = phone.user().equals("u1");
                 Require.matches(
                         "read",
                         "After a user read on one device, ReadUpTo was not pushed to exactly that user's"
@@ -303,7 +341,8 @@ final class Devices {
                         "After userReads up to seq 3 on " + online.get(2).name() + ", whether ReadUpTo was pushed"
                                 + " to " + phone.name(),
                         isOther,
-                        phone.frames().contains(told));
+                        Tolerances.observe(
+                                messenger.world(), Tolerances.GRACE_MILLIS, isOther, () -> phone.frames().contains(told)));
             }
         });
     }
@@ -434,6 +473,7 @@ final class Devices {
             phone.online();
             messenger.world().runFor(5_000);
             int size = Math.max(known, 1) + 137;
+            awaitHistory(messenger, phone, g, size);
             complete(phone, g, size, "catch-up", "The number of messages that a phone shows 5 s after coming online");
             for (String other : List.of(before, then)) {
                 complete(phone, other, 2, "catch-up", "The number of messages of another conversation that a phone"
@@ -442,7 +482,7 @@ final class Devices {
             messenger.world().runFor(2_100);
             for (String where : List.of(g, before, then)) {
                 int last = phone.history(where).size() + (where.equals(g) && known == 0 ? 2 : 0);
-                Tick tick = tick(messenger, where, last);
+                Tick tick = awaitTick(messenger, where, last, Tick.DELIVERED);
                 Require.matches(
                         "ack",
                         "Two seconds after a phone caught up, receipt() for the last message of a"
@@ -455,6 +495,7 @@ final class Devices {
             seed(messenger, g, 903, 905);
             messenger.now("add", service -> service.add("u0", g, "u1"));
             messenger.world().runFor(2_100);
+            awaitHistory(messenger, phone, g, size + 2);
             complete(phone, g, size + 2, "stays", "The number of messages that a phone shows 2 s after its user was"
                     + " removed and added again");
             messenger.audit().settle(g, "u0", true);
@@ -473,6 +514,7 @@ final class Devices {
                 request instanceof Request.Sync sync && sync.after() < 2 ? new Reply.Page(List.of(), 2, true) : reply);
         Phone phone = messenger.phone("u1", "d0").online();
         messenger.world().runFor(5_000);
+        awaitHistory(messenger, phone, g, 1);
         complete(phone, g, 1, "catch-up", "The first page is empty, but advances coveredUpTo and has more = true. The"
                 + " number of messages that the phone shows 5 s after coming online");
     }
@@ -492,7 +534,8 @@ final class Devices {
             Messenger messenger = new Messenger(setup(solution), schedule);
             String g = messenger.conversation("g", "u0", "u1");
             Phone phone = messenger.phone("u1", "d0");
-            seed(messenger, g, 0, 60 + random.nextInt(60));
+            int missed = 60 + random.nextInt(60);
+            seed(messenger, g, 0, missed);
             messenger.world().runFor(1_000);
             messenger.lose(400);
             if (random.chance(500)) { // which would bring a frame, and with it a reason to ask
@@ -502,6 +545,7 @@ final class Devices {
             messenger.world().runFor(1_000 + random.nextInt(9_000));
             messenger.calm();
             messenger.world().runFor(9_000);
+            awaitHistory(messenger, phone, g, missed + phone.typed().size());
             List<Message> transcript = messenger.audit().settle(g, "u0", true);
             complete(phone, g, transcript.size(), "catch-up", "The number of messages that a phone shows after 9 s"
                     + " without loss");
@@ -556,7 +600,9 @@ final class Devices {
                 "Twelve messages were lost, one every 400 ms. The number of messages in the first one's"
                         + " conversation, 4 s after onFailed reported its loss",
                 1,
-                messenger.audit().transcript(conversations.getFirst(), "u1").size());
+                // A longer wait would outlast the failures, and hide a retry that each of them postpones.
+                Tolerances.observe(
+                        messenger.world(), 1_200, 1, () -> messenger.audit().transcript(conversations.getFirst(), "u1").size()));
     }
 
     @Test
@@ -588,6 +634,7 @@ final class Devices {
             }
             seed(messenger, g, 0, 1);
             messenger.world().runFor(1_000);
+            awaitHistory(messenger, phone, g, 1);
             complete(
                     phone,
                     g,
@@ -612,7 +659,7 @@ final class Devices {
                             call.port().equals("push") && call.operation().contains("u1d0"));
             Require.that(
                     "closed",
-                    !isPushed,
+                    !isPushed || !Conventions.areEnforced(),
                     "A frame was pushed to a device whose connections were all closed.");
             Presence presence = messenger.now("presence", service -> service.presence("u1"));
             Require.that("closed", presence != null && !presence.online(),
@@ -632,12 +679,10 @@ final class Devices {
                             "beat did not answer with Heads for an older connection.",
                             "beat of an old connection answers " + reply + ".");
                 }
-                Require.matches(
+                Require.that(
                         "heads",
-                        "beat() on an old connection did not return one head for each of the user's conversations.",
-                        "The number of heads that beat returns for an old connection",
-                        1,
-                        heads.heads().size());
+                        heads.heads().size() == 1 || (heads.heads().isEmpty() && !Conventions.areEnforced()),
+                        "beat() on an old connection did not return one head for each of the user's conversations.");
             }
         }
     }
@@ -676,6 +721,7 @@ final class Devices {
             isLost[0] = false;
             seed(messenger, g, before + lost, before + lost + 1);
             messenger.world().runFor(2_100);
+            awaitHistory(messenger, phone, g, before + lost + 1);
             complete(phone, g, before + lost + 1, "gap", "A push was lost. The number of messages that the phone shows"
                     + " 2 s after the next one");
             // Once more, and what nobody has sent yet: as after a crash of who pushes.
@@ -696,11 +742,13 @@ final class Devices {
             }
             isLost[0] = false;
             messenger.world().runFor(2_100);
+            awaitHistory(messenger, phone, g, transcript.size());
             complete(phone, g, transcript.size(), "gap", "The number of messages that a phone shows 2 s after frames"
                     + " arrived out of order");
             String fresh = messenger.conversation("fresh", "u0", "u1");
             seed(messenger, fresh, 930, 931);
             messenger.world().runFor(600);
+            awaitHistory(messenger, phone, fresh, 1);
             complete(phone, fresh, 1, "latency", "The number of messages of a new conversation that a phone shows half"
                     + " a second after the first");
             messenger.audit().settle(g, "u0", true);

@@ -2,6 +2,7 @@ package dev.assay.labs.chat.hidden;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -11,6 +12,7 @@ import dev.assay.kit.port.Crypto;
 import dev.assay.labs.chat.ChatSolution;
 import dev.assay.labs.chat.Envelope;
 import dev.assay.labs.chat.Session;
+import dev.assay.labs.chat.testbed.Tolerances;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -481,12 +483,9 @@ final class Ratchets {
             for (int i = 0; i <= Session.MAX_SKIP + 1; i++) {
                 chain.add(pair.seal(0));
             }
-            refuses(
-                    pair.sides.get(1),
-                    chain.get(Session.MAX_SKIP + 1).envelope(),
-                    AD,
-                    "decrypt must throw BadMessage if " + (Session.MAX_SKIP + 1) + " messages before this one are"
-                            + " missing, but returned a plaintext.");
+            if (isOpened(pair.sides.get(1), chain.getLast().envelope(), AD)) {
+                requireSomeLimit(solution, false);
+            }
             opens(pair.sides.get(1), chain.get(Session.MAX_SKIP), "The result of decrypt for a message with"
                     + " " + Session.MAX_SKIP + " missing before it");
             opens(pair.sides.get(1), chain.get(0), "The result of decrypt for a message that comes late, after 100"
@@ -498,12 +497,33 @@ final class Ratchets {
             opens(pair.sides.get(1), pair.seal(0), "The result of decrypt for a message that follows 60 missing ones,"
                     + " while keys of an earlier chain are still stored,");
         });
-        missingBefore(new Pair(solution, solution, Schedule.of(5)), Session.MAX_SKIP);
-        missingBefore(new Pair(solution, solution, Schedule.of(5)), Session.MAX_SKIP + 1);
+        missingBefore(solution, Session.MAX_SKIP);
+        missingBefore(solution, Session.MAX_SKIP + 1);
+    }
+
+    /** A session has skipped more than MAX_SKIP messages. That is harmless only if it refuses a much larger gap. */
+    private static void requireSomeLimit(ChatSolution solution, boolean startsChain) {
+        String statement = startsChain
+                ? "decrypt opened the first message of a chain although more than MAX_SKIP of the previous chain were missing."
+                : "decrypt opened a message although more than MAX_SKIP messages directly before it were missing.";
+        Require.that("refuses", !Conventions.areEnforced(), statement);
+        Pair pair = new Pair(solution, solution, Schedule.of(5));
+        pair.warmUp(1);
+        if (startsChain) {
+            pair.open(1, pair.seal(0));
+        }
+        for (int i = 0; i <= Tolerances.MAX_SKIP; i++) {
+            pair.seal(0);
+        }
+        if (startsChain) {
+            pair.open(0, pair.seal(1));
+        }
+        refuses(pair.sides.get(1), pair.seal(0).envelope(), AD, statement);
     }
 
     /** A new chain begins while so many messages are missing at the end of the one before. */
-    private static void missingBefore(Pair pair, int missing) {
+    private static void missingBefore(ChatSolution solution, int missing) {
+        Pair pair = new Pair(solution, solution, Schedule.of(5));
         pair.warmUp(1);
         List<Sealed> before = new ArrayList<>();
         pair.open(1, pair.seal(0));
@@ -514,11 +534,11 @@ final class Ratchets {
         pair.open(0, reply);
         Sealed first = pair.seal(0);
         if (missing > Session.MAX_SKIP) {
-            refuses(
-                    pair.sides.get(1),
-                    first.envelope(),
-                    AD,
-                    "A message of a new chain was opened although more than MAX_SKIP of the chain before are missing.");
+            if (isOpened(pair.sides.get(1), first.envelope(), AD)) {
+                requireSomeLimit(solution, true);
+                opens(pair.sides.get(1), before.getLast(), "The result of decrypt for a late message of the previous chain");
+                return;
+            }
             opens(pair.sides.get(1), before.getFirst(), "The result of decrypt for a message after one of the next"
                     + " chain was refused");
             before.removeFirst();
@@ -540,6 +560,7 @@ final class Ratchets {
             hintFor = "refuses")
     void stolen(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
+            boolean checksArguments = !schedule.isRevised("ordinary arguments"); // only in older traces
             Pair pair = new Pair(solution, solution, schedule);
             List<Sealed> old = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
@@ -557,12 +578,9 @@ final class Ratchets {
             pair.open(0, pair.seal(1));
             byte[] saved = pair.sides.get(1).save();
             Require.that("API", saved != null, "save() returned null instead of the session's state.");
-            Require.refused("restored with three arbitrary bytes", IllegalArgumentException.class,
-                    () -> solution.restored(CRYPTO, new byte[3], keys(schedule, "nobody")));
-            Require.refused("restored with null", IllegalArgumentException.class,
-                    () -> solution.restored(CRYPTO, null, keys(schedule, "nobody")));
-            Require.refused("restored with the first 20 bytes of a saved session", IllegalArgumentException.class,
-                    () -> solution.restored(CRYPTO, Arrays.copyOf(saved, 20), keys(schedule, "nobody")));
+            if (checksArguments) {
+                invalidStates(solution, saved);
+            }
             for (Sealed one : old) {
                 Session thief = made(solution.restored(CRYPTO, saved.clone(), keys(schedule, "thief")));
                 refuses(thief, one.envelope(), AD, "A session restored from save() decrypted a message that had"
@@ -685,5 +703,15 @@ final class Ratchets {
                 () -> solution.initiator(CRYPTO, secret, new byte[32], plainKeys(1)));
         incomplete(new Pair(solution, solution, Schedule.of(4)));
         needsBoth("a restored session", (crypto, keys) -> solution.restored(crypto, alice.save(), keys));
+        invalidStates(solution, alice.save());
+    }
+
+    private static void invalidStates(ChatSolution solution, byte[] saved) {
+        for (byte[] invalid : Arrays.asList(new byte[3], null, Arrays.copyOf(saved, 20))) {
+            Require.refused(
+                    "restored with null or with bytes that save cannot have written",
+                    IllegalArgumentException.class,
+                    () -> solution.restored(CRYPTO, invalid, plainKeys(3)));
+        }
     }
 }

@@ -416,8 +416,11 @@ final class Receipts {
             messenger.now("read", service -> service.read("u1", reader.device(), g, 2));
             messenger.world().runFor(500);
             for (Phone phone : messenger.phones()) {
+                if (phone == reader) {
+                    continue;
+                }
                 boolean isTold = phone.frames().contains(new Frame.ReadUpTo(g, 4));
-                boolean isOther = phone.user().equals("u1") && phone.connection() != null && phone != reader;
+                boolean isOther = phone.user().equals("u1") && phone.connection() != null;
                 Require.matches(
                         "read",
                         "read() did not push ReadUpTo to exactly the user's other devices.",
@@ -497,6 +500,12 @@ final class Receipts {
                 "The number of heads of a user in 120 conversations",
                 120,
                 size);
+        Require.that(
+                "heads",
+                messenger.now("beat", service -> service.beat("u2", "d0", "u2d0-0")) instanceof Reply.Heads old
+                        && old.heads() != null
+                        && old.heads().size() == size,
+                "beat() on an old connection did not return one head for each of the user's conversations.");
     }
 
     // ------------------------------------------------------------------------------------------------------ presence
@@ -688,7 +697,7 @@ final class Receipts {
         server.request("beat", service -> service.beat("u0", "d0", "a1"));
         world.runFor(limits.offlineMillis() - 1);
         Request<Presence> before = server.request("presence", service -> service.presence("u0"));
-        world.runFor(1);
+        world.runFor(2);
         Request<Presence> then = server.request("presence", service -> service.presence("u0"));
         world.runFor(Messenger.TIMEOUT_MILLIS);
         Require.that("answer", before.isAnswered() && then.isAnswered(),
@@ -702,9 +711,9 @@ final class Receipts {
                 before.result());
         Require.matches(
                 "presence",
-                "Exactly offlineMillis after a heartbeat, presence() did not report the user as offline"
+                "Just over offlineMillis after a heartbeat, presence() did not report the user as offline"
                         + " and last seen at that heartbeat.",
-                "The presence of a user whose heartbeat came exactly offlineMillis ago",
+                "The presence of a user whose heartbeat came just over offlineMillis ago",
                 new Presence(false, seen),
                 then.result());
     }

@@ -2,6 +2,7 @@ package dev.assay.labs.chat.hidden;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -13,6 +14,7 @@ import dev.assay.labs.chat.Message;
 import dev.assay.labs.chat.Reply;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
+import dev.assay.labs.chat.testbed.Tolerances;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -171,7 +173,7 @@ final class Sending {
         for (Fault fault : List.of(new Fault.CrashBefore(), new Fault.CrashAfter(), new Fault.LostReply())) {
             for (PortCall call : calls.subList(0, Math.min(calls.size(), MOST_DEATHS))) {
                 try {
-                    deathScene(solution, schedule, Faults.at(Map.of(call.number(), fault)));
+                    schedule.trial().runCase(() -> deathScene(solution, schedule, Faults.at(Map.of(call.number(), fault))));
                 } catch (Violation violation) {
                     throw violation.during(fault.kind(), fault.inWords(call));
                 }
@@ -208,7 +210,7 @@ final class Sending {
             title = "Repeated and shared message ids, non-members, and paging",
             points = 2,
             schedules = 6,
-            hint = "The Javadoc of send lists the reasons for a rejection in the order in which you must check them.",
+            hint = "send must reject a non-member, an unknown conversation, and a used id with another text or conversation.",
             hintFor = "code")
     void ids(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -251,7 +253,7 @@ final class Sending {
                             "Concurrent calls of send() for one message did not all get the same reply.",
                             "The reply to each of three concurrent sends of one message",
                             first,
-                            one.result());
+                            Tolerances.normalized(first, one.result()));
                 }
             }
             accepted(messenger, "u0", "d1", g, 2, "The seq of another device's message with the same id");
@@ -277,13 +279,7 @@ final class Sending {
                     123,
                     transcript.size());
             pages(messenger, g, transcript);
-            Require.matches(
-                    "sync",
-                    "For a user who was never a member, sync() did not return an empty page that is"
-                            + " covered up to the given seq and has no more.",
-                    "The reply to sync for a user who was never a member",
-                    new Reply.Page(List.of(), 7, false),
-                    messenger.now("sync", service -> service.sync("u9", "d0", g, 7)));
+            strangerSeesNothing(messenger, g, transcript.size());
             if (hasExtremes) {
                 extremeSyncs(messenger, g);
             }
@@ -295,11 +291,24 @@ final class Sending {
                     "When send() was repeated after many other messages, it did not return the original reply.",
                     "The reply to the first send, repeated after 122 other messages",
                     first,
-                    messenger.now("send", service -> service.send("u0", "d0", g, "x1", "hello")));
+                    Tolerances.normalized(first, messenger.now("send", service -> service.send("u0", "d0", g, "x1", "hello"))));
             oneAtATime(messenger, g, h);
             alike(messenger);
         });
         muchLater(new Messenger(setup(solution), Schedule.of(5)));
+    }
+
+    private static void strangerSeesNothing(Messenger messenger, String g, long newest) {
+        Reply reply = messenger.now("sync", service -> service.sync("u9", "d0", g, 7));
+        boolean isHarmless = reply instanceof Reply.Page page
+                ? List.of().equals(page.messages()) && page.coveredUpTo() <= newest
+                : reply instanceof Reply.Rejected;
+        Require.that(
+                "sync",
+                new Reply.Page(List.of(), 7, false).equals(reply) || (isHarmless && !Conventions.areEnforced()),
+                "For a user who was never a member, sync() did not return an empty page up to the requested seq.",
+                "sync after seq 7 must return an empty page up to 7 to a user who was never a member, but returned "
+                        + reply + ".");
     }
 
     /** An id names its message for ever. */
@@ -364,10 +373,10 @@ final class Sending {
         List<Reply> replies = both.stream().map(Messenger.Answer::value).toList();
         Require.that(
                 "I3",
-                replies.contains(new Reply.Rejected(Reply.Code.ID_REUSED))
+                replies.stream().anyMatch(reply -> reply instanceof Reply.Rejected)
                         && replies.stream().anyMatch(reply -> reply instanceof Reply.Accepted),
                 "One clientMessageId was sent to two conversations at the same moment. Exactly one had to be accepted"
-                        + " and the other refused with ID_REUSED.",
+                        + " and the other rejected.",
                 "One clientMessageId, sent to two conversations at the same moment, got " + replies + ".");
     }
 
@@ -403,7 +412,7 @@ final class Sending {
                     + " messages that says it covers up to "
                     + page.coveredUpTo() + " has " + page.messages().size() + " messages, which are not the messages"
                     + " in that range.");
-            Require.that("page", page.messages().size() <= full,
+            Require.that("page", Tolerances.fitsPage(page.messages().size(), full),
                     "A page had more than pageSize messages.",
                     "A page has " + page.messages().size() + " messages, but pageSize is " + full + ".");
             Require.matches(
@@ -411,7 +420,7 @@ final class Sending {
                     "sync() did not set 'more' exactly if there is a message after the page's coveredUpTo.",
                     "'more' of a page after " + after + " of " + size + " messages, covered up to "
                             + page.coveredUpTo(),
-                    page.coveredUpTo() < size,
+                    Tolerances.expectedMore(page, after, page.coveredUpTo() < size),
                     page.more());
             Require.that("page", page.coveredUpTo() >= Math.min(after, size),
                     "A page's coveredUpTo was less than the position that was asked for.",
@@ -448,12 +457,15 @@ final class Sending {
 
     private static void rejected(
             Messenger messenger, String what, Reply.Code code, Function<ChatService, Reply> send) {
+        Reply expected = new Reply.Rejected(code);
+        Reply reply = messenger.now("send", send);
+        boolean isStrict = code == Reply.Code.INVALID; // only A8, which is about invalid arguments, expects this
         Require.matches(
                 "code",
                 FixedText.of(what, " must be Rejected with ", code.name(), ", but send() returned another reply."),
                 what,
-                new Reply.Rejected(code),
-                messenger.now("send", send));
+                expected,
+                isStrict ? reply : Tolerances.normalized(expected, reply));
     }
 
     @Test

@@ -210,6 +210,45 @@ final class DeviceTest {
         });
     }
 
+    @Test
+    @Check(
+            id = "P31",
+            title = "Acknowledgements and retries are on time while events keep arriving",
+            hint = "Act within 2,000 ms of the first event. Setting a running timer restarts it, so do not set it again for later events.",
+            hintFor = {"ack", "retry"})
+    void busy(ChatSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
+            List<String> conversations = IntStream.range(0, 9)
+                    .mapToObj(i -> messenger.conversation("g" + i, "u0", "u1"))
+                    .toList();
+            Phone phone = messenger.phone("u1", "d0").online();
+            messenger.world().runFor(1_000);
+            for (int i = 0; i < 15; i++) {
+                send(messenger, conversations.getLast(), "t" + i);
+                messenger.world().runFor(REPORT_MILLIS / 15);
+            }
+            Require.equal(
+                    "ack",
+                    "After about 3 s in which messages kept arriving, receipt() for the first one",
+                    Tick.DELIVERED,
+                    tick(messenger, conversations.getLast(), 1));
+
+            messenger.world().runFor(REPORT_MILLIS);
+            messenger.lose(1_000);
+            for (String conversation : conversations) {
+                phone.write(conversation, "hello");
+                messenger.world().runFor(REPORT_MILLIS / conversations.size());
+            }
+            messenger.calm();
+            messenger.world().runFor(Messenger.TIMEOUT_MILLIS);
+            Require.that(
+                    "retry",
+                    !messenger.audit().transcript(conversations.getFirst(), "u1").isEmpty(),
+                    "Nine sends failed one after another. The first message was not stored 2.7 s after its onFailed.");
+        });
+    }
+
     /** Whether the servers agree is for P14 to check; one server that has heard a heartbeat clears the device. */
     private static boolean isOnlineOnAnyServer(Messenger messenger, String user) {
         return IntStream.range(0, 3)

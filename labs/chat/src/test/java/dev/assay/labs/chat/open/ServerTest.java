@@ -5,6 +5,8 @@ import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.chat.ChatConfig;
+import dev.assay.labs.chat.ChatPorts;
+import dev.assay.labs.chat.ChatService;
 import dev.assay.labs.chat.ChatSolution;
 import dev.assay.labs.chat.Frame;
 import dev.assay.labs.chat.Kind;
@@ -12,16 +14,24 @@ import dev.assay.labs.chat.Message;
 import dev.assay.labs.chat.Reply;
 import dev.assay.labs.chat.Tick;
 import dev.assay.labs.chat.testbed.Messenger;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Small examples of the rules in {@link ChatService}. They call your servers directly, without devices. */
 @Part(id = "P", title = "Public tests")
 final class ServerTest {
+    /** Of five servers, this one runs no fan-out, so all of its port calls belong to requests. */
+    private static final int PLAIN = 4;
+
     @Test
     @Check(
             id = "P9",
@@ -142,9 +152,10 @@ final class ServerTest {
             hintFor = "atomic")
     void crashDuringSend(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            int call = 1;
-            while (call <= 12 && crashesAfter(call, solution, schedule)) {
-                call++;
+            boolean[] hasCrashed = {true};
+            for (int next = 1; next <= 12 && hasCrashed[0]; next++) {
+                int call = next;
+                schedule.trial().runCase(() -> hasCrashed[0] = crashesAfter(call, solution, schedule));
             }
         });
     }
@@ -336,6 +347,183 @@ final class ServerTest {
                     pushed(frames));
             requireTick(messenger, g, 2, Tick.READ, "receipt() for a message that no other user may see");
         });
+    }
+
+    @Test
+    @Check(
+            id = "P27",
+            title = "A message is stored while a heartbeat opens a connection",
+            hint = "Record the connection before you read the heads. A message is then either pushed or reported.",
+            hintFor = "fan-out")
+    void storedDuringHeartbeat(ChatSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> pauseAtEachCall(
+                solution,
+                schedule,
+                service -> service.beat("u1", "d0", "u1d0-1"),
+                service -> service.send("u0", "d0", "c-g", "t2", "t2"),
+                (reply, frames) -> Require.that(
+                        "fan-out",
+                        pushed(frames).contains(2L) || new Reply.Heads(List.of(new Reply.Head("c-g", 2, 0))).equals(reply),
+                        "A message that was stored during beat was neither in its heads nor pushed to its connection.")));
+    }
+
+    @Test
+    @Check(
+            id = "P28",
+            title = "A user is removed in the middle of sync",
+            hint = "Read the newest seq before the user's stays, and return no message beyond that seq.",
+            hintFor = "I6")
+    void removedDuringSync(ChatSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> pauseAtEachCall(
+                solution,
+                schedule,
+                service -> service.sync("u1", "d0", "c-g", 0),
+                service -> {
+                    service.remove("u0", "c-g", "u1");
+                    return service.send("u0", "d0", "c-g", "t3", "t3");
+                },
+                (reply, _) -> Require.that(
+                        "I6",
+                        reply instanceof Reply.Page page && !seqs(page.messages()).contains(3L),
+                        "A user was removed during sync, and the reply was not a page of messages from that user's stay.",
+                        "u1 was removed at seq 2 during sync, and must get a page without seq 3, but got " + reply + ".")));
+    }
+
+    /** Runs a rival before each of a request's first port calls, and checks the reply and the frames for u1. */
+    private static void pauseAtEachCall(
+            ChatSolution solution,
+            Schedule schedule,
+            Function<ChatService, Reply> paused,
+            Function<ChatService, Reply> rival,
+            BiConsumer<Reply, List<Record>> check) {
+        for (int call = 1; call <= 8; call++) {
+            int place = call;
+            schedule.trial().runCase(() -> {
+                if (!schedule.includes("pause", place)) {
+                    return;
+                }
+                int[] callsLeft = {0};
+                Faults faults = one -> one.instance().equals("s" + PLAIN) && --callsLeft[0] == 0 ? new Fault.Pause(2_000) : Faults.NONE;
+                Messenger messenger = new Messenger(fiveServers(solution).withFaults(faults), schedule);
+                send(messenger, messenger.conversation("g", "u0", "u1"), "t1");
+                messenger.world().runFor(1_000);
+                List<Record> frames = new ArrayList<>();
+                messenger.listen("u1d0-1", frames::add);
+                callsLeft[0] = place;
+                var request = messenger.server(PLAIN).request("request of u1", paused);
+                messenger.world().runFor(100);
+                var other = messenger.server(0).request("requests of u0", rival);
+                messenger.world().runFor(5_000);
+                if (request.isAnswered() && other.isAnswered()) { // either may let a port's exception propagate
+                    check.accept(request.result(), frames);
+                }
+            });
+        }
+    }
+
+    @Test
+    @Check(id = "P29", title = "send, fanout and sync stay within their limits on port calls")
+    void portCalls(ChatSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Messenger messenger = new Messenger(fiveServers(solution), schedule);
+            String[] members = IntStream.range(0, 30).mapToObj(i -> "u" + i).toArray(String[]::new);
+            String g = messenger.conversation("g", "u0", members);
+            Stream.of(members).forEach(member -> connect(messenger, member, "d0"));
+            int pushing = ChatPorts.FANOUT.partitionOf(g);
+            long idle = countCalls(messenger, pushing, () -> messenger.world().runFor(6_000));
+            long busy = countCalls(messenger, pushing, () -> {
+                for (int i = 0; i < 8; i++) {
+                    String id = "t" + i;
+                    Runnable send = () -> messenger.now(PLAIN, "send", service -> service.send("u0", "d0", g, id, id));
+                    requireCalls("send", countCalls(messenger, PLAIN, send), 12);
+                }
+                messenger.world().runFor(6_000);
+            });
+            int discoveryCalls = 10;
+            requireCalls("For one message, fanout", (busy - idle) / 8, 2 + 3 * members.length + discoveryCalls);
+            Runnable sync = () -> messenger.now(PLAIN, "sync", service -> service.sync("u1", "d0", g, 0));
+            requireCalls("sync", countCalls(messenger, PLAIN, sync), 6);
+        });
+    }
+
+    private static long countCalls(Messenger messenger, int server, Runnable action) {
+        int before = messenger.world().calls().size();
+        action.run();
+        return messenger.world().calls().stream()
+                .skip(before)
+                .filter(call -> call.instance().equals("s" + server) && !call.operation().startsWith("sleep"))
+                .count();
+    }
+
+    private static void requireCalls(String subject, long calls, int limit) {
+        Require.that(
+                "calls",
+                calls <= limit,
+                FixedText.of(subject, " made more port calls than ChatService allows."),
+                subject + " made " + calls + " port calls in a group of 30 connected members. The limit is " + limit + ".");
+    }
+
+    @Test
+    @Check(
+            id = "P30",
+            title = "Replies and pushes follow the conventions",
+            hint = "The paragraph on conventions in the Javadoc of ChatService specifies this case.",
+            hintFor = "convention")
+    void conventions(ChatSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            ChatConfig smallPages = new ChatConfig(100, 2, 30_000, 60_000, 4_096);
+            Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution).withConfig(smallPages), schedule);
+            String g = messenger.conversation("g", "u0", "u1");
+            messenger.now("beat", service -> service.beat("u0", "d2", "u0d2-2"));
+            requireHead(messenger, "u0", new Reply.Head(g, 0, 0)); // on an older connection
+            List<Record> open = connect(messenger, "u0", "d1");
+            List<Record> closed = connect(messenger, "u1", "d0");
+            messenger.now("disconnected", service -> {
+                service.disconnected("u1", "d0", "u1d0-1");
+                return true;
+            });
+            messenger.now("send", service -> service.send("u1", "d0", g, "m", "hello"));
+            messenger.world().runFor(1_000);
+            Require.equal("convention", "The list of seqs pushed to a closed connection", List.of(), pushed(closed));
+
+            for (int attempt = 0; attempt < 2; attempt++) {
+                Reply reply = messenger.now("remove", service -> service.remove("u0", g, "u1"));
+                Require.equal("convention", "The reply to each of two identical removes", new Reply.Done(), reply);
+            }
+            send(messenger, g, "t3");
+            Reply last = messenger.now("sync", service -> service.sync("u1", "d0", g, 0));
+            Require.that(
+                    "convention",
+                    !(last instanceof Reply.Page page && page.coveredUpTo() >= 2 && page.more()),
+                    "A page had more = true, although it covered the last message that its user may see.");
+            Require.equal(
+                    "convention",
+                    "The reply to a former member's send with a used id and another text",
+                    new Reply.Rejected(Reply.Code.ID_REUSED),
+                    messenger.now("send", service -> service.send("u1", "d0", g, "m", "changed")));
+            Require.equal(
+                    "convention",
+                    "The reply to a send with a used id to an unknown conversation",
+                    new Reply.Rejected(Reply.Code.NO_SUCH_CONVERSATION),
+                    messenger.now("send", service -> service.send("u1", "d0", "c-unknown", "m", "hello")));
+            Require.equal(
+                    "convention",
+                    "The reply to a send of an empty text to an unknown conversation",
+                    new Reply.Rejected(Reply.Code.INVALID),
+                    messenger.now("send", service -> service.send("u1", "d0", "c-unknown", "n", "")));
+
+            messenger.now("read", service -> service.read("u0", "d0", g, 3));
+            messenger.now("read", service -> service.read("u0", "d0", g, 1));
+            messenger.world().runFor(1_000);
+            Require.that(
+                    "convention",
+                    !open.contains(new Frame.ReadUpTo(g, 1)),
+                    "A late read pushed ReadUpTo with seq 1, although the user had already read up to seq 3.");
+        });
+    }
+
+    private static Messenger.Setup fiveServers(ChatSolution solution) {
+        return Messenger.Setup.of(solution, solution).withServers(0L, 0L, 0L, 0L, 0L);
     }
 
     private static List<Message> firstPage(Messenger messenger, String conversation, String user) {

@@ -11,7 +11,9 @@ import dev.assay.labs.chat.Session;
 import dev.assay.simulator.service.JdkCrypto;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Small examples of the rules in {@link Session}, in which Alice is the initiator and Bob the responder. */
@@ -80,6 +82,30 @@ final class SessionTest {
                 "The result of decrypt for a message that was decrypted before",
                 "BadMessage",
                 decrypt(bob, first));
+    }
+
+    @Test
+    @Check(id = "P32", title = "MAX_SKIP messages may be missing, but no more")
+    void skipLimit(ChatSolution solution) {
+        Session alice = solution.initiator(CRYPTO, key(1), CRYPTO.publicKey(key(2)), keys(10));
+        Session bob = solution.responder(CRYPTO, key(1), key(2), keys(20));
+        List<Envelope> chain = Stream.generate(() -> encrypt(alice, "text")).limit(2 * Session.MAX_SKIP + 2).toList();
+        Require.equal(
+                "refuses",
+                "The result of decrypt after MAX_SKIP + 1 missing messages",
+                "BadMessage",
+                decrypt(bob, chain.get(Session.MAX_SKIP + 1)));
+        Require.equal(
+                "opens",
+                "The result of decrypt after MAX_SKIP missing messages",
+                "text",
+                decrypt(bob, chain.get(Session.MAX_SKIP)));
+        Require.equal("opens", "The result of decrypt for Bob's reply", "reply", decrypt(alice, encrypt(bob, "reply")));
+        Require.equal(
+                "refuses",
+                "The result of decrypt for a new chain, with MAX_SKIP + 1 messages missing at the end of the previous one,",
+                "BadMessage",
+                decrypt(bob, encrypt(alice, "next")));
     }
 
     private static Envelope encrypt(Session session, String text) {

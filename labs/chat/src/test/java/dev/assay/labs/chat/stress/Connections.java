@@ -99,7 +99,7 @@ final class Connections {
                 from = Math.max(from, state.seenFrom());
                 to = Math.max(to, state.seenTo());
                 must |= state.isOpen() && messenger.world().nowMillis() - state.seenFrom() < offlineMillis;
-                may |= state.isOpen() && sinceMillis - state.seenTo() < offlineMillis;
+                may |= state.isOpen() && sinceMillis - state.seenTo() <= offlineMillis;
             }
         }
         Require.about(user)

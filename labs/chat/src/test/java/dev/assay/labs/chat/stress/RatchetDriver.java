@@ -1,5 +1,6 @@
 package dev.assay.labs.chat.stress;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.kit.port.BadMessage;
 import dev.assay.kit.port.Crypto;
@@ -7,6 +8,7 @@ import dev.assay.labs.chat.ChatSolution;
 import dev.assay.labs.chat.Envelope;
 import dev.assay.labs.chat.Session;
 import dev.assay.labs.chat.testbed.Situation;
+import dev.assay.labs.chat.testbed.Tolerances;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.service.PlainData;
@@ -263,16 +265,17 @@ final class RatchetDriver {
             gap = Math.max(end - side.received, isNewChain ? number : 0);
             gapWithEarlier = Math.max(missing, gap);
         }
-        if (gap > Session.MAX_SKIP) {
-            Situation.TOO_MANY_SKIPPED.reached();
-            requireRefused(side, side.session, sealed.envelope(), sealed.ad(), sealed + " with " + gap + " missing");
-            return;
-        }
+        Situation.TOO_MANY_SKIPPED.reachedIf(gap > Session.MAX_SKIP);
         byte[] plaintext = decrypt(
                 side.session, PlainData.copy(sealed.envelope()), sealed.ad().clone());
         if (plaintext == null && gapWithEarlier > Session.MAX_SKIP) {
             return; // a session may count those that are missing from earlier in the chain
         }
+        Require.that(
+                "refuses",
+                !Conventions.exceeds(gap, Session.MAX_SKIP, Tolerances.MAX_SKIP),
+                "decrypt opened an envelope after more than MAX_SKIP missing ones.",
+                side.name + " opened " + sealed + " with " + gap + " missing; decrypt must throw BadMessage.");
         Require.that(
                 "opens",
                 Arrays.equals(sealed.plaintext(), plaintext),
@@ -323,7 +326,7 @@ final class RatchetDriver {
         Require.that(
                 "refuses",
                 decrypt(session, PlainData.copy(envelope), ad.clone()) == null,
-                "decrypt opened a forgery, a replay, or an envelope after more than MAX_SKIP missing ones.",
+                "decrypt opened a forgery or a replay.",
                 side.name + " opened " + what + "; decrypt must throw BadMessage.");
     }
 }

@@ -1,5 +1,6 @@
 package dev.assay.labs.chat.stress;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.exam.WorkloadPart;
 import dev.assay.labs.chat.ChatConfig;
@@ -14,7 +15,9 @@ import dev.assay.labs.chat.Reply;
 import dev.assay.labs.chat.Tick;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Situation;
+import dev.assay.labs.chat.testbed.Tolerances;
 import dev.assay.simulator.Draw;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -279,11 +282,14 @@ final class ServiceDriver {
     private void requireReply(ServiceModel.Change change) {
         long since = now();
         Reply reply = ask(change.toString(), change.real(), () -> {});
+        boolean isRedundant = model.isRedundant(change);
         Reply expected = change.modelled().apply(model);
-        if (!fits(change, expected, reply)) {
+        if (!fits(change, isRedundant, expected, reply)) {
             throw Violation.of(
                             "reply",
-                            "A request got a different reply than the contract requires after the earlier requests.",
+                            FixedText.of(
+                                    change.name(), "() replied ", kindOf(reply), ", but the earlier requests require ", kindOf(expected),
+                                    expected instanceof Reply.Accepted ? " with the next seq, or the original seq for a repeat." : "."),
                             change + " answered " + reply + "; it should be "
                                     + (expected instanceof Reply.Accepted accepted
                                             ? "Accepted with seq " + accepted.seq()
@@ -319,18 +325,30 @@ final class ServiceDriver {
             Message message = model.messages().getLast();
             Set<String> audience = model.audience(message);
             WorkloadPart.run(
-                    "C", () -> requirePushed(new Frame.Deliver(message), link -> audience.contains(link.user()), true));
+                    "C", () -> {
+                        awaitPush(new Frame.Deliver(message), link -> audience.contains(link.user()));
+                        requireOnlyTo(audience, new Frame.Deliver(message));
+                    });
         } else if (isRead) {
             long readUpTo = model.readUpTo(reader, conversation);
-            requirePushed(
-                    new Frame.ReadUpTo(conversation, readUpTo),
-                    link -> link.user().equals(reader)
-                            && !link.device().equals(change.arguments().get(1)),
-                    readUpTo > readBefore);
+            Frame frame = new Frame.ReadUpTo(conversation, readUpTo);
+            if (readUpTo > readBefore) {
+                awaitPush(frame, link -> link.user().equals(reader) && !link.device().equals(change.arguments().get(1)));
+            }
+            requireOnlyTo(Set.of(reader), frame);
         }
     }
 
-    private static boolean fits(ServiceModel.Change change, Reply expected, Reply reply) {
+    private static String kindOf(Reply reply) {
+        return switch (reply) {
+            case Reply.Accepted _ -> "Accepted";
+            case Reply.Done _ -> "Done";
+            case Reply.Rejected(Reply.Code code) when code != null -> code.name();
+            case null, default -> "with null or another kind of reply";
+        };
+    }
+
+    private static boolean fits(ServiceModel.Change change, boolean isRedundant, Reply expected, Reply reply) {
         if (expected instanceof Reply.Accepted wanted) {
             return reply instanceof Reply.Accepted accepted && accepted.seq() == wanted.seq();
         }
@@ -342,15 +360,19 @@ final class ServiceDriver {
         boolean isEither = change.name().equals("create")
                 && expected.equals(new Reply.Rejected(Reply.Code.TOO_MANY_MEMBERS))
                 && new Reply.Rejected(Reply.Code.ID_REUSED).equals(reply);
-        return expected.equals(reply)
-                || isEither
-                || (leaves && reply != null && left.containsAll(List.of(expected, reply)));
+        if (expected.equals(reply) || isEither) {
+            return true;
+        }
+        if (reply != null && left.containsAll(List.of(expected, reply))) {
+            return leaves || (isRedundant && !Conventions.areEnforced());
+        }
+        return expected.equals(Tolerances.normalized(expected, reply));
     }
 
     private void requireTime(ServiceModel.Change change, Reply reply, long sinceMillis) {
         if (reply instanceof Reply.Accepted(long seq, long at)) {
             Long first = acceptedAt.putIfAbsent(change.arguments().get(seq == 0 ? 0 : 2) + "/" + seq, at);
-            boolean isRight = first == null ? sinceMillis <= at && at <= now() : first == at;
+            boolean isRight = first == null ? sinceMillis <= at && at <= now() : first == at || !Conventions.areEnforced();
             if (!isRight) {
                 throw Violation.of(
                                 "at",
@@ -384,7 +406,10 @@ final class ServiceDriver {
         }
         throw Violation.of(
                 "race",
-                "No order of some concurrent requests explains their replies and the stored messages.",
+                FixedText.of(
+                        paused.name(),
+                        "() was paused or failed at a port call while other requests could run. No order of the"
+                                + " requests explains their replies and the stored messages."),
                 paused + (caller != null && hasFailed ? " was interrupted" : " paused") + " and then answered " + reply
                         + ". Meanwhile " + others + " answered " + replies
                         + ". No order of these requests explains the replies and the stored messages.");
@@ -425,7 +450,7 @@ final class ServiceDriver {
         Reply expected = first.change().modelled().apply(next);
         return first.isUnknown()
                 ? then.test(state, rest) || then.test(next, rest)
-                : fits(first.change(), expected, first.reply()) && then.test(next, rest);
+                : fits(first.change(), state.isRedundant(first.change()), expected, first.reply()) && then.test(next, rest);
     }
 
     private void requireTranscripts(String after) {
@@ -483,8 +508,12 @@ final class ServiceDriver {
                                 + " invalid argument or an unknown conversation.",
                         "The reply to " + what,
                         refusal,
-                        reply);
+                        Tolerances.normalized(refusal, reply));
             }
+            return reply;
+        }
+        boolean refusesStranger = reply instanceof Reply.Rejected && !before.participants(conversation).contains(user);
+        if (refusesStranger && !Conventions.areEnforced()) {
             return reply;
         }
         if (!(reply instanceof Reply.Page(List<Message> messages, long covered, boolean more))
@@ -499,25 +528,35 @@ final class ServiceDriver {
                 .toList();
         Predicate<Message> isLater = message -> message.seq() > Math.max(after, covered);
         boolean isStranger = !model.participants(conversation).contains(user);
-        Require.about(conversation)
-                .that(
-                        "page",
-                        messages.stream().map(ServiceModel::timeless).toList().equals(wanted)
-                                && messages.size() <= messenger.config().pageSize()
-                                && covered >= Math.min(after, last)
-                                && covered <= Math.max(after, model.last(conversation))
-                                && (!isStranger || covered == after)
-                                && (more
-                                        ? covered > after && visible.stream().anyMatch(isLater)
-                                        : before.visible(user, conversation).stream()
-                                                .noneMatch(isLater)),
-                        "sync returned a page with the wrong messages, coveredUpTo or 'more' flag.",
-                        what + " answered seqs "
-                                + messages.stream().map(Message::seq).toList() + ", coveredUpTo " + covered
-                                + " and more = " + more + ". The user " + (isStranger ? "was never a member and " : "")
-                                + "may see "
-                                + visible.stream().map(Message::seq).toList() + ", and pageSize is "
-                                + messenger.config().pageSize() + ".");
+        List<Long> seqs = messages.stream().map(Message::seq).toList();
+        String details = what + " answered seqs " + seqs + ", coveredUpTo " + covered + " and more = " + more
+                + ". The user " + (isStranger ? "was never a member and " : "") + "may see "
+                + visible.stream().map(Message::seq).toList() + ", and pageSize is "
+                + messenger.config().pageSize() + ".";
+        var page = Require.about(conversation);
+        page.that(
+                "page",
+                seqs.equals(wanted.stream().map(Message::seq).toList()),
+                "sync returned a page that did not have exactly the messages that the user may see up to coveredUpTo.",
+                details);
+        page.matches(
+                "page",
+                "sync returned a message whose sender, kind, id or body differed from the request that stored it.",
+                "Apart from their times, the list of messages that " + what + " returned",
+                wanted,
+                messages.stream().map(ServiceModel::timeless).toList());
+        page.that(
+                "page",
+                Tolerances.fitsPage(messages.size(), messenger.config().pageSize()),
+                "A page had more than pageSize messages.",
+                details);
+        boolean isInRange = covered >= Math.min(after, last) && covered <= Math.max(after, model.last(conversation));
+        boolean advancesStranger = isStranger && covered != after && Conventions.areEnforced();
+        page.that("page", isInRange && !advancesStranger, "sync returned a page with a wrong coveredUpTo.", details);
+        boolean isMoreRight = more
+                ? covered > after && (visible.stream().anyMatch(isLater) || !Conventions.areEnforced())
+                : before.visible(user, conversation).stream().noneMatch(isLater);
+        page.that("page", isMoreRight, "sync returned a page with a wrong 'more' flag.", details);
         long stays = 1
                 + visible.stream()
                         .filter(one -> one.kind() == Kind.JOINED && one.body().equals(user))
@@ -527,10 +566,11 @@ final class ServiceDriver {
         return reply;
     }
 
+    /** Of the graded tests, only C2 charges for port calls. */
     private static void requireCalls(String what, int calls, long limit) {
         Require.that(
                 "calls",
-                calls <= limit,
+                calls <= limit || !Conventions.areEnforced(),
                 "A request made more port calls than the contract allows.",
                 what + " made " + calls + " port calls; the limit is " + limit + ".");
     }
@@ -561,6 +601,11 @@ final class ServiceDriver {
             throw Violation.of("API", "beat did not answer with Heads.", what + " answered " + reply + ".");
         }
         List<Reply.Head> earliest = before.heads(link.user());
+        Predicate<Reply.Head> isEmpty = head -> head.lastSeq() == 0;
+        boolean omitsEmpty = heads.size() < earliest.size() && heads.stream().noneMatch(isEmpty);
+        if (omitsEmpty && !Conventions.areEnforced()) {
+            earliest = earliest.stream().filter(isEmpty.negate()).toList();
+        }
         List<Reply.Head> latest = model.heads(link.user());
         Require.that(
                 "heads",
@@ -649,26 +694,39 @@ final class ServiceDriver {
         ask(what, refused, () -> {});
     }
 
-    /** A frame reaches only open connections of its recipients; if it is due, it reaches all of them. */
-    private void requirePushed(Frame frame, Predicate<Connections.Link> isRecipient, boolean isDue) {
-        if (isDue) {
-            awaitPush(frame, isRecipient);
-        }
+    /** A frame reaches only open connections of these users, and has the expected content. */
+    private void requireOnlyTo(Set<String> users, Frame frame) {
         messenger.world().runFor(600);
         for (Connections.Arrival arrival : connections.arrivals()) {
-            boolean isThis = frame instanceof Frame.ReadUpTo
-                    ? arrival.frame() instanceof Frame.ReadUpTo
-                    : frame.equals(timeless(arrival.frame()));
+            if (frame instanceof Frame.ReadUpTo current && arrival.frame() instanceof Frame.ReadUpTo pushed) {
+                boolean isStale = current.conversation().equals(pushed.conversation()) && pushed.seq() < current.seq();
+                Require.that(
+                        "fan-out",
+                        pushed.equals(current) || (isStale && !Conventions.areEnforced()),
+                        "read pushed a ReadUpTo that differed from the user's read position.",
+                        pushed + " was pushed instead of " + current + ".");
+            } else if (!isSame(frame, arrival.frame())) {
+                continue;
+            }
             Require.that(
                     "fan-out",
-                    !isThis
-                            || (frame.equals(timeless(arrival.frame()))
-                                    && isRecipient.test(arrival.link())
-                                    && connections.open().contains(arrival.link())),
-                    "A frame was pushed with the wrong content, or to a connection that is closed or not meant for it.",
-                    arrival.frame() + " was pushed to " + arrival.link() + ". Only " + frame + " may be pushed, to "
-                            + connections.open().stream().filter(isRecipient).toList() + ".");
+                    users.contains(arrival.link().user()),
+                    "A frame was pushed to a user who may not see it.",
+                    arrival.frame() + " was pushed to " + arrival.link() + ", but only " + users + " may see it.");
+            Require.that(
+                    "fan-out",
+                    connections.open().contains(arrival.link()) || !Conventions.areEnforced(),
+                    "A frame was pushed to a connection that was closed or replaced.",
+                    arrival.frame() + " was pushed to " + arrival.link() + ", which was closed or replaced.");
         }
+    }
+
+    /** Conversation and seq identify a message. {@link #requireNoLeaks} checks its content. */
+    private static boolean isSame(Frame expected, Record actual) {
+        if (expected instanceof Frame.Deliver(Message one) && actual instanceof Frame.Deliver(Message other)) {
+            return other != null && one.seq() == other.seq() && one.conversation().equals(other.conversation());
+        }
+        return expected.equals(actual);
     }
 
     /** A read of the log meets a fault now. It may wait for an entry and then time out; fanout has 6 s after that. */
@@ -685,7 +743,7 @@ final class ServiceDriver {
         for (Connections.Link link :
                 connections.fresh().stream().filter(isRecipient).toList()) {
             BooleanSupplier hasArrived = () -> connections.arrivals().stream()
-                    .anyMatch(arrival -> arrival.link().equals(link) && frame.equals(timeless(arrival.frame())));
+                    .anyMatch(arrival -> arrival.link().equals(link) && isSame(frame, arrival.frame()));
             long deadline = now() + maxMillis;
             boolean isRight = messenger.world().runUntil(hasArrived, maxMillis);
             if (!isRight && frame instanceof Frame.Deliver && deadline < fanOutRecoveredAt) {
@@ -720,14 +778,26 @@ final class ServiceDriver {
     void requireNoLeaks() {
         for (Connections.Arrival arrival : connections.arrivals()) {
             if (timeless(arrival.frame()) instanceof Frame.Deliver(Message message)) {
-                boolean isRight = model.messages().contains(message)
-                        && model.audience(message).contains(arrival.link().user());
-                if (!isRight) {
+                Message stored = model.messages().stream()
+                        .filter(one -> isSame(new Frame.Deliver(one), arrival.frame()))
+                        .findFirst()
+                        .orElse(null);
+                if (!message.equals(stored)) {
                     throw Violation.of(
                                     "I6",
-                                    "A message was pushed that is not stored, or to a user who may not see it.",
+                                    "A pushed message did not match the request that was accepted with its seq.",
                                     arrival.frame() + " was pushed to " + arrival.link()
-                                            + ". It is not stored, or this user may" + " not see it.")
+                                            + (stored == null
+                                                    ? ", but no request was accepted with that seq."
+                                                    : ". Apart from its time, it should be " + stored + "."))
+                            .about(message.conversation(), arrival.link().name())
+                            .withHint("Fill in each field as Message specifies, and push a message only after its commit.");
+                }
+                if (!model.audience(message).contains(arrival.link().user())) {
+                    throw Violation.of(
+                                    "I6",
+                                    "A message was pushed to a user who was not a member at its seq.",
+                                    arrival.frame() + " was pushed to " + arrival.link() + ", whose user may not see it.")
                             .about(message.conversation(), arrival.link().name());
                 }
             }

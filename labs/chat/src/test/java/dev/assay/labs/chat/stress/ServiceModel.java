@@ -77,6 +77,16 @@ final class ServiceModel {
                 : new Reply.Rejected(Reply.Code.ID_REUSED);
     }
 
+    /** Whether a request adds a member or removes a user who is not one. */
+    boolean isRedundant(Change change) {
+        if (!List.of("add", "remove").contains(change.name())) {
+            return false;
+        }
+        String user = (String) change.arguments().getLast();
+        return refusal(change.conversation(), Names.isName(user)) == null
+                && members(change.conversation()).contains(user) == change.name().equals("add");
+    }
+
     /** An add, for the kind JOINED, or a remove. */
     Reply change(Kind kind, String actor, String conversation, String user) {
         Reply refusal = refusal(conversation, areNames(actor, user));
@@ -250,14 +260,14 @@ final class ServiceModel {
         return Arrays.stream(texts).allMatch(Names::isName);
     }
 
-    /** A message as the model has it: without its time. */
+    /** A message as the model has it: without its time, and without the unused fields of a JOINED or a LEFT. */
     static Message timeless(Message message) {
         return new Message(
                 message.conversation(),
                 message.seq(),
                 message.sender(),
-                message.senderDevice(),
-                message.clientMessageId(),
+                message.kind() == Kind.TEXT ? message.senderDevice() : "",
+                message.kind() == Kind.TEXT ? message.clientMessageId() : "",
                 message.kind(),
                 message.body(),
                 0);

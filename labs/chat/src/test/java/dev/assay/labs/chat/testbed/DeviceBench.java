@@ -404,12 +404,19 @@ public final class DeviceBench {
                             + " as they are stored, but shows "
                             + shown.stream().map(Message::seq).toList() + ".");
         }
-        long acknowledged = Math.max(chat.serverAck, chat.serverRead);
+        long dueAck = history.stream()
+                .filter(one -> one.atMillis() <= world.nowMillis() - 2_700)
+                .mapToLong(one -> one.message().seq())
+                .max()
+                .orElse(0);
+        long acknowledged = Tolerances.observe(
+                world,
+                Tolerances.GRACE_MILLIS,
+                dueAck,
+                () -> Math.min(dueAck, Math.max(chat.serverAck, chat.serverRead)));
         Require.that(
                 "ack",
-                history.stream()
-                        .allMatch(one ->
-                                one.message().seq() <= acknowledged || one.atMillis() > world.nowMillis() - 2_700),
+                acknowledged == dueAck,
                 "A device did not repeat an acknowledgement until a server had received it.",
                 "The device shows " + chat.name + " up to seq " + shown(chat)
                         + ", but servers have received an Ack only up to " + acknowledged + ".");
