@@ -12,9 +12,11 @@ public interface KeyValueSolution {
     KeyValueServer server();
 
     /**
-     * A client of the store, which retries until it has an answer, however long that takes. Between two attempts it
-     * sleeps 10 to 1,000 ms. After a timeout it has already waited 200 ms, so it may skip the sleep; the 200 ms do not
-     * count towards the upper limit. If its first call gets a reply, each of its methods calls the server once.
+     * A client of the store, which retries until it has an answer, however long that takes. It pauses between
+     * attempts, and asks the server for every read.
+     *
+     * <p>Conventions: Between two attempts it sleeps 10 to 1,000 ms; after a timeout it may skip the sleep. If its first
+     * call gets a reply, each of its methods calls the server once.
      *
      * @param server the connection to the server, which may not be your implementation
      */
@@ -24,7 +26,7 @@ public interface KeyValueSolution {
      * One client's view of a lock, which is free at first.
      *
      * @param store the store, through a clerk that may not be your implementation
-     * @param name the key that this lock may use; locks with different names are independent
+     * @param name identifies the lock; locks with different names are independent
      */
     Lock lock(KeyValues store, String name, Time time, Ids ids);
 

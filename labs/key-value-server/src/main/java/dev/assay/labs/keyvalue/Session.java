@@ -4,8 +4,9 @@ package dev.assay.labs.keyvalue;
 public interface Session {
     /**
      * Gets a command executed exactly once. It returns as soon as the server can be reached, and throws no
-     * {@link dev.assay.kit.port.PortException}. Between two attempts it sleeps 10 to 1,000 ms, by the same rule as
-     * {@link KeyValueSolution#clerk a clerk}.
+     * {@link dev.assay.kit.port.PortException}. It pauses between attempts.
+     *
+     * <p>Conventions: Between two attempts it sleeps 10 to 1,000 ms; after a timeout it may skip the sleep.
      *
      * @return the application's answer
      */

@@ -2,6 +2,7 @@ package dev.assay.labs.keyvalue.hidden;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -20,6 +21,7 @@ import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.World;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -38,24 +40,33 @@ final class Clerk {
     }
 
     @Test
-    @Check(id = "B1", title = "Without losses, each operation makes one call", points = 4)
+    @Check(id = "B1", title = "Without losses, reads and writes return current results", points = 4)
     void calm(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueSystem system = system(solution, new World(KeyValueSystem.setup(solution, schedule)), schedule);
             KeyValueSystem.Client other = system.client("b");
+            boolean takesTurns = schedule.isRevised("clients take turns");
+            Runnable otherWrite = () -> other.begin("another client's write", client ->
+                    result("The result of another client's write", PutResult.DONE, client.store().put("k", "two", 1)));
             system.client("a").begin("reads and writes", client -> {
                 KeyValues store = client.store();
                 result("The result of the first write of a key", PutResult.DONE, store.put("k", "one", 0));
                 found("The result of a read after the client's own write", new Versioned<>(1, "one"), store.get("k"));
-                client.machine().time().sleep(100);
+                if (takesTurns) {
+                    otherWrite.run();
+                }
+                do {
+                    client.machine().time().sleep(100);
+                } while (takesTurns && !other.machine().isIdle());
                 found("The result of a read after another client's write", new Versioned<>(2, "two"), store.get("k"));
                 result("The result of a write over an old version", PutResult.REFUSED, store.put("k", "three", 1));
                 result("The result of a write over the current version", PutResult.DONE, store.put("k", "three", 2));
             });
-            system.world().after(90, () -> other.begin("another client's write", client ->
-                    result("The result of another client's write", PutResult.DONE, client.store().put("k", "two", 1))));
+            if (!takesTurns) {
+                system.world().after(90, otherWrite);
+            }
             system.await(5_000);
-            Require.that("calls", system.world().calls().size() == 6,
+            Require.that("calls", system.world().calls().size() == 6 || !Conventions.areEnforced(),
                     "No call was lost, but the clerks did not call the server exactly once for each operation.",
                     "Six gets and puts must make six calls, but made " + system.world().calls().size() + ".");
         });
@@ -112,7 +123,11 @@ final class Clerk {
         schedules.forEach(schedule -> {
             for (Fault fault : Trouble.LOSSES) {
                 for (boolean isAlone : List.of(true, false)) {
-                    Faults first = call -> call.instance().equals("a") && call.index() == 0 ? fault : Faults.NONE;
+                    AtomicBoolean hasFailed = new AtomicBoolean();
+                    Faults first = call -> {
+                        boolean isAttempt = call.instance().equals("a") && call.operation().equals("put k over version 0");
+                        return isAttempt && !hasFailed.getAndSet(true) ? fault : Faults.NONE;
+                    };
                     World.Setup setup = KeyValueSystem.setup(solution, schedule).withFaults(first);
                     Explorer.tryOne(schedule, () -> {
                         KeyValueSystem system = system(solution, new World(setup), schedule);

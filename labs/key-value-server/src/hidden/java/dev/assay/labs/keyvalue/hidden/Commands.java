@@ -27,7 +27,8 @@ final class Commands {
     @Test
     @Check(id = "D1", title = "New, repeated and old command numbers of several clients", points = 6,
             hint = "Store each client's latest number, and execute only larger ones. Numbers can have gaps, and"
-                    + " a client's first number can be any long, even 0.",
+                    + " a client's first number can be any long, even 0. Compare numbers directly in OnceOnly.execute,"
+                    + " because a difference or a cast can overflow.",
             hintFor = "once")
     @AlsoRuns(stress = "CrowdStress#clients", schedules = 1)
     void numbers(KeyValueSolution solution) {

@@ -180,7 +180,9 @@ final class Locks {
     }
 
     @Test
-    @Check(id = "C5", title = "A client waits for a lock for ten seconds, and for a minute", points = 5)
+    @Check(id = "C5", title = "A client waits for a lock for ten seconds, and for a minute", points = 5,
+            hint = "A lock never expires. acquire must wait until the holder releases it, however long that takes.",
+            hintFor = "one holder")
     void waiting(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long heldMillis : List.of(9_000L, 9_700L, 62_000L)) {

@@ -130,7 +130,27 @@ final class CrowdStress {
             if (schedule.includes("gaps")) {
                 sendWithGaps(new EchoServer(solution));
             }
+            if (schedule.includes("distant numbers")) {
+                Inputs.FIRST_NUMBERS.forEach(first -> sendDistantNumbers(new EchoServer(solution), first));
+            }
         });
+    }
+
+    private static void sendDistantNumbers(EchoServer server, long first) {
+        List<Long> numbers = List.of(first, Long.MAX_VALUE, first);
+        for (int sent = 1; sent <= numbers.size(); sent++) {
+            server.server.execute(new Command("a", numbers.get(sent - 1), "a"));
+            int expected = Math.min(sent, 2);
+            if (server.executions != expected) {
+                throw Violation.of(
+                                "once",
+                                "With command numbers far apart, execute() skipped a new command or ran an old one.",
+                                "Of one client's commands " + numbers.subList(0, sent) + ", execute must run "
+                                        + expected + ", but ran " + server.executions + ".")
+                        .withHint("A number can be any long. Compare numbers directly, because a difference or a cast"
+                                + " can overflow.");
+            }
+        }
     }
 
     /** Client "a" skips numbers, and its old commands return. Its command 11 resembles command 1 of client "a1". */

@@ -1,10 +1,12 @@
 package dev.assay.labs.keyvalue.stress;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.Lock;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.LockHolder;
+import dev.assay.labs.keyvalue.testbed.Pacing;
 import dev.assay.labs.keyvalue.testbed.Situation;
 import dev.assay.labs.keyvalue.testbed.StartingState;
 import dev.assay.simulator.Schedule;
@@ -45,6 +47,7 @@ final class LockRace {
     private Faults faults = Faults.none();
     private boolean isReleasing;
     private int races;
+    private int plannedRaces;
     private long releasedMillis;
 
     LockRace(KeyValueSolution solution, Schedule schedule, StartingState start) {
@@ -128,15 +131,21 @@ final class LockRace {
 
     /** A rival uses the lock before each of so many writes of client a, which must then take it promptly. */
     void loseRaces(int count) {
+        plannedRaces = count;
         faults = call -> {
-            if (!isWrite(call) || races == count || !b.client().machine().isIdle()) {
+            // A long pause is tolerated only if it has a cap, which further races reveal.
+            boolean isSlow = races == count && world.nowMillis() - releasedMillis > MAX_TAKE_MILLIS;
+            if (isSlow && !Conventions.areEnforced()) {
+                plannedRaces = 2 * count;
+            }
+            if (!isWrite(call) || races == plannedRaces || !b.client().machine().isIdle()) {
                 return Faults.NONE;
             }
             races++;
             Situation.MANY_LOST_RACES.reachedIf(races > 100);
             compete(b, List.of(0));
             // A lost write ends in MAYBE. The last race has none, because a timeout would delay the client.
-            return (count - races) % 3 == 2 ? new Fault.LostRequest() : new Fault.Pause(40);
+            return (plannedRaces - races) % 3 == 2 ? new Fault.LostRequest() : new Fault.Pause(40);
         };
         a.client().begin("competes for the lock", client -> {
             holder.take(a.lock(), client);
@@ -189,7 +198,7 @@ final class LockRace {
         faults = _ -> polls.getAndIncrement() == 0 ? fault : Faults.NONE;
         while (polls.get() < count && !a.client().machine().isIdle()) {
             int before = polls.get();
-            world.runUntilPure(() -> polls.get() > before, MAX_TAKE_MILLIS);
+            Pacing.awaitAfterPause(world, () -> polls.get() > before, MAX_TAKE_MILLIS);
             Require.that(
                     "patience",
                     polls.get() > before || a.client().machine().isIdle(),
@@ -214,7 +223,7 @@ final class LockRace {
         long millis = world.nowMillis() - beganMillis;
         Require.that(
                 "patience",
-                calls <= MAX_CALLS_PER_SECOND * (millis / 1_000 + 1) + CLERK_CALLS,
+                !Pacing.pollsTooOften(calls, MAX_CALLS_PER_SECOND * (millis / 1_000 + 1) + CLERK_CALLS),
                 "A client that waited for a lock called the store more than 60 times a second.",
                 "acquire may call the store 60 times a second, but client a called it " + calls + " times in " + millis
                         + " ms.");
@@ -224,7 +233,7 @@ final class LockRace {
         long millis = world.nowMillis() - releasedMillis;
         Require.that(
                 "patience",
-                millis <= MAX_TAKE_MILLIS,
+                !Pacing.isLate(millis, MAX_TAKE_MILLIS),
                 "A waiting client did not have the lock a second after it was released.",
                 "acquire must take a free lock within a second, but client a took it " + millis
                         + " ms after its release.");

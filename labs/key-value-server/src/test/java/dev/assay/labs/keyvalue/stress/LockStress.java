@@ -31,9 +31,10 @@ final class LockStress {
     @Check(
             id = "X12",
             title = "Rivals use the lock while a client's calls fail or are delayed",
-            hint = "acquire or release never returned. Between any two of your calls, other clients can take and"
-                    + " release the lock several times. Each lock must use exactly its own key.",
-            hintFor = "ends")
+            hint = "Between any two of your calls, other clients can take and release the lock several times. After"
+                    + " MAYBE, acquire holds the lock only if it reads its own unique name. A lock never expires, even"
+                    + " after a day. release writes only over the version that it acquired, and waits for nobody.",
+            hintFor = {"ends", "one holder"})
     void races(KeyValueSolution solution, Schedules schedules) {
         List<Consumer<LockRace>> scenarios = scenarios();
         schedules.forEach(schedule -> {

@@ -110,7 +110,7 @@ final class RetryStress {
         int base = earlier.size();
         a.begin("writes and reads", _ -> {
             for (int version = 0; version < base; version++) {
-                attempts.inject(earlier.get(version));
+                attempts.injectIntoPut(earlier.get(version));
                 a.store().put("k", "earlier", version);
             }
             a.store().put("k", "first", base);
@@ -122,7 +122,11 @@ final class RetryStress {
         system.await(deadlineMillis);
         world.runFor(1 + start.idleMillis());
 
-        attempts.inject(one.faults());
+        if (one.operation() == Operation.READ) {
+            attempts.inject(one.faults());
+        } else {
+            attempts.injectIntoPut(one.faults());
+        }
         b.begin("writes meanwhile", _ -> {
             b.machine().time().sleep(20);
             one.rivalWrites().forEach(value -> KeyValueSystem.overwrite(b.store(), "k", value));

@@ -178,7 +178,7 @@ public final class CommandSystem {
      * @param mostMillis after so long they should be
      */
     public void await(long mostMillis) {
-        world.runUntilPure(() -> KeyValueSystem.haveEnded(running), mostMillis);
+        Pacing.awaitEnd(world, () -> KeyValueSystem.haveEnded(running), mostMillis);
         running.forEach(one -> KeyValueSystem.requireEnded(world, one, mostMillis));
         world.runFor(MOST_LATE_MILLIS + TIMEOUT_MILLIS);
         for (String text : wanted) {

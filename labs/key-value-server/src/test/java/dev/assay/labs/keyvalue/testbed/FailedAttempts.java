@@ -16,6 +16,8 @@ public final class FailedAttempts implements Faults {
             List.of(new Fault.Refused(), new Fault.LostRequest(), new Fault.LostReply(), new Fault.LateEffect(1_000));
 
     private final Deque<Fault> coming = new ArrayDeque<>();
+    private boolean expectsWrite;
+    private boolean sparesReads;
 
     /** Every failure by itself, and followed by one or by 35 failures of each kind. Also a first timeout that comes late. */
     public static List<List<Fault>> combinations() {
@@ -58,10 +60,24 @@ public final class FailedAttempts implements Faults {
     /** Injects one of these faults into each of the next calls. */
     public void inject(List<Fault> faults) {
         coming.addAll(faults);
+        expectsWrite = false;
+        sparesReads = false;
+    }
+
+    /** Like {@link #inject}, before a put. If the clerk begins with a read, its reads do not use up the faults. */
+    public void injectIntoPut(List<Fault> faults) {
+        inject(faults);
+        expectsWrite = true;
     }
 
     @Override
     public Fault at(PortCall call) {
-        return call.instance().equals("a") && !coming.isEmpty() ? coming.remove() : NONE;
+        if (!call.instance().equals("a") || coming.isEmpty()) {
+            return NONE;
+        }
+        boolean isRead = call.operation().startsWith("get ");
+        sparesReads |= expectsWrite && isRead;
+        expectsWrite = false;
+        return sparesReads && isRead ? NONE : coming.remove();
     }
 }

@@ -128,7 +128,7 @@ public final class KeyValueSystem {
      * @param mostMillis after so long it should have
      */
     public void await(long mostMillis) {
-        world.runUntilPure(() -> haveEnded(running), mostMillis);
+        Pacing.awaitEnd(world, () -> haveEnded(running), mostMillis);
         for (Request<?> one : running) {
             requireEnded(world, one, mostMillis);
         }

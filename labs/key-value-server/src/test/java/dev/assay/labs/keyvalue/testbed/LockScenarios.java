@@ -31,7 +31,7 @@ public final class LockScenarios {
         KeyValueSystem.Client second = system.client("b");
         Lock secondLock = second.lock(solution, "door");
         second.begin("waits for the lock", client -> holder.take(secondLock, client));
-        boolean isTaken = world.runUntil(second.machine()::isIdle, heldMillis - HEAD_START_MILLIS + MAX_TAKE_MILLIS);
+        boolean isTaken = Pacing.awaitAfterPause(world, second.machine()::isIdle, heldMillis - HEAD_START_MILLIS + MAX_TAKE_MILLIS);
         Require.that(
                 "patience",
                 isTaken,
@@ -42,7 +42,7 @@ public final class LockScenarios {
         int calls = second.machine().calls();
         Require.that(
                 "patience",
-                calls <= MAX_CALLS_PER_SECOND * (waitedMillis / 1_000 + 1),
+                !Pacing.pollsTooOften(calls, MAX_CALLS_PER_SECOND * (waitedMillis / 1_000 + 1)),
                 "A client that waited for a lock called the store more than 60 times a second.",
                 "acquire may call the store 60 times a second, but client b called it " + calls + " times in "
                         + waitedMillis + " ms.");

@@ -1,5 +1,6 @@
 package dev.assay.labs.keyvalue.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Values;
 import dev.assay.kit.port.Ids;
 import dev.assay.kit.port.KeyValues;
@@ -18,6 +19,8 @@ final class ObservedLock implements Lock {
 
     /** The contract's 60 polls, and room for the calls that take the lock. */
     private static final int MAX_CALLS_PER_SECOND = 70;
+    /** A client that exceeds the rate with more calls in a row than this is in a busy loop. */
+    private static final int TOLERATED_CALLS_WITHOUT_SLEEP = 20;
 
     private final String name;
     private final KeyValueSystem.Client client;
@@ -27,6 +30,7 @@ final class ObservedLock implements Lock {
     private final Deque<Long> recentCallsMillis = new ArrayDeque<>();
     private boolean isAcquiring;
     private long sleptSinceCallMillis;
+    private int callsSinceSleep;
     private long seenVersion;
     private long writesBeforeAcquire;
 
@@ -41,6 +45,7 @@ final class ObservedLock implements Lock {
     @Override
     public void acquire() {
         recentCallsMillis.clear();
+        callsSinceSleep = 0;
         sleptSinceCallMillis = 0;
         writesBeforeAcquire = calls.writes();
         isAcquiring = true;
@@ -68,7 +73,8 @@ final class ObservedLock implements Lock {
     }
 
     private void checkCall(String key) {
-        if (!name.equals(key)) {
+        boolean containsName = key != null && key.contains(name);
+        if (!name.equals(key) && (!containsName || Conventions.areEnforced())) {
             throw violation("API", "A lock used a key other than its name.")
                     .about(name, key)
                     .withHint(
@@ -80,7 +86,10 @@ final class ObservedLock implements Lock {
         while (recentCallsMillis.getFirst() <= nowMillis - SECOND_MILLIS) {
             recentCallsMillis.removeFirst();
         }
-        if (isAcquiring && recentCallsMillis.size() > MAX_CALLS_PER_SECOND) {
+        callsSinceSleep++;
+        int recentCalls = recentCallsMillis.size();
+        boolean isBusy = callsSinceSleep > TOLERATED_CALLS_WITHOUT_SLEEP && recentCalls > MAX_CALLS_PER_SECOND;
+        if (isAcquiring && (isBusy || Pacing.pollsTooOften(recentCalls, MAX_CALLS_PER_SECOND))) {
             throw violation(
                     "patience", "A client that waited for a lock called the store more than 60 times a second.");
         }
@@ -125,7 +134,10 @@ final class ObservedLock implements Lock {
         public void sleep(long millis) {
             clock.sleep(millis);
             sleptSinceCallMillis += millis;
-            if (isAcquiring && sleptSinceCallMillis > SECOND_MILLIS) {
+            if (millis > 0) {
+                callsSinceSleep = 0;
+            }
+            if (isAcquiring && Pacing.isLongPause(sleptSinceCallMillis)) {
                 throw violation(
                         "patience",
                         "acquire slept for more than a second between two calls, but it must take a free lock within a second.");

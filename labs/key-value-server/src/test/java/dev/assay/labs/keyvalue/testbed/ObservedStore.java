@@ -40,7 +40,7 @@ final class ObservedStore implements KeyValues {
     public PutResult put(String key, String value, long version) {
         client.lease().require();
         var recorded = history.beginPut(client.name(), key, value, version);
-        StoreCalls.Operation operation = calls.begin();
+        StoreCalls.Operation operation = calls.begin(key, version);
         PutResult result = retries.operation("put", () -> clerk.put(key, value, version));
         if (result == null) {
             throw Violation.of("API", "The clerk's put returned null.");

@@ -1,5 +1,6 @@
 package dev.assay.labs.keyvalue.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.kit.port.PortException;
 import dev.assay.kit.port.Time;
 import dev.assay.kit.port.Unavailable;
@@ -19,7 +20,11 @@ final class RetryMonitor implements Time {
     private static final int MAX_DEPTH = 500;
 
     private static final long MIN_PAUSE_MILLIS = 10;
-    private static final long MAX_PAUSE_MILLIS = 1_000;
+    /** A retry after a shorter pause counts as immediate. Many of those in a row are a busy loop. */
+    private static final long TOLERATED_MIN_PAUSE_MILLIS = 2;
+
+    private static final int TOLERATED_IMMEDIATE_RETRIES = 5;
+    private static final int TOLERATED_CALLS_PER_OPERATION = 4;
 
     private final String client;
     private final Time clock;
@@ -31,6 +36,7 @@ final class RetryMonitor implements Time {
 
     private long sleptSinceCallMillis;
     private int failuresInARow;
+    private int immediateRetries;
     private boolean hasAnyCallFailed;
     private int calls;
 
@@ -53,7 +59,7 @@ final class RetryMonitor implements Time {
         clock.sleep(millis);
         sleptSinceCallMillis += millis;
         sleptSinceUnavailableMillis.replaceAll((_, slept) -> slept + millis);
-        if (isEnforced && failuresInARow > 0 && sleptSinceCallMillis > MAX_PAUSE_MILLIS) {
+        if (isEnforced && failuresInARow > 0 && Pacing.isLongPause(sleptSinceCallMillis)) {
             throw Violation.of(
                     "tries",
                     "A client slept for more than 1,000 ms before it retried a failed call.",
@@ -65,7 +71,9 @@ final class RetryMonitor implements Time {
     /** Makes one call of the server. */
     <R> R call(String method, Supplier<R> call) {
         Long slept = sleptSinceUnavailableMillis.remove(method);
-        if (isEnforced && slept != null && slept < MIN_PAUSE_MILLIS) {
+        immediateRetries = slept != null && slept < TOLERATED_MIN_PAUSE_MILLIS ? immediateRetries + 1 : 0;
+        boolean isEarly = isEnforced && slept != null && slept < MIN_PAUSE_MILLIS;
+        if (isEarly && (immediateRetries > TOLERATED_IMMEDIATE_RETRIES || Conventions.areEnforced())) {
             throw Violation.of(
                     "tries",
                     "The server was unavailable, and a client retried in less than 10 ms.",
@@ -99,7 +107,7 @@ final class RetryMonitor implements Time {
             hasAnyCallFailed = false;
         }
         R result = operation.get();
-        if (countsCalls && !hasAnyCallFailed && calls != callsBefore + 1) {
+        if (countsCalls && !hasAnyCallFailed && isWrongCallCount(method, calls - callsBefore)) {
             throw Violation.of(
                     "calls",
                     "No call was lost, but a clerk's operation did not make exactly one call.",
@@ -107,6 +115,12 @@ final class RetryMonitor implements Time {
                             + method + ", although no call was lost; it must call it once.");
         }
         return result;
+    }
+
+    /** A clerk may know that a write is outdated, but only the server can answer a read. */
+    private static boolean isWrongCallCount(String method, int count) {
+        return Conventions.fallsBelow(count, 1, method.equals("get") ? 1 : 0)
+                || Conventions.exceeds(count, 1, TOLERATED_CALLS_PER_OPERATION);
     }
 
     private void requireNoRecursion() {

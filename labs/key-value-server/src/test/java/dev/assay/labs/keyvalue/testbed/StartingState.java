@@ -79,7 +79,7 @@ public enum StartingState {
         });
         long deadlineMillis = steps.length
                 * operations.stream().mapToLong(FailedAttempts::deadlineMillis).sum();
-        world.runUntilPure(client::isIdle, deadlineMillis);
+        Pacing.awaitEnd(world, client::isIdle, deadlineMillis);
         KeyValueSystem.requireEnded(world, request, deadlineMillis);
         world.runFor(idleMillis());
     }

@@ -7,6 +7,7 @@ import dev.assay.labs.keyvalue.KeyValueServer;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Service;
 import dev.assay.simulator.service.World;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
@@ -23,14 +24,21 @@ final class StoreCalls implements KeyValueServer {
     private final RetryMonitor retries;
     private final boolean checksLateWrites;
     private long writes;
-    private Operation operation = new Operation();
+    private Operation operation = new Operation(null, 0);
 
     /** What the server has done for one call of a clerk, by all of its tries, those that come late included. */
     static final class Operation {
+        private final String key;
+        private final long version;
         private int writes;
         private boolean isUnanswered;
         private boolean isRefused;
         private PutResult result;
+
+        Operation(String key, long version) {
+            this.key = key;
+            this.version = version;
+        }
 
         /** Notes what the clerk returned, which attempts that arrive later must not contradict. */
         void endsWith(PutResult returned) {
@@ -62,17 +70,26 @@ final class StoreCalls implements KeyValueServer {
     }
 
     /** From now on what happens belongs to a new operation. */
-    Operation begin() {
-        operation = new Operation();
+    Operation begin(String key, long version) {
+        operation = new Operation(key, version);
         return operation;
     }
 
     @Override
     public Versioned<String> get(String key) {
-        return call("get", key, () -> {
-            world.reads("server", key);
-            return answer(server.get(key));
-        });
+        // A clerk that reads the key during a put can learn from the version that its write would be refused.
+        boolean isPartOfPut = operation.result == null && Objects.equals(key, operation.key);
+        try {
+            Versioned<String> found = call("get", key, () -> {
+                world.reads("server", key);
+                return answer(server.get(key));
+            });
+            operation.isRefused |= isPartOfPut && found.version() != operation.version;
+            return found;
+        } catch (OutcomeUnknown lost) {
+            operation.isUnanswered |= isPartOfPut;
+            throw lost;
+        }
     }
 
     @Override
