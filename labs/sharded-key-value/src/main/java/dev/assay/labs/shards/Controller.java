@@ -12,7 +12,7 @@ package dev.assay.labs.shards;
  *   <li>At most one group serves a shard, and that group has everything that was written to the shard, with the
  *       versions.
  *   <li>A shard that keeps its owner is served throughout a change.
- *   <li>A configuration is published only when each shard is served by its owner in that configuration.
+ *   <li>A change publishes a configuration only when each shard is served by its owner in that configuration.
  *   <li>Configurations are published in the order of their numbers, one for each number.
  * </ul>
  *
@@ -20,8 +20,12 @@ package dev.assay.labs.shards;
  * It is settled whenever {@code initialize} or {@code recover} returns or {@code change} returns true, provided that no
  * other controller's call has arrived anywhere meanwhile.
  *
- * <p>A controller retries a call to a group until it has an answer, however long that takes. Between two attempts it
- * pauses 10 to 1,000 ms. If another controller has finished its change, it may stop retrying, but does not have to.
+ * <p>A controller retries a call to a group until it has an answer, however long that takes, and pauses between
+ * attempts. If another controller has finished its change, it may stop retrying.
+ *
+ * <p>Conventions: Between two attempts it pauses 10 to 1,000 ms; after a timeout it may skip the pause. If nothing goes
+ * wrong, a change makes at most 6 calls for each shard that moves plus 12, including calls to the store.
+ * {@code initialize} installs the shards before it publishes.
  */
 public interface Controller {
     /**
@@ -39,8 +43,7 @@ public interface Controller {
     void recover();
 
     /**
-     * Moves the shards whose owner changes, and publishes a configuration. It need not recover first. If nothing goes
-     * wrong it makes at most 6 calls for each shard that moves plus 12, including calls to the store.
+     * Moves the shards whose owner changes, and publishes a configuration. It need not recover first.
      *
      * <p>It may return false for two reasons only: the number does not follow the published one, or another
      * controller's change is unfinished at some time during the call. If several changes compete for the next number,

@@ -11,6 +11,8 @@ import java.util.TreeMap;
  * <p>At a group each shard is <em>absent</em>, <em>served</em> or <em>frozen</em>. Each shard also has its own number,
  * which is the number of the configuration for which it was last installed or frozen there. At first every shard is
  * absent and has the number 0. An operation that is answered with {@code Refused} or {@code NotHere} changes nothing.
+ *
+ * <p>Conventions: A Freeze, Install or Delete that is ignored is answered with {@code Refused}.
  */
 public sealed interface GroupOperation {
     /** The shard that the operation applies to. It leaves all other shards as they are. */
@@ -43,7 +45,7 @@ public sealed interface GroupOperation {
     /**
      * Stops serving a shard and asks for its data. A shard that is served with a smaller number becomes frozen with
      * this one, and the answer is {@code Frozen}. A shard that is frozen with this very number gives the same answer
-     * again. Every other Freeze is {@code Refused}.
+     * again. Every other Freeze is ignored.
      *
      * @param number the number of the configuration in which the shard leaves this group
      */
@@ -52,7 +54,7 @@ public sealed interface GroupOperation {
     /**
      * Starts serving a shard. If the shard has a smaller number, whether it is absent, served or frozen, it is now
      * served with this number and with this data and no other, and the answer is {@code Applied}. Every other Install
-     * is {@code Refused}, including a repeated one.
+     * is ignored, including a repeated one.
      *
      * @param number the number of the configuration in which the shard comes to this group
      * @param data the shard's keys with their values and versions; an unmodifiable copy
@@ -66,8 +68,7 @@ public sealed interface GroupOperation {
 
     /**
      * Frees the memory of a shard's keys and values. A shard that is frozen with this very number becomes absent and
-     * keeps the number, and the answer is {@code Applied}. Every other Delete is {@code Refused}, including a repeated
-     * one.
+     * keeps the number, and the answer is {@code Applied}. Every other Delete is ignored, including a repeated one.
      *
      * @param number the one that the shard was frozen with
      */

@@ -2,6 +2,7 @@ package dev.assay.labs.shards.hidden;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -79,8 +80,8 @@ final class ClerkChecks {
             id = "D1",
             title = "Clerks follow the shards, and each operation makes one call",
             points = 4,
-            hint = "Cache the configuration until an attempt fails. Send every operation to the owner once, and do"
-                    + " not cache values.",
+            hint = "Cache the configuration until an attempt fails, and then cache the new one. Send every"
+                    + " operation to the owner once, and do not cache values.",
             hintFor = {"calls"})
     void clerksFollowShards(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> runs.run(system -> {
@@ -91,17 +92,22 @@ final class ClerkChecks {
                     mover.run("change", controller -> controller.change(Reconfigurations.after(system.published())));
                 }
                 for (Participant<KeyValues> client : clients) {
+                    if (changes == 3 && runs.schedule().includes("caching after a timeout")) {
+                        client.failAt("put", new Fault.LostRequest());
+                    }
                     client.run("visit every shard", ClerkChecks::visitEveryShard);
                     system.world().runFor(60_000);
                     int before = client.calls();
                     client.run("visit every shard", ClerkChecks::visitEveryShard);
-                    Require.matches(
+                    int calls = client.calls() - before;
+                    int operations = 3 * Configuration.SHARDS;
+                    // A clerk without a cache needs two calls for each operation.
+                    Require.that(
                             "calls",
+                            calls >= operations && !Conventions.exceeds(calls, operations, 2L * operations - 1),
                             "A clerk that already knew the current configuration did not make exactly one call for"
                                     + " each get() or put().",
-                            "The number of calls of a clerk that knows the configuration",
-                            3 * Configuration.SHARDS,
-                            client.calls() - before);
+                            "A clerk that knew the configuration made " + calls + " calls for " + operations + " operations.");
                 }
             }
         }));

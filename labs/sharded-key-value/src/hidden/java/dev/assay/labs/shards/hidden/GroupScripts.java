@@ -15,6 +15,7 @@ import dev.assay.labs.shards.GroupOperation.Get;
 import dev.assay.labs.shards.GroupOperation.Install;
 import dev.assay.labs.shards.GroupOperation.Put;
 import dev.assay.labs.shards.ShardsSolution;
+import dev.assay.labs.shards.testbed.GroupAnswers;
 import dev.assay.labs.shards.testbed.ReplicatedGroup;
 import dev.assay.labs.shards.testbed.ShardKeys;
 import dev.assay.simulator.FixedText;
@@ -33,12 +34,20 @@ final class GroupScripts {
     private static final GroupAnswer UNWRITTEN = new Found(new Versioned<>(0, ""));
 
     private final ReplicatedGroup group;
+    /** An operation without an effect whose answer shows the state of the shard. */
+    private GroupOperation probe = new Get(KEY);
+
+    private GroupAnswer probeAnswer = new NotHere();
 
     GroupScripts(ShardsSolution solution, int snapshotInterval) {
         group = new ReplicatedGroup(solution, snapshotInterval);
     }
 
     private void require(String what, GroupOperation operation, GroupAnswer expected) {
+        GroupAnswer answer = group.apply(operation);
+        if (GroupAnswers.isAccepted(operation, expected, answer, () -> probeAnswer.equals(group.apply(probe)))) {
+            return;
+        }
         Require.matches(
                 "group",
                 FixedText.of(
@@ -48,7 +57,7 @@ final class GroupScripts {
                         ". A group's apply() returned another kind of answer, or other contents."),
                 what,
                 expected,
-                group.apply(operation));
+                answer);
     }
 
     private void requireRefused(String what, GroupOperation... operations) {
@@ -77,15 +86,20 @@ final class GroupScripts {
         install(SHARD, number, Map.of(KEY, BROUGHT));
         require("The answer to a Get of a key that came with an Install", new Get(KEY), new Found(BROUGHT));
         write(KEY, WRITTEN.value(), BROUGHT.version());
+        probe = new Get(KEY);
+        probeAnswer = new Found(WRITTEN);
     }
 
     private void freeze(long number) {
-        require("The answer to a Freeze of a shard that is served with a smaller number", new Freeze(SHARD, number),
-                new Frozen(Map.of(KEY, WRITTEN)));
+        probe = new Freeze(SHARD, number);
+        probeAnswer = new Frozen(Map.of(KEY, WRITTEN));
+        require("The answer to a Freeze of a shard that is served with a smaller number", probe, probeAnswer);
     }
 
     private void delete(long number) {
         require("The answer to a Delete with the number of the Freeze", new Delete(SHARD, number), new Applied());
+        probe = new Get(KEY);
+        probeAnswer = new NotHere();
     }
 
     private static Install emptyInstall(long number) {

@@ -26,6 +26,7 @@ import dev.assay.labs.shards.testbed.GroupReplica;
 import dev.assay.labs.shards.testbed.Participant;
 import dev.assay.labs.shards.testbed.PlanRules;
 import dev.assay.labs.shards.testbed.ReplicatedGroup;
+import dev.assay.labs.shards.testbed.RetryPace;
 import dev.assay.labs.shards.testbed.ShardKeys;
 import dev.assay.labs.shards.testbed.ShardedSystem;
 import dev.assay.simulator.FixedText;
@@ -61,6 +62,18 @@ final class ShardsTest {
         }));
     }
 
+    /** Runs a further scenario of a test, which a trace that was recorded without it skips. */
+    private static void runAlso(ShardsSolution solution, Schedules schedules, String label, Consumer<ShardedSystem> scenario) {
+        schedules.forEach(schedule -> {
+            if (schedule.includes(label)) {
+                ShardedSystem.run(schedule, new ShardedSystem.Deployment(solution, solution, solution), system -> {
+                    system.initialize();
+                    scenario.accept(system);
+                });
+            }
+        });
+    }
+
     @Test
     @Check(id = "P1", title = "A third group joins two others")
     void join(ShardsSolution solution) {
@@ -92,6 +105,7 @@ final class ShardsTest {
         expect(group, "after Freeze", new Delete(0, 2), new Applied());
         expect(group, "after Delete", new Freeze(0, 2), new Refused());
         expect(group, "after Delete", new Install(0, 1, Map.of()), new Refused());
+        expect(group, "for the second time", new Delete(0, 2), new Refused());
     }
 
     private static void expect(ReplicatedGroup group, String when, GroupOperation operation, GroupAnswer answer) {
@@ -183,6 +197,7 @@ final class ShardsTest {
             PlanRules.requireFewestMoves(solution, now, groups);
             PlanRules.requireRepeatable(solution, now, groups);
         }
+        PlanRules.requireBalanced(solution, ShardedSystem.FIRST, List.of(1, 2, 3)); // moves nothing
     }
 
     @Test
@@ -272,6 +287,10 @@ final class ShardsTest {
                     .failAt("put config", loss)
                     .run("change to 2", controller -> Changes.makeAlone(system, controller, AWAY)));
         }
+        runAlso(solution, schedules, "outage", system -> RetryPace.watch(
+                system,
+                ShardedSystem.outageOf(2, new Fault.Refused()),
+                system.controller("c1").begin("change to 2", controller -> controller.change(AWAY))));
     }
 
     @Test
@@ -329,15 +348,10 @@ final class ShardsTest {
             system.controller("c1").failAt("delete", pause).run("change to 2", controller -> controller.change(AWAY));
             system.controller("c3").run("recover", Controller::recover);
         });
-        schedules.forEach(schedule -> {
-            if (schedule.includes("paused recovery")) {
-                ShardedSystem.run(schedule, new ShardedSystem.Deployment(solution, solution, solution), system -> {
-                    system.initialize();
-                    Fault pause = ShardedSystem.standStillDuring(() ->
-                            system.controller("c2").begin("change to 2", controller -> controller.change(AWAY)));
-                    system.controller("c1").failAt(1, pause).run("recover", Controller::recover);
-                });
-            }
+        runAlso(solution, schedules, "paused recovery", system -> {
+            Fault pause = ShardedSystem.standStillDuring(() ->
+                    system.controller("c2").begin("change to 2", controller -> controller.change(AWAY)));
+            system.controller("c1").failAt(1, pause).run("recover", Controller::recover);
         });
     }
 
@@ -366,6 +380,16 @@ final class ShardsTest {
             system.setNetwork(ShardedSystem.outageOf(2, new Fault.LostRequest()));
             client.run("get while the former owner is switched off", clerk -> clerk.get(KEY));
         });
+        runAlso(solution, schedules, "idle clerk and outage", system -> {
+            Participant<KeyValues> client = system.client("a");
+            client.run("get", clerk -> clerk.get(KEY));
+            system.world().runFor(60_000);
+            client.run("put a minute later", clerk -> clerk.put(KEY, "red", 0));
+            RetryPace.watch(
+                    system,
+                    ShardedSystem.outageOf(1, new Fault.Refused()),
+                    client.begin("get during an outage", clerk -> clerk.get(KEY)));
+        });
     }
 
     @Test
@@ -380,6 +404,21 @@ final class ShardsTest {
                     .run("put over an old version", clerk -> clerk.put(KEY, "red", 0));
             client.failAt("put", new Fault.LostRequest())
                     .run("put whose second attempt writes", clerk -> clerk.put(KEY, "blue", 1));
+        });
+    }
+
+    @Test
+    @Check(id = "P21", title = "A recovery pauses between two reads, while a shard moves and begins to move again")
+    void inconsistentReads(ShardsSolution solution, Schedules schedules) {
+        run(solution, schedules, system -> {
+            Participant<Controller> second = system.controller("c2");
+            Fault pause = ShardedSystem.standStillDuring(() -> second.begin("two changes", controller -> {
+                controller.change(AWAY);
+                second.failAt("freeze", new Fault.CrashAfter());
+                controller.change(Changes.withOwner(AWAY, 0, 3));
+            }));
+            system.controller("c1").failAt(1, pause).run("recover", Controller::recover);
+            system.controller("c3").run("recover", Controller::recover);
         });
     }
 }

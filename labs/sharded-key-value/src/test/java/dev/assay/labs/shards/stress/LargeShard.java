@@ -8,12 +8,14 @@ import dev.assay.labs.shards.GroupOperation.Freeze;
 import dev.assay.labs.shards.GroupOperation.Install;
 import dev.assay.labs.shards.GroupOperation.Put;
 import dev.assay.labs.shards.ShardsSolution;
+import dev.assay.labs.shards.testbed.GroupAnswers;
 import dev.assay.labs.shards.testbed.GroupReplica;
 import dev.assay.labs.shards.testbed.ShardKeys;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /** A large shard passes through a group, which is restored from a snapshot before every step. */
 final class LargeShard {
@@ -51,7 +53,9 @@ final class LargeShard {
 
     private static void require(GroupReplica replica, GroupOperation operation, GroupAnswer expected) {
         GroupAnswer answer = replica.restoreFrom(replica).apply(operation);
-        if (!expected.equals(answer)) {
+        BooleanSupplier isAbsent =
+                () -> replica.apply(new GroupOperation.Get(ShardKeys.in(0, "k"))) instanceof GroupAnswer.NotHere;
+        if (!GroupAnswers.isAccepted(operation, expected, answer, isAbsent)) {
             throw Violation.of(
                     "group",
                     "A restored group gave a wrong answer for a large shard, or after many operations on another one.",

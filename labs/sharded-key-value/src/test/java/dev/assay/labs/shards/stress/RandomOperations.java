@@ -16,6 +16,7 @@ import dev.assay.labs.shards.GroupOperation.Get;
 import dev.assay.labs.shards.GroupOperation.Install;
 import dev.assay.labs.shards.GroupOperation.Put;
 import dev.assay.labs.shards.ShardsSolution;
+import dev.assay.labs.shards.testbed.GroupAnswers;
 import dev.assay.labs.shards.testbed.GroupReplica;
 import dev.assay.labs.shards.testbed.ShardKeys;
 import dev.assay.simulator.Draw;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Gives a group random operations, and restores it to earlier snapshots. The expected answers are derived from the list
@@ -82,13 +84,17 @@ final class RandomOperations {
                 GroupAnswer expected = expectedAnswer(operation);
                 follower.restoreFrom(replica);
                 execute(operation);
-                if (!random.chance(300)) {
+                if (random.chance(300)) {
+                    continue;
+                }
+                GroupAnswer answer = follower.apply(operation);
+                if (!isAccepted(follower, operation, expected, answer)) {
                     Require.matches(
                             "replicas",
                             "A replica that had just been restored from the leader's snapshot answered differently than the leader.",
                             "The answer to " + operation + ", right after a restore from the leader's snapshot,",
                             expected,
-                            follower.apply(operation));
+                            answer);
                 }
             }
         }
@@ -125,7 +131,7 @@ final class RandomOperations {
     private void execute(GroupOperation operation) {
         GroupAnswer expected = expectedAnswer(operation);
         GroupAnswer answer = replica.apply(operation);
-        if (!expected.equals(answer)) {
+        if (!isAccepted(replica, operation, expected, answer)) {
             GroupOperation last = lastMove(operation.shard());
             String what = "The answer to " + operation + (last == null ? " of a new shard" : " after " + last)
                     + (isRestored ? ", on a replica that was restored from a snapshot," : "");
@@ -140,6 +146,17 @@ final class RandomOperations {
         if (expected instanceof Applied || expected instanceof Frozen) {
             effects.add(operation);
         }
+    }
+
+    private boolean isAccepted(GroupReplica asked, GroupOperation operation, GroupAnswer expected, GroupAnswer answer) {
+        return GroupAnswers.isAccepted(operation, expected, answer, () -> hasExpectedState(asked, operation.shard()));
+    }
+
+    private boolean hasExpectedState(GroupReplica asked, int shard) {
+        Stream<GroupOperation> probes = lastMove(shard) instanceof Freeze freeze
+                ? Stream.of(freeze)
+                : texts.stream().map(text -> new Get(ShardKeys.in(shard, text)));
+        return probes.allMatch(probe -> isAccepted(asked, probe, expectedAnswer(probe), asked.apply(probe)));
     }
 
     private GroupAnswer expectedAnswer(GroupOperation operation) {

@@ -1,6 +1,7 @@
 package dev.assay.labs.shards.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.shards.Configuration;
@@ -42,7 +43,10 @@ final class ShardsStress {
             List<Integer> groups = Draw.shuffled(random, known).subList(0, 1 + random.nextInt(known.size()));
             PlanRules.requireBalanced(solution, now, groups);
             PlanRules.requireFewestMoves(solution, now, groups);
-            PlanRules.requireRepeatable(solution, now, groups);
+            // This rule has its own graded test.
+            if (Conventions.areEnforced()) {
+                PlanRules.requireRepeatable(solution, now, groups);
+            }
         });
     }
 
@@ -98,7 +102,10 @@ final class ShardsStress {
     }
 
     @Test
-    @Check(id = "X6", title = "Snapshots restore replicas that have fallen behind, and large shards")
+    @Check(id = "X6", title = "Snapshots restore replicas that have fallen behind, and large shards",
+            hint = "restore() replaces every shard's state, number and keys, whatever the replica had. A snapshot has"
+                    + " all keys of a shard of any size, and a deleted shard keeps its number for ever.",
+            hintFor = "group")
     void snapshots(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RestorePairs.run(solution);

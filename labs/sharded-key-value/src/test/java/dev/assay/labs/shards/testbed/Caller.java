@@ -39,13 +39,14 @@ final class Caller {
         });
     }
 
-    void beforeStoreCall(String key) {
+    void beforeStoreWrite(String key) {
         if (isClerk && !key.equals(Configuration.KEY)) {
             system.reject(() -> Violation.of(
                             "API",
-                            "A clerk used a key of the store other than Configuration.KEY.",
-                            "The clerk " + name + " used the key \"" + key
-                                    + "\" of the store. It may use only Configuration.KEY.")
+                            "A clerk wrote a key of the store other than Configuration.KEY.",
+                            "The clerk " + name + " wrote the key \"" + key
+                                    + "\" of the store. It may only read.")
+                    .withHint("Only controllers write to the store. A clerk sends each put to a group.")
                     .about(name));
         }
         pauses.beforeStoreCall();

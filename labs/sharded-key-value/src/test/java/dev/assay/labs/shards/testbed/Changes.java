@@ -1,5 +1,6 @@
 package dev.assay.labs.shards.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.labs.shards.Configuration;
 import dev.assay.labs.shards.Controller;
@@ -12,6 +13,7 @@ import java.util.stream.IntStream;
 public final class Changes {
     private static final int CALLS_PER_MOVE = 6;
     private static final int FURTHER_CALLS = 12;
+    private static final int TOLERATED_FACTOR = 3;
 
     private Changes() {}
 
@@ -53,7 +55,8 @@ public final class Changes {
     }
 
     static void requireFewCalls(int calls, long moves) {
-        if (calls > CALLS_PER_MOVE * moves + FURTHER_CALLS) {
+        long limit = CALLS_PER_MOVE * moves + FURTHER_CALLS;
+        if (Conventions.exceeds(calls, limit, TOLERATED_FACTOR * limit)) {
             throw Violation.of(
                     "calls",
                     "An undisturbed change made more than 6 calls for each shard that moves, plus 12.",

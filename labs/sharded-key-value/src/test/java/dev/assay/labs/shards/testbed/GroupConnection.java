@@ -71,7 +71,7 @@ final class GroupConnection implements Groups {
             return received;
         } catch (OutcomeUnknown silence) {
             write.unanswered(sent);
-            caller.pauses().unanswered(call);
+            caller.pauses().timedOut(call);
             throw silence;
         } catch (Unavailable refusal) {
             caller.pauses().unanswered(call);

@@ -1,5 +1,6 @@
 package dev.assay.labs.shards.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.kit.port.KeyValues;
 import dev.assay.kit.port.PutResult;
@@ -14,6 +15,9 @@ import java.util.Arrays;
 
 /** A solution's clerk, whose answers are compared with what the groups have done and added to the history. */
 final class ObservedClerk implements KeyValues {
+    /** Caching has its own graded test, so the others only rule out a flood. */
+    private static final int TOLERATED_CALLS = 4;
+
     private final ShardedSystem system;
     private final String name;
     private final GroupConnection groups;
@@ -66,7 +70,7 @@ final class ObservedClerk implements KeyValues {
             return;
         }
         int shard = Configuration.shardOf(key);
-        if (knownIn[shard] == number && caller.calls() > 1) {
+        if (knownIn[shard] == number && Conventions.exceeds(caller.calls(), 1, TOLERATED_CALLS)) {
             system.reject(() -> Violation.of(
                             "calls",
                             "A clerk made several calls for one get() or put(), although it knew the owner and no attempt failed.",

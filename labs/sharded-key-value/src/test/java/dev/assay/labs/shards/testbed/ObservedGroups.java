@@ -1,5 +1,6 @@
 package dev.assay.labs.shards.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.shards.Configuration;
@@ -140,7 +141,8 @@ final class ObservedGroups {
     /** Requires that a configuration may be published now. */
     void requireReadyFor(Configuration next) {
         for (int shard = 0; shard < Configuration.SHARDS; shard++) {
-            if (!serves(next.owner(shard), shard)) {
+            // Nobody reads the first configuration before initialize returns.
+            if (!serves(next.owner(shard), shard) && (next.number() > 1 || Conventions.areEnforced())) {
                 throw broken(
                         "publish",
                         shard,

@@ -1,5 +1,6 @@
 package dev.assay.labs.shards.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Faults;
@@ -14,6 +15,8 @@ public final class RetryPace {
     private static final int MAX_CALLS_WITHOUT_PAUSE = 50;
     /** A call of 2 ms, and the shortest pause. */
     private static final long SHORTEST_GAP_MILLIS = 12;
+
+    private static final long TOLERATED_GAP_MILLIS = 2 + PauseRule.TOLERATED_MIN_PAUSE_MILLIS;
     /** A time-out of 300 ms, the longest pause, and some room. */
     private static final long LONGEST_GAP_MILLIS = 1_400;
 
@@ -58,7 +61,8 @@ public final class RetryPace {
 
     private void count(PortCall call) {
         requireShortGap();
-        callsWithoutPause = world.nowMillis() - lastMillis < SHORTEST_GAP_MILLIS ? callsWithoutPause + 1 : 1;
+        boolean isEarly = Conventions.fallsBelow(world.nowMillis() - lastMillis, SHORTEST_GAP_MILLIS, TOLERATED_GAP_MILLIS);
+        callsWithoutPause = isEarly ? callsWithoutPause + 1 : 1;
         lastMillis = world.nowMillis();
         if (callsWithoutPause > MAX_CALLS_WITHOUT_PAUSE) {
             throw Violation.of(
@@ -72,7 +76,7 @@ public final class RetryPace {
 
     private void requireShortGap() {
         long gap = world.nowMillis() - lastMillis;
-        if (gap > LONGEST_GAP_MILLIS) {
+        if (PauseRule.isTooLong(gap, LONGEST_GAP_MILLIS)) {
             throw Violation.of(
                     "pause",
                     "While it waited for a group, a controller or a clerk paused for more than 1,000 ms.",

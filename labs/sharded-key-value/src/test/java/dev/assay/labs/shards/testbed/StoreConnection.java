@@ -29,7 +29,7 @@ final class StoreConnection implements KeyValues {
     @Override
     public Versioned<String> get(String key) {
         Objects.requireNonNull(key, "the key is null");
-        caller.beforeStoreCall(key);
+        caller.pauses().beforeStoreCall();
         Versioned<String> read = untilAnswered("get " + key, () -> system.store().get(key));
         if (key.equals(Configuration.KEY) && read.version() > configurationVersion) {
             configurationVersion = read.version();
@@ -42,7 +42,7 @@ final class StoreConnection implements KeyValues {
     public PutResult put(String key, String value, long version) {
         Objects.requireNonNull(key, "the key is null");
         Objects.requireNonNull(value, "the value is null");
-        caller.beforeStoreCall(key);
+        caller.beforeStoreWrite(key);
         int before = unanswered;
         if (untilAnswered("put " + key + " over version " + version, () -> system.store().put(key, value, version))) {
             return PutResult.DONE;
