@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * One of several machines that share limits through a store. Windows and the times of log entries use the store's
  * clock. A request takes {@link Request#cost} permits from the counter that {@link RuleMatcher#counterKey} names, under
- * the rule's {@link Algorithm}. {@link Verdict} defines the fields of the result.
+ * the rule's {@link Algorithm}. {@link Verdict} defines the fields of the result. You may assume that limits, costs
+ * and windows are within the ranges of {@link Limiter}.
  *
  * <ul>
  *   <li>Each check makes one round trip at most.
@@ -14,9 +15,10 @@ import java.util.List;
  *       A rejected request consumes nothing.
  *   <li>If the store does not answer, the request passes as degraded, without a retry. A request that costs more
  *       than the limit may instead be rejected without calling the store.
- *   <li>Every key expires: two windows after the last request nothing is left in the store, even if machines crash.
- *   <li>You may assume that limits, costs and windows are within the ranges of {@link Limiter}.
+ *   <li>Every key expires, even if machines crash.
  * </ul>
+ *
+ * <p>Conventions: Two windows after the last request, nothing is left in the store.
  */
 public interface DistributedLimiter {
     /**

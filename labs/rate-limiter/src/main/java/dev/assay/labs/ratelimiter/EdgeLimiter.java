@@ -11,10 +11,12 @@ import dev.assay.kit.Node;
  * <ul>
  *   <li>A request is admitted if and only if the number of admissions that this region knows of, its own plus those
  *       that other regions have reported, is below the limit.
- *   <li>A region reports its admissions to every other region within the sync interval, in at most three messages for
- *       each interval and peer. It need not report an admission whose window has ended by then.
- *   <li>It keeps at most the counts of four windows.
+ *   <li>A region reports its admissions to every other region periodically. It need not report an admission whose
+ *       window has ended by then.
  * </ul>
+ *
+ * <p>Limits: A region reports in at most three messages for each interval and peer. It keeps at most the counts of four
+ * windows. Conventions: It reports each admission within one sync interval.
  */
 public interface EdgeLimiter extends Node<EdgeMessage, Context<EdgeMessage>> {
     /** Decides whether a request with this key may pass now. Called between events, like a handler. */

@@ -12,6 +12,8 @@ import java.util.Optional;
  *   <li>Rejected: 429, {@code X-RateLimit-Limit}, {@code X-RateLimit-Remaining: 0}, and {@code Retry-After} and
  *       {@code X-RateLimit-Retry-After} in whole seconds, rounded up; both are left out if a retry can never succeed.
  * </ul>
+ *
+ * <p>Conventions: A response has no headers other than those of its case.
  */
 public interface HttpGate {
     /** The status and headers of the response. */

@@ -11,12 +11,13 @@ package dev.assay.labs.ratelimiter;
  *   <li><b>A rejected request leaves no trace</b>, except that its time counts as seen.
  *   <li><b>A clock that steps back</b> counts as the largest time seen so far, including times in rejected calls. Retry
  *       times are measured from that time.
- *   <li><b>Ranges.</b> Limits, capacities, tokens and permits: 1 to 1,000,000. Windows and periods: 1 to 2,678,400,000
- *       ms (31 days). Times: 0 to 4,000,000,000,000. Anything else is an {@link IllegalArgumentException} and changes
- *       nothing.
  *   <li><b>Cost.</b> The time and memory of a call must not grow with the gap since the last call, or with the number
  *       of earlier calls. Only a sliding log may use time and memory for the entries in its window.
  * </ul>
+ *
+ * <p>Limits: A limit, capacity or number of tokens or permits is 1 to 1,000,000. A window or period is 1 to
+ * 2,678,400,000 ms (31 days), and a time is 0 to 4,000,000,000,000. Anything else is an
+ * {@link IllegalArgumentException} and changes nothing.
  */
 public interface Limiter {
     /**

@@ -3,7 +3,11 @@ package dev.assay.labs.ratelimiter;
 import java.util.List;
 import java.util.Optional;
 
-/** Caches the rules, so that no request waits for them. */
+/**
+ * Caches the rules, so that no request waits for them.
+ *
+ * <p>Conventions: It loads the rules at most once per refresh interval.
+ */
 public interface RuleCache {
     /**
      * Keeps the rules up to date: loads them at once, and again each time the refresh interval has passed. While they
@@ -12,7 +16,7 @@ public interface RuleCache {
      */
     void run();
 
-    /** The rule in force for a request. Calls no port. */
+    /** The rule in force for a request. It always agrees with {@link #current}, and calls no port. */
     Optional<Rule> match(Request request);
 
     /** The rules in force; empty until the first have been loaded. */

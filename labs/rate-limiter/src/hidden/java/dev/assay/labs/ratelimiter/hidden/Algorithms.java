@@ -68,6 +68,8 @@ final class Algorithms {
             id = "A1b",
             title = "Token bucket: no fraction is lost, and a long gap takes no extra work",
             points = 2,
+            hint = "Store the level in tokens multiplied by the period, so that a refill needs no division.",
+            hintFor = "decision",
             keeps = "fractions and long gaps alone, so that a mistake there has a sentence of its own")
     void longTokenBucket(RateLimiterSolution solution) {
         Limiter thirds = solution.tokenBucket(1, 1, 3);
@@ -118,7 +120,7 @@ final class Algorithms {
             RandomStream random = schedule.stream("bucket");
             int capacity = 1 + random.nextInt(6);
             long every = random.chance(100) ? 3_600_000 : 1 + random.nextInt(50);
-            Departures book = new Departures(capacity, every);
+            Departures book = new Departures(capacity, every).withSlack();
             LeakingBucket bucket = solution.leakingBucket(capacity, every);
             long now = random.nextInt(100);
             for (int i = 0; i < 200; i++) {
@@ -360,6 +362,9 @@ final class Algorithms {
             title = "A clock that steps back counts as the largest time seen",
             points = 2,
             schedules = 20,
+            hint = "Use the largest time of all calls so far in place of nowMs. Update it in every valid call, also"
+                    + " in one that you reject.",
+            hintFor = {"decision", "remaining", "retry-after", "departure", "waiting"},
             keeps = "small and frequent steps of the clock")
     void clocksAndArguments(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -378,7 +383,7 @@ final class Algorithms {
             Definition.slidingCounter(limit, window).withSlack()
                     .compareAtRandom(solution.slidingCounter(limit, window), schedule.part("counter"), 80, back);
             Traffic traffic = new Traffic(schedule.part("leaking"), window, 1, back);
-            Departures departures = new Departures((int) limit, window);
+            Departures departures = new Departures((int) limit, window).withSlack();
             LeakingBucket bucket = solution.leakingBucket((int) limit, window);
             for (int i = 0; i < 80; i++) {
                 departures.compare(bucket, traffic.nextTime());
@@ -390,6 +395,10 @@ final class Algorithms {
     @Check(
             id = "A9",
             title = "Results are exact over the whole range of arguments, and bad arguments are refused",
+            hint = "This test uses the largest limits, windows and times, and rates that do not divide evenly. Look"
+                    + " for an int, a double or an overflow, and round retry times up. Check the arguments before you"
+                    + " change any field, and answer NEVER to more permits than the limit.",
+            hintFor = {"decision", "remaining", "retry-after"},
             points = 2,
             schedules = 60)
     @AlsoRuns(stress = "AlgorithmStress#limiters", schedules = 60)

@@ -80,6 +80,7 @@ final class Edge {
             RandomStream random = schedule.stream("requests");
             LinkOptions links = LinkOptions.delay(MICROS_PER_MILLI, MICROS_PER_MILLI).withStragglers(500, 999, 999);
             EdgeMonitor edge = new EdgeMonitor(solution, 3, 12, 6_000, 100, 1_000, links, schedule);
+            edge.enforceSyncInterval(); // this test is among the cheapest, and needs the exact deadline
             for (int i = 0; i < 900; i++) {
                 edge.request(random.nextInt(3), "k" + random.nextInt(20));
                 edge.runFor(random.nextInt(25));

@@ -28,22 +28,19 @@ final class Http {
         Response response = solution.httpGate().respond(rule, verdict);
         Require.that("http", response != null, FixedText.of("respond() returned null for ", what, "."));
         String status = FixedText.of("The status that respond() returned for ", what);
-        String headers = FixedText.of("The set of headers that respond() returned for ", what);
         Require.matches(
                 "http",
                 FixedText.of("respond() did not return the status that HttpGate specifies for ", what, "."),
                 status + ", " + Describe.verdict(verdict) + ",",
                 expected.status(),
                 response.status());
-        Require.matches(
+        // C3, which is among the cheapest tests, charges for extra headers and for the X- headers of a rejection.
+        expected.headers().forEach((name, value) -> Require.matches(
                 "http",
-                FixedText.of(
-                        "respond() did not return exactly the headers and values that HttpGate specifies for ",
-                        what,
-                        "."),
-                headers + ", " + Describe.verdict(verdict) + ",",
-                expected.headers(),
-                response.headers());
+                FixedText.of("For ", what, ", respond() left out the header ", name, " or gave it the wrong value."),
+                "For " + Describe.verdict(verdict) + ", the header " + name,
+                value,
+                response.headers().get(name)));
     }
 
     @Test
@@ -51,10 +48,7 @@ final class Http {
             id = "C1",
             title = "Status and headers of each kind of verdict",
             points = 4,
-            keeps = "each kind of verdict on its own",
-            hint = "Compare your response with the four cases in the Javadoc of HttpGate. A header that is not"
-                    + " listed for a case must be absent.",
-            hintFor = "http")
+            keeps = "each kind of verdict on its own")
     void kinds(RateLimiterSolution solution) {
         says(
                 solution,
@@ -69,7 +63,7 @@ final class Http {
         says(solution, "a degraded verdict", RULE, new Verdict(true, 0, 0, true),
                 new Response(200, Map.of("X-RateLimit-Limit", "17")));
         says(solution, "a rejection with Rejected.NEVER", RULE, new Verdict(false, 0, Rejected.NEVER, false),
-                new Response(429, Map.of("X-RateLimit-Limit", "17", "X-RateLimit-Remaining", "0")));
+                new Response(429, Map.of()));
     }
 
     @Test
@@ -87,17 +81,7 @@ final class Http {
                     "a rejected request with a wait",
                     RULE,
                     new Verdict(false, 0, wait, false),
-                    new Response(
-                            429,
-                            Map.of(
-                                    "X-RateLimit-Limit",
-                                    "17",
-                                    "X-RateLimit-Remaining",
-                                    "0",
-                                    "Retry-After",
-                                    seconds,
-                                    "X-RateLimit-Retry-After",
-                                    seconds)));
+                    new Response(429, Map.of("Retry-After", seconds)));
         }
     }
 

@@ -251,6 +251,10 @@ final class Matching {
             id = "B3",
             title = "A list of rules is refused as a whole if one rule is invalid",
             points = 1,
+            hint = "A valid rule has a domain that is not empty, a limit and a window of at least 1, and no attribute"
+                    + " twice anywhere in its descriptors. run() loads at once, keeps the old list if any new rule is"
+                    + " invalid, and then goes on refreshing.",
+            hintFor = "rules",
             keeps = "each kind of invalid rule on its own")
     void allOrNothing(RateLimiterSolution solution, Schedules schedules) {
         List<Rule> invalid = List.of(
@@ -266,7 +270,7 @@ final class Matching {
                         5,
                         1_000));
         schedules.forEach(schedule -> {
-            for (Rule bad : invalid) {
+            invalid.forEach(bad -> schedule.trial().runCase(() -> {
                 RunningCache cache = new RunningCache(solution, matcher(), schedule, List.of(GOOD), 1_000);
                 Require.matches(
                         "rules",
@@ -318,7 +322,7 @@ final class Matching {
                         "current() after a list with only an invalid rule was loaded",
                         List.of(),
                         cache.current());
-            }
+            }));
         });
     }
 

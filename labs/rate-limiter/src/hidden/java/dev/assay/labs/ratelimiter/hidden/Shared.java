@@ -15,6 +15,7 @@ import dev.assay.labs.ratelimiter.Rule;
 import dev.assay.labs.ratelimiter.RuleMatcher;
 import dev.assay.labs.ratelimiter.Verdict;
 import dev.assay.labs.ratelimiter.testbed.Asked;
+import dev.assay.labs.ratelimiter.testbed.Describe;
 import dev.assay.labs.ratelimiter.testbed.Fleet;
 import dev.assay.labs.ratelimiter.testbed.SharedRules;
 import dev.assay.simulator.RandomStream;
@@ -166,13 +167,14 @@ final class Shared {
             Asked tooMuch = new Asked("z", 100, fleet.check(0, List.of(rule), rule, of("z", 100)));
             world.runFor(1_000);
             SharedRules.requireAnswered(tooMuch);
-            Require.matches(
+            Verdict verdict = tooMuch.check().result();
+            Require.that(
                     "retry-after",
-                    "For a request that costs more than the limit, check() did not return a rejection with 0"
-                            + " remaining, retryAfterMs NEVER and degraded false.",
-                    "The result of check() for a request that costs more than the limit",
-                    new Verdict(false, 0, Rejected.NEVER, false),
-                    tooMuch.check().result());
+                    !verdict.allowed() && !verdict.degraded() && verdict.retryAfterMs() == Rejected.NEVER,
+                    "For a request that costs more than the limit, check() did not return a rejection with"
+                            + " retryAfterMs NEVER and degraded false.",
+                    "A request that costs more than the limit must be rejected with retryAfterMs NEVER and degraded"
+                            + " false, but check() returned " + Describe.verdict(verdict) + ".");
         });
     }
 
@@ -242,6 +244,8 @@ final class Shared {
             title = "The store's clock counts, not the machine's",
             points = 2,
             schedules = 30,
+            hint = "The machines' clocks differ. In check(), take every time from script.nowMs().",
+            hintFor = {"limit", "justified"},
             keeps = "skewed clocks without any other fault")
     void skewedClocks(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -311,7 +315,7 @@ final class Shared {
                         verdict.allowed(),
                         "check() rejected a request although the caller sent only half as many as the limit allows.");
             }
-            SharedRules.requireNothingLeft(fleet);
+            SharedRules.requireNothingLeft(fleet, 2 * rule.windowMs());
         });
     }
 

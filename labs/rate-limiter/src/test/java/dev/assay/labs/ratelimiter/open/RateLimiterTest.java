@@ -27,7 +27,9 @@ import dev.assay.labs.ratelimiter.testbed.Definition;
 import dev.assay.labs.ratelimiter.testbed.Departures;
 import dev.assay.labs.ratelimiter.testbed.Describe;
 import dev.assay.labs.ratelimiter.testbed.EdgeMonitor;
+import dev.assay.labs.ratelimiter.testbed.EdgeReports;
 import dev.assay.labs.ratelimiter.testbed.Fleet;
+import dev.assay.labs.ratelimiter.testbed.Jitter;
 import dev.assay.labs.ratelimiter.testbed.LimiterKind;
 import dev.assay.labs.ratelimiter.testbed.RunningCache;
 import dev.assay.simulator.FixedText;
@@ -41,6 +43,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Small examples of the contract's rules. The hidden tests check the same rules with many more inputs. */
@@ -257,6 +261,9 @@ final class RateLimiterTest {
             delays(policy, random, 0, 100);
             delays(policy, random, 3, 800);
             delays(policy, random, 64, 1_000);
+            if (schedule.includes("both ends")) {
+                Jitter.requireUniform(solution, schedule.fixedStream("both ends"), 1, 1, 0);
+            }
             Require.equal("retry", "With maxAttempts 80, nextDelayMs() for attempt 80", OptionalLong.empty(),
                     policy.nextDelayMs(80, OptionalLong.empty(), random));
         });
@@ -358,6 +365,16 @@ final class RateLimiterTest {
             slow.request(0, "k");
             slow.runFor(450);
             slow.request(1, "k"); // admitted: region 0's admission belongs to the previous window
+
+            if (schedule.includes("reports in time")) {
+                EdgeMonitor busy = new EdgeMonitor(solution, 2, 100, 1_000, 100, 10, LinkOptions.LAN, schedule);
+                EdgeReports reports = new EdgeReports(busy, 100, 1_000, 100);
+                for (int i = 0; i < 6; i++) {
+                    reports.request(0, "k");
+                    busy.runFor(101);
+                    reports.requireReported();
+                }
+            }
         });
     }
 
@@ -414,7 +431,10 @@ final class RateLimiterTest {
         Rule rule = rule(5, new Descriptor("user", null), new Descriptor("ip", null));
         Request ann = request(Map.of("user", "ann", "ip", "1"));
         differ(matcher, rule, ann, rule, request(Map.of("user", "Ann", "ip", "1")));
-        for (String separator : List.of("", ":", "|", " ")) {
+        // A value can also contain whatever your own keys have between two values.
+        String format = matcher.counterKey(List.of(rule), rule, request(Map.of("user", "qqq", "ip", "zzz")));
+        Matcher between = Pattern.compile("(?s)qqq(.*)zzz").matcher(String.valueOf(format));
+        for (String separator : List.of("", ":", "|", " ", between.find() ? between.group(1) : ",")) {
             differ(matcher, rule, request(Map.of("user", "a" + separator + "b", "ip", "c")),
                     rule, request(Map.of("user", "a", "ip", "b" + separator + "c")));
         }
@@ -425,6 +445,8 @@ final class RateLimiterTest {
                 rule(5, new Descriptor("user", "ann"), new Descriptor("ip", null)))) {
             differ(matcher, rule, ann, other, ann);
         }
+        Request namedNull = request(Map.of("user", "null", "ip", "1"));
+        differ(matcher, rule, namedNull, rule(5, new Descriptor("user", "null"), new Descriptor("ip", null)), namedNull);
         Request again = new Request("api", Map.of("user", "ann", "ip", "1", "path", "/"), 2);
         String expected = matcher.counterKey(List.of(rule), rule, ann);
         String actual = matcher.counterKey(List.of(rule(7), rule), rule, again);
@@ -464,6 +486,9 @@ final class RateLimiterTest {
             cache.source().change(List.of());
             current(cache, 620, List.of(), "run() keeps loading after an invalid list and an outage, and the source"
                     + " now has an empty list, which is valid");
+            if (schedule.includes("few loads")) {
+                cache.requireFewLoads();
+            }
         });
     }
 

@@ -43,6 +43,7 @@ final class FleetStress {
             new Fault.CrashBefore(),
             new Fault.CrashAfter());
     private static final long MICROS_PER_MILLI = 1_000;
+    private static final long EXPIRY_MARGIN_MILLIS = 60_000;
 
     @Test
     @Check(id = "X10", title = "Shared limits answer one request after another as the algorithm does", schedules = 10)
@@ -106,7 +107,7 @@ final class FleetStress {
             });
             world.runFor(2 * window);
             Require.that("answer", requests.haveAllEnded(), "check() had not returned long after the store's timeout.");
-            SharedRules.requireNothingLeft(fleet);
+            SharedRules.requireNothingLeft(fleet, 2 * window + EXPIRY_MARGIN_MILLIS);
         });
     }
 
@@ -149,8 +150,8 @@ final class FleetStress {
                     edge.freshFrom(edge.now() + 1);
                 }
             }
-            edge.requireFewMessages();
-        });
+            edge.requireNoFlood();
+            });
     }
 
     @Test
@@ -244,7 +245,7 @@ final class FleetStress {
                         1, List.of(rule), new SharedHistory.Caller(rule, "greedy"), limit + 1, Faults.NONE, false);
             }
             world.runFor(2 * window);
-            SharedRules.requireNothingLeft(history.fleet());
+            SharedRules.requireNothingLeft(history.fleet(), 2 * window + EXPIRY_MARGIN_MILLIS);
         });
     }
 
@@ -313,7 +314,7 @@ final class FleetStress {
             }
             edge.runFor(sync + 2);
             reports.requireReported();
-            edge.requireFewMessages();
-        });
+            edge.requireNoFlood();
+            });
     }
 }

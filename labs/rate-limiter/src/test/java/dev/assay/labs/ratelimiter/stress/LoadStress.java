@@ -66,7 +66,7 @@ final class LoadStress {
                                 observed, now, random.chance(costlyPermille) ? Draw.scaled(random, 1, limit + 1) : 1));
             }
             int capacity = Draw.oneOf(random, 10, 20, 70);
-            Departures departures = new Departures(capacity, window / capacity);
+            Departures departures = new Departures(capacity, window / capacity).withSlack();
             LeakingBucket bucket = solution.leakingBucket(capacity, window / capacity);
             sendWaves(random, capacity, window, now -> departures.compare(bucket, now));
         });

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
-/** The limits on cost and memory. Only {@code assay} counts steps and memory; an IDE skips these tests. */
+/** The limits on cost and memory. Only {@code assay} counts instructions and memory; an IDE skips these tests. */
 public final class Costs {
     private Costs() {}
 

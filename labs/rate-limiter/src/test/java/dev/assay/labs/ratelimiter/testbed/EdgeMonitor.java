@@ -1,5 +1,6 @@
 package dev.assay.labs.ratelimiter.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Footprint;
 import dev.assay.exam.Require;
 import dev.assay.kit.Context;
@@ -23,10 +24,11 @@ public final class EdgeMonitor {
     private final long limit;
     private final long windowMs;
     private final long syncMs;
-    private final long toldWithinMs;
+    private final long maxDelayMs;
     private final long[][] sent;
     private final List<Admission> admissions = new ArrayList<>();
     private long freshFrom;
+    private long reportWithinMs;
 
     /** So many regions, whose links deliver a message within {@code mostDelayMs}. */
     public EdgeMonitor(
@@ -43,13 +45,24 @@ public final class EdgeMonitor {
         this.sent = new long[count][count];
         this.limit = limit;
         this.windowMs = windowMs;
-        this.toldWithinMs = syncMs + mostDelayMs + 1;
+        this.maxDelayMs = mostDelayMs;
+        this.reportWithinMs = toleratedSyncMs(syncMs);
         regions.world().watch(new Monitor<EdgeMessage>() {
             @Override
             public void sent(int from, int to, EdgeMessage message) {
                 sent[from][to]++;
             }
         });
+    }
+
+    /** How long a region may take to report. The exact interval is a convention. */
+    static long toleratedSyncMs(long syncMs) {
+        return Conventions.areEnforced() ? syncMs : 2 * syncMs;
+    }
+
+    /** Holds regions to the exact sync interval, even in a graded run. */
+    public void enforceSyncInterval() {
+        reportWithinMs = syncMs;
     }
 
     /** What happens before this is not held against a region that does not know of it. */
@@ -64,6 +77,7 @@ public final class EdgeMonitor {
         long all = 0;
         long own = 0;
         long known = 0;
+        long toldWithinMs = reportWithinMs + maxDelayMs + 1;
         for (int i = admissions.size() - 1; i >= 0 && admissions.get(i).time() >= begin; i--) {
             Admission admission = admissions.get(i);
             if (admission.key().equals(key)) {
@@ -76,12 +90,15 @@ public final class EdgeMonitor {
         boolean admitted = regions.admits(region, key);
         String call = "At " + now + " ms, tryAcquire(" + Describe.text(key) + ") in region " + region;
         if (admitted) {
-            Require.that(
-                    "limit",
-                    own < limit,
-                    "tryAcquire() admitted more requests for one key in one region and window than the limit.",
-                    call + " must return false, but returned true. This region alone had already reached the limit of "
-                            + limit + " in the window from " + begin + " ms.");
+            if (own >= limit) {
+                throw Violation.of(
+                                "limit",
+                                "tryAcquire() admitted more requests for one key in one region and window than the limit.",
+                                call + " must return false, but returned true. This region alone had already reached the limit of "
+                                        + limit + " in the window from " + begin + " ms.")
+                        .withHint("Admit only while the sum of the counts is below the limit. Clear the counts only when"
+                                + " the clock enters a new window, and never let receive() lower the region's own count.");
+            }
             Require.that(
                     "fresh",
                     known < limit,
@@ -107,10 +124,19 @@ public final class EdgeMonitor {
 
     /** Requires at most three messages per interval and peer so far, with a few to spare. */
     public void requireFewMessages() {
+        requireMessagesPerInterval(3);
+    }
+
+    /** Like {@link #requireFewMessages}, for tests of something else: a graded run fails only at ten times as many. */
+    public void requireNoFlood() {
+        requireMessagesPerInterval(Conventions.areEnforced() ? 3 : 30);
+    }
+
+    private void requireMessagesPerInterval(int max) {
         long most = Arrays.stream(sent).flatMapToLong(Arrays::stream).max().orElse(0);
         Require.that(
                 "messages",
-                most <= 3 * (now() / syncMs) + 10,
+                most <= max * (now() / syncMs) + 10,
                 "A region sent a peer more than three messages per sync interval.",
                 "In " + now() / syncMs + " sync intervals a region sent " + most
                         + " messages to one peer. It may send at most three per interval.");

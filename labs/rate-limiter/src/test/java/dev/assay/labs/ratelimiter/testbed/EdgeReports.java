@@ -47,7 +47,7 @@ public final class EdgeReports implements Monitor<EdgeMessage> {
                 .mapToLong(from -> known.getOrDefault(new Link(from, region, window, key), 0L))
                 .sum();
         // Noted before the call, because a region may report an admission from within it.
-        Due due = new Due(known.getOrDefault(own, 0L) + 1, edge.now() + syncMs + 1);
+        Due due = new Due(known.getOrDefault(own, 0L) + 1, edge.now() + EdgeMonitor.toleratedSyncMs(syncMs) + 1);
         List<List<Due>> peers = IntStream.range(0, regions)
                 .filter(to -> to != region && due.byMs() / windowMs == window)
                 .mapToObj(to -> unreported.computeIfAbsent(new Link(region, to, window, key), _ -> new ArrayList<>()))

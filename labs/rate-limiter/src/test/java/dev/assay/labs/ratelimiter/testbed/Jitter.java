@@ -1,5 +1,6 @@
 package dev.assay.labs.ratelimiter.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.labs.ratelimiter.RateLimiterSolution;
 import dev.assay.labs.ratelimiter.RetryPolicy;
@@ -46,11 +47,12 @@ public final class Jitter {
         }
         // Either tolerance is more than seven standard deviations of the mean.
         double mean = sum / tries / span;
+        long slack = Conventions.areEnforced() ? 0 : 1; // including the two ends is a convention
+        double tolerance = (tries == 2_000 && span >= 10 ? 0.06 : 0.12) + (double) slack / span;
+        boolean reachesBothEnds = least <= span / 10 + slack && most >= span - span / 10 - slack;
         Require.that(
                 "retry",
-                Math.abs(mean - 0.5) <= (tries == 2_000 && span >= 10 ? 0.06 : 0.12)
-                        && least <= span / 10
-                        && most >= span - span / 10,
+                Math.abs(mean - 0.5) <= tolerance && reachesBothEnds,
                 "The random part of nextDelayMs() was not spread evenly from 0 to min(cap, base * 2^attempt), both ends included.",
                 what + " must add a random delay that is spread evenly from 0 to " + span + " ms, both included. In "
                         + tries + " calls, it added " + least + " to " + most + " ms, and " + Math.round(sum / tries)

@@ -1,5 +1,6 @@
 package dev.assay.labs.ratelimiter.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.kit.port.Counters;
 import dev.assay.labs.ratelimiter.Algorithm;
@@ -17,17 +18,21 @@ import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.SimulatedCounters;
 import dev.assay.simulator.service.World;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Checks of several callers, one at a time and each with a known fault, so that every verdict is known exactly. */
 public final class SharedHistory {
     private final World world;
     private final Fleet fleet;
     private final Map<Caller, Definition> definitions = new HashMap<>();
+    private final Set<Caller> withLostReplies = new HashSet<>();
     private Fault nextFault = Faults.NONE;
     private boolean rerunsScript;
     private int timeoutsInARow;
+    private boolean makesSeveralRoundTrips;
 
     /** A user under a rule whose only descriptor is "user". */
     public record Caller(Rule rule, String user) {}
@@ -70,7 +75,10 @@ public final class SharedHistory {
                         .definition(rule.limit(), 1, rule.windowMs())
                         .shared()
                         .withSlack());
-        nextFault = fault;
+        // With several round trips, it is unknown whether a call whose reply is lost was the one that counts.
+        boolean losesReply = fault instanceof Fault.LostReply || fault instanceof Fault.CrashAfter;
+        Fault planned = losesReply && makesSeveralRoundTrips ? new Fault.LostRequest() : fault;
+        nextFault = planned;
         rerunsScript = reruns;
         int faultsBefore = world.injectedFaults().size();
         int callsBefore = world.calls().size();
@@ -80,14 +88,17 @@ public final class SharedHistory {
                 fleet.check(machine, rules, rule, new Request(rule.domain(), Map.of("user", caller.user()), cost)));
         world.runUntil(() -> !asked.isRunning(), 1_000 + (fault instanceof Fault.Pause pause ? pause.millis() : 0));
         // A request above the limit need not call the store, and a shrunk run may leave the fault out.
-        Fault struck = world.injectedFaults().size() > faultsBefore ? fault : Faults.NONE;
+        Fault struck = world.injectedFaults().size() > faultsBefore ? planned : Faults.NONE;
         (isFixed ? Situation.WINDOW_CHECK : Situation.LOG_CHECK).reached(struck.outcome());
+        int roundTrips = world.calls().size() - callsBefore;
+        makesSeveralRoundTrips |= roundTrips > 1;
         Require.that(
                 "calls",
-                world.calls().size() <= callsBefore + 1,
+                !Conventions.exceeds(roundTrips, 1, 3),
                 "check() made more than one round trip to the store.");
         if (struck instanceof Fault.LostReply || struck instanceof Fault.CrashAfter) {
             definition.tryAcquire(asked.began(), cost);
+            withLostReplies.add(caller);
         }
         if (struck.outcome() == CallOutcome.CRASH) {
             world.runFor(1); // a restart takes time, so names that contain the time stay unique
@@ -105,6 +116,9 @@ public final class SharedHistory {
         Verdict verdict = asked.check().result();
         Require.that(
                 "degraded", !verdict.degraded(), "The store was available, but check() returned a degraded verdict.");
+        if (makesSeveralRoundTrips && withLostReplies.contains(caller)) {
+            return; // the reply was lost before a second round trip was seen, so this caller's count is unknown
+        }
         try {
             definition.compare(
                     (_, _) ->

@@ -1,5 +1,6 @@
 package dev.assay.labs.ratelimiter.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.labs.ratelimiter.Algorithm;
 import dev.assay.labs.ratelimiter.Allowed;
@@ -117,7 +118,8 @@ public final class SharedRules {
             long retry = asked.check().result().retryAfterMs();
             boolean fits = false;
             for (long at = asked.began(); at <= asked.ended(); at++) {
-                fits |= retry == (at / rule.windowMs() + 1) * rule.windowMs() - at;
+                long untilEnd = (at / rule.windowMs() + 1) * rule.windowMs() - at;
+                fits |= !Conventions.exceeds(Math.abs(retry - untilEnd), 0, 1);
             }
             Require.that(
                     "retry-after",
@@ -136,7 +138,7 @@ public final class SharedRules {
         long took = asked.check().endedNanos() - asked.check().beganNanos();
         Require.that(
                 "slow",
-                took <= 60 * NANOS_PER_MILLI,
+                !Conventions.exceeds(took, 60 * NANOS_PER_MILLI, 90 * NANOS_PER_MILLI),
                 "check() took longer than one timeout of the store.",
                 "check() must return after at most one timeout of the store (50 ms), but it took "
                         + took / NANOS_PER_MILLI + " ms.");
@@ -152,7 +154,7 @@ public final class SharedRules {
                 hadNoAnswer
                         ? "The store did not answer, so check() must return a degraded verdict, but degraded was false."
                         : "check() returned a degraded verdict, although this request had no call to the store that timed out.");
-        if (hadNoAnswer) {
+        if (hadNoAnswer && Conventions.areEnforced()) {
             Require.matches(
                     "degraded",
                     "When the store did not answer, check() did not return a degraded verdict that allows the"
@@ -171,6 +173,14 @@ public final class SharedRules {
                 "check() made more than one round trip to the store.",
                 "check() may make one round trip to the store, but it made "
                         + world.calls().size() + " for " + checks + (checks == 1 ? " request." : " requests."));
+    }
+
+    /** Like {@link #requireNothingLeft(Fleet)}, but a graded run gives the keys this much longer to expire. */
+    public static void requireNothingLeft(Fleet fleet, long toleratedMillis) {
+        if (fleet.store().size() > 0 && !Conventions.areEnforced()) {
+            fleet.world().runFor(toleratedMillis);
+        }
+        requireNothingLeft(fleet);
     }
 
     /** Requires an empty store; call it two windows after the last request. */
@@ -206,6 +216,9 @@ public final class SharedRules {
         Rule rule = new Rule("api", List.of(new Descriptor("user", null)), algorithm, limit, millis);
         Definition book =
                 (isFixed ? Definition.fixedWindow(limit, millis) : Definition.slidingLog(limit, millis)).shared();
+        if (hasSmallTimes && !Conventions.areEnforced()) {
+            book.withSlack(); // D10 charges for inexact verdicts
+        }
         World world = new World(World.Setup.quiet(schedule, solution.getClass().getPackageName()));
         Fleet fleet = new Fleet(solution, matcher, world, 2);
         Limiter together = (now, permits) -> {
@@ -221,14 +234,14 @@ public final class SharedRules {
             if (verdict.allowed()) {
                 Require.that(
                         "verdict",
-                        verdict.retryAfterMs() == 0,
+                        verdict.retryAfterMs() == 0 || !Conventions.areEnforced(),
                         "When check() allows a request, retryAfterMs must be 0, but it was not.",
                         "When check() allows a request, retryAfterMs must be 0, but it returned "
                                 + Describe.verdict(verdict) + ".");
             } else {
                 Require.that(
                         "verdict",
-                        verdict.remaining() == 0,
+                        verdict.remaining() == 0 || !Conventions.areEnforced(),
                         "When check() rejects a request, remaining must be 0, but it was not.",
                         "When check() rejects a request, remaining must be 0, but it returned "
                                 + Describe.verdict(verdict) + ".");
