@@ -45,6 +45,13 @@ final class PlainTest {
         ProjectTest.ofLab("unchecked").filter(_ -> test.isSuppliedIn(testClass)).ifPresent(gaps::add);
     }
 
+    /** Skips a stress test of a JUnit lab, because it relies on virtual time. */
+    void skipIfStress() {
+        if (test.setting("stress").isPresent()) {
+            throw new TestAbortedException("This test needs simulated threads. Run `%s`.".formatted(test.command()));
+        }
+    }
+
     void beginSchedule() {
         gaps.remove(NO_SCHEDULE);
         blamed = null;

@@ -42,9 +42,10 @@ record ProjectTest(Method method) {
 
     String command() {
         Part part = method.getDeclaringClass().getAnnotation(Part.class);
+        boolean isStress = (part != null && part.id().equals(Part.STRESS)) || setting("stress").isPresent();
         String launcher = ofLab("launcher").orElse("./assay");
         return (System.getProperty("os.name").startsWith("Windows") ? launcher.replace('/', '\\') + ".cmd" : launcher)
-                + (part != null && part.id().equals(Part.STRESS) ? " stress" : " check")
+                + (isStress ? " stress" : " check")
                 + id().map(id -> " --test " + id).orElse("");
     }
 

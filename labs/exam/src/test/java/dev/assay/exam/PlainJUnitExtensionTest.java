@@ -37,6 +37,11 @@ class PlainJUnitExtensionTest {
             org.junit.Assume.assumeTrue(false);
         }
 
+        @Test
+        void stress() {
+            throw new AssertionError("A stress test ran on real threads.");
+        }
+
         @TestFactory
         List<DynamicTest> factory() {
             return List.of(DynamicTest.dynamicTest("dynamic", () -> assertEquals(2, 1 + 1)));
@@ -47,7 +52,7 @@ class PlainJUnitExtensionTest {
     void onlySuppliedTestsAndFalseAssumptionsAreSkipped() {
         String sample = "assay.tests." + Sample.class.getName();
         var settings = Map.of(
-                "assay.tests.unchecked", "Real threads.", sample + ".inherited.id", "P1", sample + ".factory.id", "P2");
+                "assay.tests.unchecked", "Real threads.", sample + ".inherited.id", "P1", sample + ".factory.id", "P2", sample + ".stress.stress", "true");
         var listener = new SummaryGeneratingListener();
         settings.forEach(System::setProperty);
         try {
@@ -62,6 +67,6 @@ class PlainJUnitExtensionTest {
             settings.keySet().forEach(System::clearProperty);
         }
         assertEquals(1, listener.getSummary().getTestsSucceededCount());
-        assertEquals(3, listener.getSummary().getTestsAbortedCount());
+        assertEquals(4, listener.getSummary().getTestsAbortedCount());
     }
 }

@@ -52,6 +52,7 @@ public final class TestSettings {
             if (lab.has(Capability.LINKED_TESTS)) {
                 settings.putAll(
                         Map.of(key + ".id", test.id(), key + ".title", test.title(), key + ".hint", test.hint()));
+                lab.guidance().stressTestOf(test).ifPresent(_ -> settings.put(key + ".stress", "true"));
             }
             if (lab.design().stream().flatMap(rule -> rule.test().stream()).anyMatch(test.id()::equals)) {
                 settings.put(key + ".unchecked", "Only Assay checks this test's design rule.");

@@ -1,5 +1,6 @@
 package dev.assay.grader.admit;
 
+import dev.assay.exam.protocol.DeclaredStatements;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
@@ -250,6 +251,9 @@ public final class JUnitLinker {
                                         + path,
                                 bytes));
                 addProjectSettings(compiled, entries);
+                if (studentTests.isEmpty()) {
+                    entries.putAll(DeclaredStatements.among(tests.literals()).entries());
+                }
                 Map<String, byte[]> given = new HashMap<>(trapped);
                 given.keySet().removeIf(name -> !compiled.isGiven(ClassNameForms.binary(name)));
                 return new Admission.Admitted(entries, entries, findings.sorted(), findings.excused(), given);

@@ -1,7 +1,9 @@
 package dev.assay.grader.score;
 
+import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Step;
@@ -46,7 +48,7 @@ public final class WorkOrder {
         return new Scorecard.Cause(
                 earlierStep(outcome).filter(step -> pointsTo(outcome, step)).map(Step::id),
                 workload(outcome),
-                hasFailed(outcome) && mayFailUnderStress(test(outcome)));
+                hasFailed(outcome) && mayFailUnderStress(test(outcome)) && isWithinReachOfStress(outcome));
     }
 
     /** That a step awards the points for a failure is no evidence that the bug is in its code. */
@@ -60,7 +62,17 @@ public final class WorkOrder {
         return guidance.stress().stream()
                 .map(LabManifest.Test::id)
                 .filter(outcome.observations().origin().workload()::equals)
-                .findFirst();
+                .findFirst()
+                .or(() -> guidance.stressTestOf(test(outcome))
+                        .filter(_ -> test(outcome).isHidden() && isBug(outcome))
+                        .map(LabManifest.Test::id));
+    }
+
+    /** New thread schedules can expose a race or a deadlock, but not a scenario that only a hidden test has. */
+    private boolean isWithinReachOfStress(Outcome outcome) {
+        return !lab.has(Capability.SIMULATED_THREADS)
+                || workload(outcome).isPresent()
+                || Set.of(ExaminationOrder.Threads.DATA_RACE, "DEADLOCK").contains(outcome.rule());
     }
 
     /** Stress tests check neither the answers of closed parts, nor design rules, nor the student's tests. */

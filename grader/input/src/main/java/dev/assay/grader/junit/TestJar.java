@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.constantpool.StringEntry;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -102,6 +105,17 @@ public record TestJar(
         return sources.entrySet().stream()
                 .map(source -> SourceFile.of(source.getKey(), source.getValue()))
                 .toList();
+    }
+
+    /** The string literals of all classes. */
+    public Stream<String> literals() {
+        return classes.values().stream().mapMulti((bytes, literals) -> {
+            for (PoolEntry constant : ClassFile.of().parse(bytes).constantPool()) {
+                if (constant instanceof StringEntry literal) {
+                    literals.accept(literal.stringValue());
+                }
+            }
+        });
     }
 
     /** The path of the source that a class was compiled from. {@link #sources} lacks it for a library's class. */

@@ -87,6 +87,11 @@ public record Guidance(
                 .toList();
     }
 
+    /** The stress test that runs the same method as a test, and so can reproduce its failures. */
+    public Optional<LabManifest.Test> stressTestOf(LabManifest.Test test) {
+        return stress.stream().filter(one -> one.method().equals(test.method())).findFirst();
+    }
+
     Guidance withStressTests(List<LabManifest.Test> others) {
         return new Guidance(rules, closed, others, steps, omitted, requiresPublicTests);
     }

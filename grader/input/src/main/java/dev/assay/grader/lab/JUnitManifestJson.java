@@ -64,13 +64,14 @@ final class JUnitManifestJson {
                 "steps",
                 "omittedSteps",
                 "parts",
-                "tests");
+                "tests",
+                "stress");
         lab.get("schema").oneOf(LabManifest.SCHEMA);
         lab.get("kind").oneOf(JUnitSettings.KIND);
         Map<String, Long> fuel = new HashMap<>();
         Set<String> runWithClass = new HashSet<>();
         Map<String, Integer> timeoutFactors = new HashMap<>();
-        List<Test> tests = lab.get("tests").list(json -> {
+        Function<JsonValue, Test> reader = json -> {
             Test test = test(json);
             json.get("fuel").ifPresent().ifPresent(value -> fuel.put(test.id(), value.longValue(1, MAX_FUEL)));
             if (json.get("runsWithClass").ifPresent().map(JsonValue::bool).orElse(false)) {
@@ -80,7 +81,9 @@ final class JUnitManifestJson {
                     .ifPresent()
                     .ifPresent(value -> timeoutFactors.put(test.id(), value.intValue(1, MAX_TIMEOUT_FACTOR)));
             return test;
-        });
+        };
+        List<Test> tests = lab.get("tests").list(reader);
+        List<Test> stress = ManifestReader.optionalList(lab.get("stress"), json -> stressTest(json, reader.apply(json)));
         LabManifest manifest = LabManifest.ofJUnit(
                 lab.get("id").string(),
                 lab.get("title").string(),
@@ -98,7 +101,10 @@ final class JUnitManifestJson {
                         timeoutFactors,
                         strings(lab.get("skipped")),
                         setup(lab)));
-        return manifest.withRulesAndSteps(
+        if (!stress.isEmpty() && !manifest.has(Capability.SEEDED_SCHEDULES)) {
+            lab.get("runtime").expected("\"threads\" in a lab with stress tests");
+        }
+        return manifest.offeringStressTests(stress).withRulesAndSteps(
                 ManifestReader.optionalList(lab.get("rules"), ManifestReader::rule),
                 ManifestReader.optionalList(lab.get("steps"), ManifestReader::step));
     }
@@ -183,6 +189,13 @@ final class JUnitManifestJson {
                 strings(test.get("hintFor")));
     }
 
+    private static Test stressTest(JsonValue json, Test test) {
+        if (!test.part().equals(Guidance.STRESS.id()) || test.points() != 0) {
+            json.expected("a test with the part \"STRESS\" and 0 points");
+        }
+        return test;
+    }
+
     static int hundredths(JsonValue value) {
         return hundredths(value, MAX_POINTS);
     }
@@ -260,6 +273,7 @@ final class JUnitManifestJson {
         JsonArray tests = new JsonArray();
         lab.tests().forEach(test -> tests.add(json(test, settings)));
         json.add("tests", tests);
+        addUnlessEmpty(json, "stress", lab.guidance().stress(), test -> json(test, settings));
         return ManifestWriter.PRETTY.toJson(json) + "\n";
     }
 
@@ -280,6 +294,7 @@ final class JUnitManifestJson {
         step.needs().ifPresent(ids -> json.add("needs", ManifestWriter.array(ids)));
         addUnlessEmpty(json, "methods", step.methods());
         addUnlessEmpty(json, "tests", step.tests());
+        addUnlessEmpty(json, "stress", step.stress());
         addUnlessEmpty(json, "parts", step.parts());
         ManifestWriter.addTasks(json, step);
         return json;

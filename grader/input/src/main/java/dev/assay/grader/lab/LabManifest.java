@@ -436,6 +436,11 @@ public record LabManifest(
         return copy(others, tests, design, guidance, junit, rules);
     }
 
+    /** This manifest with other stress tests beside its tests, unchecked. */
+    public LabManifest offeringStressTests(List<Test> others) {
+        return copy(parts, tests, design, guidance.withStressTests(others), junit, rules);
+    }
+
     /** This manifest without its stress tests. */
     public LabManifest withoutStressTests() {
         return copy(parts, tests, design, guidance.withoutStressTests(), junit, rules);

@@ -31,6 +31,9 @@ final class StudentManifests {
             return lab.copy(List.of(Guidance.STRESS), guidance.stress(), List.of(), guidance, lab.junit(), List.of());
         }
         LabManifest open = publicTests(lab);
+        if (!guidance.stress().isEmpty()) {
+            open = open.withPart(Guidance.STRESS).withTests(open.declaredTests());
+        }
         var junit =
                 lab.junit().map(settings -> settings.with(lab.setup().threads().forStress()));
         return lab.copy(open.parts(), open.tests(), List.of(), guidance, junit, List.of())

@@ -144,13 +144,17 @@ final class Secrets {
     }
 
     private void hiddenTests(Path lab, long root) throws Exception {
+        LabManifest stated = LabManifest.read(lab.resolve("lab.json"));
         for (JsonElement element : manifest(lab).getAsJsonArray("tests")) {
             JsonObject test = element.getAsJsonObject();
             if (test.get("visibility").getAsString().equals("hidden")) {
                 for (long seed : seeds(root, test.get("id").getAsString(), (test.has("schedules") ? test : manifest(lab)).get("schedules").getAsInt())) {
                     seed(seed);
                 }
-                method(test.get("method").getAsString());
+                // A method that a stress test shares is published with it.
+                if (stated.guidance().stressTestOf(stated.test(test.get("id").getAsString()).orElseThrow()).isEmpty()) {
+                    method(test.get("method").getAsString());
+                }
             }
         }
         try (Stream<Path> files = Files.walk(lab.resolve("src/hidden/java"))) {

@@ -60,7 +60,7 @@ public final class TestList {
     }
 
     private static List<String> listing(LabManifest manifest) {
-        return manifest.tests().stream()
+        return manifest.declaredTests().stream()
                 .map(test -> test.method() + " " + test.visibility())
                 .toList();
     }
@@ -81,20 +81,25 @@ public final class TestList {
         List<String> skipped =
                 settings.skipped().stream().filter(byMethod::containsKey).toList();
         skipped.forEach(byMethod::remove);
+        List<Test> stress = old.guidance().stress().stream()
+                .filter(test -> tests.get(byMethod.get(test.method())) == Visibility.PUBLIC)
+                .toList();
         List<Test> listed = new ArrayList<>();
         Map<String, String> partByClass = new HashMap<>();
         for (Test test : old.tests()) {
             TestMethod method = byMethod.remove(test.method());
             if (method != null) {
-                listed.add(with(test, tests.get(method)));
+                // A hidden test may share the public method of a stress test.
+                listed.add(old.guidance().stressTestOf(test).isPresent() ? test : with(test, tests.get(method)));
                 partByClass.putIfAbsent(partKey(method), test.part());
             }
         }
+        stress.forEach(test -> byMethod.remove(test.method()));
         Optional<Integer> average = listed.isEmpty()
                 ? Optional.empty()
                 : Optional.of(listed.stream().mapToInt(Test::points).sum() / listed.size());
         List<Part> parts = new ArrayList<>(old.parts());
-        Set<String> takenIds = old.tests().stream().map(Test::id).collect(Collectors.toCollection(HashSet::new));
+        Set<String> takenIds = old.declaredTests().stream().map(Test::id).collect(Collectors.toCollection(HashSet::new));
         old.rules().forEach(rule -> takenIds.add(rule.id()));
         old.goals().forEach(goal -> takenIds.add(goal.id()));
         for (TestMethod method : byMethod.values()) {
@@ -143,7 +148,7 @@ public final class TestList {
                         settings.timeoutFactors(),
                         skipped,
                         settings.setup()));
-        return updated.withRulesAndSteps(
+        return updated.offeringStressTests(stress).withRulesAndSteps(
                 old.guidance().rules(), StepUpdate.of(old.guidance().steps(), updated));
     }
 

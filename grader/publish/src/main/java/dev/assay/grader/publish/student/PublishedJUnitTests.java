@@ -24,13 +24,14 @@ import java.util.stream.Stream;
  * @param manifest the lab's manifest, in which the opened tests are marked
  */
 record PublishedJUnitTests(LabManifest manifest, TestJar jar) {
-    static PublishedJUnitTests of(Lab lab, boolean opensHiddenTests) {
-        TestJar open = TestJar.read(lab.publicJar());
-        LabManifest assigned = lab.manifest();
-        if (!opensHiddenTests) {
+    static PublishedJUnitTests of(Lab lab, StudentPackage.Contents contents) {
+        TestJar whole = TestJar.read(lab.publicJar());
+        TestJar open = contents.hasStress() ? whole : withoutStressTests(whole, lab.stated());
+        LabManifest assigned = contents.hasStress() ? lab.manifest() : lab.manifest().withoutStressTests();
+        if (!contents.hasOpenTests()) {
             return new PublishedJUnitTests(assigned, open);
         }
-        TestJar all = open.with(TestJar.read(lab.hiddenJar()));
+        TestJar all = whole.with(TestJar.read(lab.hiddenJar()));
         Set<String> closed = lab.stated().tests().stream()
                 .filter(lab.stated().guidance()::isClosed)
                 .flatMap(PublishedJUnitTests::classes)
@@ -51,6 +52,21 @@ record PublishedJUnitTests(LabManifest manifest, TestJar jar) {
                     .removeIf(path -> sources.values().stream().noneMatch(text -> names(text, path, assigned)));
         }
         return new PublishedJUnitTests(assigned.opening(opened), open.with(new TestJar(classes, sources, resources)));
+    }
+
+    /** Removes the files that stress tests need and public tests do not. */
+    private static TestJar withoutStressTests(TestJar jar, LabManifest lab) {
+        Set<String> removed = new HashSet<>(neededBy(lab.guidance().stress(), jar));
+        removed.removeAll(neededBy(lab.withPublicTests().tests(), jar));
+        SortedMap<String, byte[]> classes = new TreeMap<>(jar.classes());
+        SortedMap<String, String> sources = new TreeMap<>(jar.sources());
+        classes.keySet().removeAll(removed);
+        removed.forEach(name -> sources.remove(jar.sourceOf(name)));
+        return new TestJar(classes, sources, jar.resources());
+    }
+
+    private static Set<String> neededBy(List<Test> tests, TestJar jar) {
+        return needs(tests.stream().flatMap(PublishedJUnitTests::classes).toList(), jar).keySet();
     }
 
     /** Whether a source names a resource. Cases in different folders often share a file name, such as 1.in. */

@@ -184,7 +184,7 @@ public final class StudentPackage {
 
     private Bundle junitBundle() throws IOException {
         Bundle bundle = new Bundle();
-        PublishedJUnitTests tests = PublishedJUnitTests.of(lab, contents.hasOpenTests());
+        PublishedJUnitTests tests = PublishedJUnitTests.of(lab, contents);
         Path labFolder = sources().resolve("labs").resolve(lab.manifest().id());
         List<Path> libraries = JUnitSources.librariesOf(tests.jar(), lab, labFolder);
         Skeleton skeleton = new Skeleton(installation, lab.manifest().id());

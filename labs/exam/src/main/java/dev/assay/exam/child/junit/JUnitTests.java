@@ -4,6 +4,7 @@ import dev.assay.exam.child.io.TestOutputs;
 import dev.assay.exam.child.verdict.BudgetReport;
 import dev.assay.exam.child.verdict.TestResult;
 import dev.assay.exam.efficiency.Measurements;
+import dev.assay.exam.protocol.DeclaredStatements;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.FuelBudget;
@@ -70,6 +71,7 @@ public final class JUnitTests {
 
     private final ExaminationOrder order;
     private final TrimmedTestClasses classes;
+    private final DeclaredStatements statements;
     private final FuelBudget shared;
     private final boolean namesTimeoutAnnotation;
     private final Optional<PrivateFolder> folder;
@@ -88,6 +90,7 @@ public final class JUnitTests {
         this.folder = folder;
         this.order = order;
         this.classes = new TrimmedTestClasses(order.submission());
+        this.statements = DeclaredStatements.in(order.submission());
         this.shared = new FuelBudget(order.fuelPerTest());
         this.namesTimeoutAnnotation =
                 order.tests().stream().anyMatch(test -> test.threads().isPresent())
@@ -175,6 +178,10 @@ public final class JUnitTests {
         extraFuel -= isSpent ? 0 : Math.clamp(finished.fuelSpent() - budget, 0, extraFuel);
     }
 
+    DeclaredStatements statements() {
+        return statements;
+    }
+
     JUnitLoader loader(ExaminationOrder.Test test) {
         return new JUnitLoader(classes.entriesFor(test), test.isOwn(), folder);
     }
@@ -196,7 +203,7 @@ public final class JUnitTests {
         heapLimit = null;
         ConsoleRun.begin(test, order.submission().keySet());
         JUnitListener listener = new JUnitListener(
-                test, new JUnitVerdicts(bytes, order.submission().keySet()), cases, extraFuel / 2, () -> {
+                test, new JUnitVerdicts(bytes, order.submission().keySet(), statements), cases, extraFuel / 2, () -> {
                     Fuel.refill(fuel, bytes);
                     if (bytes > minBytes(test)) {
                         heapLimit = new HeapLimit(minBytes(test), Fuel.DEFAULT_BYTES + orderBytes());

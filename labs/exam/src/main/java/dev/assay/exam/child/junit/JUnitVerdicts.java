@@ -4,6 +4,7 @@ import dev.assay.exam.Verdict;
 import dev.assay.exam.child.loading.SolutionLoader;
 import dev.assay.exam.child.verdict.BudgetReport;
 import dev.assay.exam.child.verdict.FaultAttribution;
+import dev.assay.exam.protocol.DeclaredStatements;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.Blame;
@@ -58,7 +59,10 @@ final class JUnitVerdicts {
     /** The names of the submission's entries, which tell the classes that the course supplies. */
     private final Set<String> entries;
 
-    JUnitVerdicts(long byteBudget, Set<String> entries) {
+    private final DeclaredStatements statements;
+
+    JUnitVerdicts(long byteBudget, Set<String> entries, DeclaredStatements statements) {
+        this.statements = statements;
         this.entries = entries;
         this.byteBudget = byteBudget;
     }
@@ -174,12 +178,12 @@ final class JUnitVerdicts {
             String message = text(thrown).isEmpty() ? "An assertion failed." : text(thrown);
             return failure(
                     FaultAttribution.ASSERTION,
-                    message + (CallPath.isIn(path) ? path : "") + inTest(thrown),
+                    DeclaredStatements.withoutMarker(message) + (CallPath.isIn(path) ? path : "") + inTest(thrown),
                     causes.stream()
                             .skip(1)
                             .flatMap(cause -> FaultAttribution.studentFrame(cause).stream())
                             .findFirst(),
-                    "An assertion failed in this test.");
+                    statements.statementOf(message));
         }
         String what = ExceptionMessages.plain(thrown.getClass().getName())
                 + (text(thrown).isEmpty() ? path.startsWith(",") ? "" : "." : ": " + text(thrown))

@@ -3,6 +3,7 @@ package dev.assay.exam.child.junit;
 import dev.assay.exam.Verdict;
 import dev.assay.exam.child.verdict.FaultAttribution;
 import dev.assay.exam.child.verdict.TestResult;
+import dev.assay.exam.protocol.DeclaredStatements;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.simulator.fuel.Exhausted;
@@ -21,10 +22,10 @@ final class ThreadVerdicts {
 
     private ThreadVerdicts() {}
 
-    static Finished of(Finished result, Scheduler run, boolean isHidden) {
+    static Finished of(Finished result, Scheduler run, boolean isHidden, DeclaredStatements statements) {
         Optional<ThreadFailure> failure =
                 run.failure().or(() -> result.status() == Finished.Status.PASSED ? Optional.empty() : run.lockCycle());
-        Finished decided = failure.map(one -> TestResult.failed(result.testId(), verdict(one), result.fuelSpent()))
+        Finished decided = failure.map(one -> TestResult.failed(result.testId(), verdict(one, statements), result.fuelSpent()))
                 .orElseGet(() -> withUnfinishedWaits(result, run));
         if (decided.status() == Finished.Status.PASSED) {
             return result.observing(seen -> seen.tolerating(run.toleratedRace()
@@ -40,7 +41,7 @@ final class ThreadVerdicts {
                         .orElse("")
                 + run.uncaught()
                         .map(thrown -> "\nAn exception had ended another thread. "
-                                + explained(thrown).message())
+                                + explained(thrown, statements).message())
                         .orElse("")
                 + run.toleratedRace().map(race -> "\n" + race.message()).orElse(""));
     }
@@ -76,7 +77,7 @@ final class ThreadVerdicts {
                 result.fuelSpent());
     }
 
-    private static Verdict verdict(ThreadFailure failure) {
+    private static Verdict verdict(ThreadFailure failure, DeclaredStatements statements) {
         return switch (failure) {
             case ThreadFailure.DataRace(Race race) ->
                 at(race.site(), ExaminationOrder.Threads.DATA_RACE, race.message())
@@ -95,7 +96,7 @@ final class ThreadVerdicts {
                 yield at(site, FaultAttribution.ASSERTION, text + " These threads were waiting:\n" + waits)
                         .stating(text, "Check that every wait is ended by a signal on every path.");
             }
-            case ThreadFailure.Assertion(AssertionError error) -> explained(error);
+            case ThreadFailure.Assertion(AssertionError error) -> explained(error, statements);
             case ThreadFailure.TooManyThreads(Site site) -> {
                 String text = "More than " + Scheduler.MAX_THREADS
                         + " threads were alive at once. Use a pool, or let threads end.";
@@ -116,8 +117,8 @@ final class ThreadVerdicts {
         };
     }
 
-    private static Verdict explained(Throwable thrown) {
-        return new JUnitVerdicts(Fuel.DEFAULT_BYTES, Set.of()).of(thrown, "");
+    private static Verdict explained(Throwable thrown, DeclaredStatements statements) {
+        return new JUnitVerdicts(Fuel.DEFAULT_BYTES, Set.of(), statements).of(thrown, "");
     }
 
     private static Verdict at(Site site, String rule, String message) {

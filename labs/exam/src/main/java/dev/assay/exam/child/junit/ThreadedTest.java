@@ -1,9 +1,11 @@
 package dev.assay.exam.child.junit;
 
+import dev.assay.exam.Part;
 import dev.assay.exam.child.io.TestOutputs;
 import dev.assay.exam.child.verdict.TestResult;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.protocol.Reach;
 import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.Tracing;
 import dev.assay.simulator.Mix;
@@ -103,6 +105,7 @@ public final class ThreadedTest {
             return recorded(Plan.of(order.replay().get()), 0);
         }
         long schedules = (long) test.threads().orElseThrow().schedules() * order.seedFactor();
+        long workBefore = CountedWork.steps();
         List<Run> passed = new ArrayList<>();
         List<Run> inconclusive = new ArrayList<>();
         long slowSteps = 0;
@@ -133,6 +136,11 @@ public final class ThreadedTest {
                 .orElseThrow()
                 .inSchedule(-1, passed.size() + inconclusive.size());
         tests.charge(result, budget);
+        if (test.part().equals(Part.STRESS)) {
+            // Limits the default length of a search. The public tests, which it also repeats, are short.
+            Reach reach = new Reach(CountedWork.steps() - workBefore, List.of(), List.of());
+            result = result.observing(seen -> seen.exploring(reach));
+        }
         if (order.traces() == Tracing.ALL && passed.getFirst().hasThreads()) {
             TestResult shown = recorded(passed.getFirst().plan(), 0);
             if (shown.finished().status() == Finished.Status.PASSED) {
@@ -215,7 +223,8 @@ public final class ThreadedTest {
             Finished result = ThreadVerdicts.of(
                             tests.run(test, budget, plan.seed(), () -> classes, scheduler::stop),
                             scheduler,
-                            test.isHidden())
+                            test.isHidden(),
+                            tests.statements())
                     .printing(TestOutputs.current());
             spent += result.fuelSpent();
             loader = scheduler.hasUsedStatics() || result.status() == Finished.Status.SPENT ? null : classes;
