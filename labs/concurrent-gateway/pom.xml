@@ -43,7 +43,7 @@
                   <zipfileset dir="${project.basedir}/src/main/resources" prefix="ASSAY-INF/resources"/>
                 </zip>
                 <zip destfile="${out}/pack/public.jar" filesonly="true" modificationtime="${project.build.outputTimestamp}">
-                  <fileset dir="${out}/test-classes" includes="gateway/open/**"/>
+                  <fileset dir="${out}/test-classes" includes="gateway/open/**,gateway/stress/**"/>
                   <zipfileset dir="${project.basedir}/src/test/java" prefix="ASSAY-INF/sources"/>
                 </zip>
                 <zip destfile="${out}/pack/hidden.jar" filesonly="true" modificationtime="${project.build.outputTimestamp}">

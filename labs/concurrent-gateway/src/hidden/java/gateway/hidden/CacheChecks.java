@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import gateway.LoadingCache;
 import gateway.open.Call;
 import gateway.open.Origin;
+import gateway.stress.CallRules;
+import gateway.stress.CheckedCache;
+import gateway.stress.Scenario;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -31,12 +34,12 @@ final class CacheChecks {
     void evictionOrder() throws Exception {
         for (String expected : List.of("p1", "q1", "p1", "r1", "p1", "q2")) {
             assertEquals(
-                    expected, unchecked.get(expected.substring(0, 1)), "Result of get in a series that evicts values");
+                    expected, unchecked.get(expected.substring(0, 1)), "[shown] In a series of gets by one thread, the cache did not keep exactly the most recently used values.");
         }
-        assertEquals(2, unchecked.size(), "size of a full cache");
+        assertEquals(2, unchecked.size(), "[shown] size differed from the capacity after more keys had been loaded than fit.");
         unchecked.invalidate("p");
-        assertEquals(1, unchecked.size(), "size after invalidate");
-        assertEquals("p2", unchecked.get("p"), "Result of get after invalidate");
+        assertEquals(1, unchecked.size(), "[shown] size did not fall by one after a stored key was invalidated.");
+        assertEquals("p2", unchecked.get("p"), "[shown] get did not load a key again after it was invalidated.");
         new LongHistories().ofCaches();
     }
 
@@ -47,8 +50,8 @@ final class CacheChecks {
         assertEquals(
                 List.of("p1", "p1", "p1"),
                 Call.together(get, get, get),
-                "Results of concurrent gets that must share one load");
-        assertEquals(1, origin.loads("p"), "Loads for concurrent gets of one key");
+                "[shown] Concurrent gets of one key did not all return the value of its first load.");
+        assertEquals(1, origin.loads("p"), "[shown] Concurrent gets of one key did not run the loader exactly once.");
     }
 
     @Test
@@ -57,14 +60,15 @@ final class CacheChecks {
         cache.get("p");
         // These keys have the same hash code.
         Call<List<String>> slow = Call.start(() -> assertTakes(
+                "[shown] Concurrent gets of different slow keys with the same hash code did not take as long as one load.\nIt",
                 1_000,
                 () -> Call.together(
                         () -> cache.get("slowAaAa"), () -> cache.get("slowBBBB"), () -> cache.get("slowAaBB"))));
         settle();
         assertEquals(
-                "p1", assertTakes(0, () -> cache.get("p")), "Result of get for a stored key while other keys load");
-        assertEquals(1, assertTakes(0, cache::size), "size while other keys load");
-        assertEquals("slowAaAa1", cache.get("slowAaAa"), "Result of a get that must share a load in progress");
+                "p1", assertTakes("[shown] A get of a stored key waited while other keys were loading.\nIt", 0, () -> cache.get("p")), "[shown] get did not return a stored value while other keys were loading.");
+        assertEquals(1, assertTakes("[shown] size waited while keys were loading.\nIt", 0, cache::size), "[shown] size differed from the number of stored values while loads were in progress.");
+        assertEquals("slowAaAa1", cache.get("slowAaAa"), "[shown] get did not share its key's load in progress, while more keys were loading than the cache can store.");
         slow.result();
     }
 
@@ -72,15 +76,16 @@ final class CacheChecks {
     void failedLoad() throws Exception {
         CheckedCache<String> cache = cache();
         Callable<Throwable> twice = () -> {
-            assertThrows(ExecutionException.class, () -> cache.get("slow bad"));
-            return assertTakes(1_000, () -> assertThrows(ExecutionException.class, () -> cache.get("slow bad")))
+            assertThrows(ExecutionException.class, () -> cache.get("slow bad"), "[shown] get did not throw ExecutionException for a key whose load fails.");
+            return assertTakes("[shown] A get that directly followed a failed get of its key did not take as long as one new load.\nIt", 1_000, () -> assertThrows(ExecutionException.class, () -> cache.get("slow bad"), "[shown] get did not throw ExecutionException for a key whose load fails."))
                     .getCause();
         };
         for (Throwable cause : Call.together(twice, twice, twice)) {
-            assertInstanceOf(IllegalStateException.class, cause, "The cause of the ExecutionException from get");
+            boolean isWrapped = cause != null && cause.getCause() instanceof IllegalStateException;
+            assertInstanceOf(IllegalStateException.class, isWrapped ? cause.getCause() : cause, "[shown] The ExecutionException from get did not have the loader's exception as its cause.");
         }
-        assertEquals(2, origin.loads("slow bad"), "Loads for two rounds of concurrent gets that fail");
-        assertEquals(0, cache.size(), "size after failed loads");
+        assertEquals(2, origin.loads("slow bad"), "[shown] Concurrent gets whose load failed, and their retries, did not share one load per round.");
+        assertEquals(0, cache.size(), "[shown] size was not zero although every load had failed.");
     }
 
     @Test
@@ -88,12 +93,12 @@ final class CacheChecks {
         CheckedCache<String> cache = cache();
         Call<List<String>> old = Call.start(() -> Call.together(() -> cache.get("slow"), () -> cache.get("slow")));
         pause(400);
-        assertTakes(0, Call.run(() -> cache.invalidate("slow"))::result);
+        assertTakes("[shown] invalidate waited while its key was loading.\nIt", 0, Call.run(() -> cache.invalidate("slow"))::result);
         Call<String> fresh = Call.start(() -> cache.get("slow"));
-        assertEquals(List.of("slow1", "slow1"), old.result(), "Results of gets that shared a load before invalidate");
-        assertEquals("slow2", cache.get("slow"), "Result of get after an invalidated load has ended");
-        assertEquals("slow2", fresh.result(), "Result of a get that started after invalidate");
-        assertEquals("slow2", cache.get("slow"), "Result of get after the new load has ended");
+        assertEquals(List.of("slow1", "slow1"), old.result(), "[shown] Gets that shared a load did not return its value after the key was invalidated.");
+        assertEquals("slow2", cache.get("slow"), "[shown] A key was invalidated during its load and requested again. After the old load had ended, get did not return the new load's value.");
+        assertEquals("slow2", fresh.result(), "[shown] A get that started after invalidate did not return the value of a new load.");
+        assertEquals("slow2", cache.get("slow"), "[shown] The value of a load that replaced an invalidated one was not stored.");
     }
 
     @Test
@@ -108,7 +113,7 @@ final class CacheChecks {
                         () -> cache.get("p").startsWith("p") && cache.size() <= 2,
                         () -> cache.get("q").startsWith("q") && cache.size() <= 2,
                         () -> cache.get("r").startsWith("r") && cache.size() <= 2),
-                "Whether each get returned its key's value, and size stayed within the capacity");
+                "[shown] During concurrent gets on a full cache, size exceeded the capacity or get returned another key's value.");
         forget.result();
     }
 
@@ -119,14 +124,18 @@ final class CacheChecks {
         Call<String> waiter = Call.start(() -> unchecked.get("slow"));
         settle();
         waiter.interrupt();
-        assertTakes(
+        assertInterruptTakes(
                 0,
                 () -> assertThrows(
-                        InterruptedException.class, waiter::result, "A get that is interrupted while it waits"));
-        assertEquals("slow1", unchecked.get("slow"), "Result of get after a waiter was interrupted");
-        assertEquals("slow1", loading.result(), "Result of the loading get after a waiter was interrupted");
+                        InterruptedException.class, waiter::result, "[shown] A get of a key that another thread was loading was interrupted, and did not throw InterruptedException."));
+        assertEquals("slow1", unchecked.get("slow"), "[shown] get did not share the load in progress after another waiter was interrupted.");
+        assertEquals("slow1", loading.result(), "[shown] The get that ran the loader did not return its value after a waiter was interrupted.");
         Scenario.oneIn(4, () -> new SharedLoads(origin).inCache());
         Scenario.oneIn(8, () -> new SharedLoads(origin).withInterruptedLoader());
+    }
+
+    private static <T> T assertInterruptTakes(long millis, Callable<T> work) throws Exception {
+        return assertTakes("[shown] A waiting get did not end at once when it was interrupted.\nIt", millis, work);
     }
 
     @AfterEach

@@ -20,17 +20,17 @@ final class LimiterChecks {
     @Test
     void arithmeticOfBuckets() throws Exception {
         clock.set(1_070);
-        assertFalse(limiter.tryAcquire("u", 4), "tryAcquire of more tokens than the capacity");
-        assertTrue(limiter.tryAcquire("u", 2), "tryAcquire from a full bucket, after a refused call");
-        assertFalse(limiter.tryAcquire("u", 2), "tryAcquire of more tokens than are left");
-        assertTrue(limiter.tryAcquire("u", 1), "tryAcquire of the last token, after a refused call");
-        assertEquals(3, limiter.available("w"), "available for a client who has taken nothing");
+        assertFalse(limiter.tryAcquire("u", 4), "[shown] tryAcquire granted more tokens than the capacity.");
+        assertTrue(limiter.tryAcquire("u", 2), "[shown] After a refused call, tryAcquire refused tokens of a bucket that should be full.");
+        assertFalse(limiter.tryAcquire("u", 2), "[shown] tryAcquire granted more tokens than were left, although the clock had not advanced since the client's first call.");
+        assertTrue(limiter.tryAcquire("u", 1), "[shown] After a refused call, tryAcquire refused the last token of a bucket.");
+        assertEquals(3, limiter.available("w"), "[shown] available did not report a full bucket for a new client, after another client had taken tokens.");
         for (long now = 1_099; now < 1_400; now += 67) {
             clock.set(now);
-            assertEquals(now / 100 - 10, limiter.available("u"), "available while an empty bucket refills");
+            assertEquals(now / 100 - 10, limiter.available("u"), "[shown] available was wrong while a bucket refilled, with calls between the multiples of the interval.");
         }
         clock.set(100L << 33);
-        assertEquals(3, limiter.available("u"), "available after a very long time");
+        assertEquals(3, limiter.available("u"), "[shown] available differed from the capacity after the clock had jumped by more intervals than an int holds.");
         new LongHistories().ofLimiters();
     }
 
@@ -40,13 +40,13 @@ final class LimiterChecks {
         assertEquals(
                 3,
                 Collections.frequency(Call.together(one, one, one, one), true),
-                "Concurrent first calls of tryAcquire that returned true");
-        assertEquals(0, limiter.available("u"), "available after all tokens were taken");
+                "[shown] The concurrent first calls of tryAcquire for a new client did not get exactly one bucket of tokens.");
+        assertEquals(0, limiter.available("u"), "[shown] available was not zero after concurrent calls had taken all tokens.");
     }
 
     @Test
     void refusalsAreInvisible() throws Exception {
-        assertTrue(limiter.tryAcquire("u", 1), "tryAcquire from a full bucket");
+        assertTrue(limiter.tryAcquire("u", 1), "[shown] tryAcquire refused the first call of a client, whose bucket should be full.");
         assertEquals(
                 List.of(false, true, true, true),
                 Call.together(
@@ -54,12 +54,12 @@ final class LimiterChecks {
                         () -> limiter.tryAcquire("u", 2),
                         () -> List.of(0, 2).contains(limiter.available("u")),
                         () -> limiter.tryAcquire("w", 3)),
-                "Results of concurrent calls of tryAcquire and available, of which one must be refused");
+                "[shown] tryAcquire or available returned a wrong result during concurrent calls for two clients, of which one call asked for too many tokens.");
     }
 
     @Test
     void clockMovesDuringCalls() throws Exception {
-        assertTrue(limiter.tryAcquire("u", 2), "tryAcquire from a full bucket");
+        assertTrue(limiter.tryAcquire("u", 2), "[shown] tryAcquire refused the first call of a client, whose bucket should be full.");
         Callable<Boolean> later = () -> {
             clock.addAndGet(100);
             return limiter.tryAcquire("u", 1);
@@ -67,7 +67,7 @@ final class LimiterChecks {
         assertEquals(
                 List.of(true, true, true),
                 Call.together(() -> limiter.tryAcquire("u", 1), later, later),
-                "Results of tryAcquire with enough tokens, while the clock advances");
-        assertEquals(0, limiter.available("u"), "available after all tokens were taken while the clock advanced");
+                "[shown] tryAcquire refused a call despite enough tokens, while other threads advanced the clock and took tokens.");
+        assertEquals(0, limiter.available("u"), "[shown] available was not zero after concurrent calls had taken all tokens while the clock advanced.");
     }
 }

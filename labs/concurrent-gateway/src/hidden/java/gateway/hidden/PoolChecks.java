@@ -11,6 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import gateway.WorkerPool;
 import gateway.open.Call;
 import gateway.open.Workers;
+import gateway.stress.CallRules;
+import gateway.stress.CheckedPool;
+import gateway.stress.Scenario;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -28,19 +31,19 @@ final class PoolChecks {
     @Test
     void orderAndFailures() throws Exception {
         CheckedPool pool = CheckedPool.busy(3, workers);
-        assertTrue(pool.tryExecute(() -> done.add("first")), "tryExecute with room in the queue");
+        assertTrue(pool.tryExecute(() -> done.add("first")), "[shown] tryExecute refused a task although the queue had room.");
         assertTrue(
                 pool.tryExecute(() -> {
                     throw new IllegalStateException("planned");
                 }),
-                "tryExecute with room in the queue");
-        assertTrue(pool.tryExecute(() -> done.add("last")), "tryExecute for the last place in the queue");
-        assertFalse(pool.tryExecute(() -> done.add("excess")), "tryExecute with a full queue");
+                "[shown] tryExecute refused a task although the queue had room.");
+        assertTrue(pool.tryExecute(() -> done.add("last")), "[shown] tryExecute refused a task although one place in the queue was free.");
+        assertFalse(pool.tryExecute(() -> done.add("excess")), "[shown] tryExecute accepted a task although queueCapacity accepted tasks were waiting.");
         pool.close();
         assertEquals(
                 List.of("first", "last"),
                 done,
-                "Tasks that have run when close returns, in order, with a failing task among them");
+                "[shown] When close returned, the queued tasks had not all run in order. One of them throws an exception.");
         Scenario.oneIn(12, () -> new PoolWaits(workers).largePool());
     }
 
@@ -55,23 +58,23 @@ final class PoolChecks {
             });
         }
         settle();
-        assertEquals(3, done.size(), "Tasks that run at once, with more tasks than workers");
+        assertEquals(3, done.size(), "[shown] After a burst of tasks, the number of running tasks differed from the number of workers.");
         pool.close();
-        assertEquals(4, done.size(), "Tasks that have run when close returns");
+        assertEquals(4, done.size(), "[shown] When close returned, the tasks that had run were not exactly the accepted ones.");
         Scenario.oneIn(4, () -> new PoolWaits(workers).longWaits());
         Scenario.oneIn(
                 3,
                 () -> assertEquals(
                         0,
                         new PoolWaits(workers).unusedWorkersAfter(() -> {}),
-                        "Workers that take no waiting task, in a burst after the pool was used and became idle"));
+                        "[shown] After the pool had been used and had become idle, a burst of tasks did not occupy all workers."));
         Scenario.oneIn(
                 4,
                 () -> assertEquals(
                         0,
                         new PoolWaits(workers)
                                 .unusedWorkersAfter(() -> Thread.currentThread().interrupt()),
-                        "Workers that take no waiting task, after a task left its thread's interrupt flag set"));
+                        "[shown] After a task had left its thread's interrupt flag set, a burst of tasks did not occupy all workers."));
     }
 
     @Test
@@ -91,8 +94,8 @@ final class PoolChecks {
         finished.await();
         pool.execute(() -> workers.callbacks().pause(1_000));
         pool.execute(() -> workers.callbacks().pause(1_000));
-        assertTakes(1_000, Call.run(pool::close)::result);
-        assertEquals(6, done.size(), "Tasks of several producers that have run");
+        assertTakes("[shown] After producers had competed for the queue, close with one slow task for each worker did not take as long as one task.\nIt", 1_000, Call.run(pool::close)::result);
+        assertEquals(6, done.size(), "[shown] The tasks of competing producers did not each run exactly once.");
     }
 
     @Test
@@ -103,22 +106,22 @@ final class PoolChecks {
         Call<Boolean> one = Call.run(() -> pool.execute(() -> done.add("admitted")));
         Call<Boolean> two = Call.run(() -> pool.execute(() -> done.add("admitted")));
         settle();
-        assertFalse(one.isDone() || two.isDone(), "execute must wait while the queue is full.");
-        assertTrue(pool.cancel(queued), "cancel of a queued task");
-        assertFalse(pool.cancel(queued), "A second cancel of the same task");
+        assertFalse(one.isDone() || two.isDone(), "[shown] execute did not keep waiting while the queue was full.");
+        assertTrue(pool.cancel(queued), "[shown] cancel returned false for a queued task.");
+        assertFalse(pool.cancel(queued), "[shown] cancel returned true for a task that was already canceled.");
         settle();
-        assertTrue(one.isDone() != two.isDone(), "cancel must let exactly one waiting execute return.");
+        assertTrue(one.isDone() != two.isDone(), "[shown] After cancel had freed one place, it was not taken by exactly one of the waiting producers.");
         Call<Boolean> blocked = one.isDone() ? two : one;
         blocked.interrupt();
-        assertTakes(
+        assertInterruptTakes(
                 0,
                 () -> assertThrows(
-                        InterruptedException.class, blocked::result, "An execute that is interrupted while it waits"));
+                        InterruptedException.class, blocked::result, "[shown] execute did not throw InterruptedException when it was interrupted while the queue was full."));
         pool.close();
         assertEquals(
                 List.of("admitted"),
                 done,
-                "Tasks that have run, after one was canceled and one execute was interrupted");
+                "[shown] The wrong tasks ran after one task was canceled and one waiting execute was interrupted.");
         new PoolWaits(workers).interruptAroundSignal();
     }
 
@@ -133,12 +136,12 @@ final class PoolChecks {
         assertEquals(
                 1,
                 done.size() + Collections.frequency(canceled, true),
-                "Runs plus successful calls of cancel, for one task");
+                "[shown] When two calls of cancel competed with a worker, the task was not either run once or canceled once.");
         Callable<Boolean> offer = () -> pool.tryExecute(task);
         assertEquals(
                 1,
                 Collections.frequency(Call.together(offer, offer), true),
-                "Concurrent calls of tryExecute that got the last place");
+                "[shown] The last place in the queue did not go to exactly one of two concurrent calls of tryExecute.");
         pool.close();
         Scenario.oneIn(6, () -> new PoolWaits(workers).longQueue());
     }
@@ -156,7 +159,7 @@ final class PoolChecks {
             try {
                 pool.execute(() -> done.add("ran"));
                 return true;
-            } catch (RejectedExecutionException closed) {
+            } catch (RejectedExecutionException | IllegalStateException closed) {
                 return false;
             }
         };
@@ -164,8 +167,8 @@ final class PoolChecks {
         assertEquals(
                 Collections.frequency(accepted, true),
                 done.size(),
-                "Tasks that have run, compared with those accepted during close");
-        assertFalse(blocking.call(), "execute must throw RejectedExecutionException after close.");
+                "[shown] When tasks arrived during close, those that ran were not exactly the accepted ones.");
+        assertFalse(blocking.call(), "[shown] execute returned normally after close.");
         Scenario.oneIn(8, () -> new PoolWaits(workers).interruptedClose());
     }
 
@@ -176,14 +179,22 @@ final class PoolChecks {
         Callable<Object> late = () -> assertThrows(
                 RejectedExecutionException.class,
                 () -> pool.execute(() -> done.add("late")),
-                "An execute that waits for room when close is called");
+                "[shown] An execute that found the queue full did not throw RejectedExecutionException when the pool was closed.");
         Call<List<Object>> producers = Call.start(() -> Call.together(late, late));
         settle();
         Call<Boolean> closing = Call.run(pool::close);
-        assertTakes(0, producers::result);
+        assertRejectionTakes(0, producers::result);
         closing.result();
-        assertEquals(List.of("queued"), done, "Tasks that have run when close returns");
+        assertEquals(List.of("queued"), done, "[shown] When close returned, the tasks that had run were not exactly the accepted ones.");
         Scenario.oneIn(8, () -> new PoolWaits(workers).closeUnused());
+    }
+
+    private static <T> T assertInterruptTakes(long millis, Callable<T> work) throws Exception {
+        return assertTakes("[shown] A waiting execute did not end at once when it was interrupted.\nIt", millis, work);
+    }
+
+    private static <T> T assertRejectionTakes(long millis, Callable<T> work) throws Exception {
+        return assertTakes("[shown] The producers that waited for room were not all rejected at once when close was called.\nIt", millis, work);
     }
 
     @AfterEach

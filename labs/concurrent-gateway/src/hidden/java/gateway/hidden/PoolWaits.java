@@ -8,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import gateway.open.Call;
 import gateway.open.Workers;
+import gateway.stress.CheckedPool;
+import gateway.stress.Gate;
+import gateway.stress.Scenario;
+import gateway.stress.Work;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,10 +44,10 @@ final class PoolWaits {
         Collections.shuffle(events, random);
         events.forEach(Runnable::run);
         pause(150);
-        assertTrue(victim.isDone(), "An interrupted execute must stop waiting.");
+        assertTrue(victim.isDone(), "[shown] execute kept waiting after it was interrupted.");
         assertTrue(
                 victim.result() || producers.stream().allMatch(Call::isDone),
-                "A producer still waits although the queue has room. Another one was interrupted as the place became free.");
+                "[shown] execute kept waiting although the queue had room. Another producer was interrupted just as the place became free.");
         List<Integer> accepted = new ArrayList<>();
         for (int id : List.of(0, 1)) {
             if (producers.get(id).result()) {
@@ -51,7 +55,7 @@ final class PoolWaits {
             }
         }
         pool.close();
-        assertEquals(accepted, ran.stream().sorted().toList(), "Tasks that have run, compared with those accepted");
+        assertEquals(accepted, ran.stream().sorted().toList(), "[shown] A producer was interrupted just as a place became free, and the tasks that ran were not exactly the accepted ones.");
     }
 
     /** A long queue is filled, thinned out and drained twice. Some tasks fail, and one is accepted twice. */
@@ -64,16 +68,16 @@ final class PoolWaits {
             pause(100);
             List<Runnable> tasks =
                     IntStream.range(0, capacity).mapToObj(this::task).toList();
-            tasks.forEach(task -> assertTrue(pool.tryExecute(task), "tryExecute with room in a long queue"));
+            tasks.forEach(task -> assertTrue(pool.tryExecute(task), "[shown] tryExecute refused a task although a long queue had room."));
             int canceled = random.nextInt(capacity);
             int repeated = (canceled + 1) % capacity;
-            assertTrue(pool.cancel(tasks.get(canceled)), "cancel of a task in a long queue");
-            assertTrue(pool.tryExecute(tasks.get(repeated)), "tryExecute of a task that is already queued");
-            assertFalse(pool.tryExecute(() -> {}), "tryExecute with a full queue");
+            assertTrue(pool.cancel(tasks.get(canceled)), "[shown] cancel returned false for a task in a long queue.");
+            assertTrue(pool.tryExecute(tasks.get(repeated)), "[shown] After cancel had freed a place, tryExecute refused a task object that was already queued.");
+            assertFalse(pool.tryExecute(() -> {}), "[shown] tryExecute accepted a task although the queue should be full. One task was canceled, and one task object was accepted twice.");
             IntStream.range(0, capacity).filter(id -> id != canceled).forEach(expected::add);
             expected.add(repeated);
             pause(300 + 50L * capacity);
-            assertEquals(expected, ran, "Tasks of a long queue that have run, in order, with failing tasks among them");
+            assertEquals(expected, ran, "[shown] The tasks of a long queue did not run in the order of acceptance. Some throw an exception, one was canceled, and one was accepted twice.");
         }
         pool.close();
     }
@@ -104,13 +108,13 @@ final class PoolWaits {
             pool.execute(slow);
         }
         pause(100);
-        assertEquals(threads, Collections.frequency(ran, -1), "Tasks that run at once after the pool was idle");
+        assertEquals(threads, Collections.frequency(ran, -1), "[shown] After a long idle time, the number of running tasks differed from the number of workers.");
         pool.execute(task(0));
         pause(100);
-        assertEquals(threads + 1, Collections.frequency(ran, -1), "Slow tasks that had begun when execute returned");
+        assertEquals(threads + 1, Collections.frequency(ran, -1), "[shown] execute, with a full queue and slow tasks, did not return when a worker took the next task.");
         pool.close();
         workers.assertAllEnded();
-        assertEquals(2 * threads + 2, ran.size(), "Tasks that have run when close returns, with slow tasks among them");
+        assertEquals(2 * threads + 2, ran.size(), "[shown] When close returned, a series of slow tasks had not each run exactly once.");
     }
 
     /** Some workers run a task and become idle. Returns how many workers then stay unused in a burst with a task for each. */
@@ -149,25 +153,25 @@ final class PoolWaits {
                         }
                         gate.run();
                     }),
-                    "tryExecute with room in a long queue");
+                    "[shown] tryExecute refused a task although a long queue had room.");
         }
         for (int i = 0; i < 2; i++) {
             gate.releaseOne();
-            gate.assertEntered(threads + i + 1, "Tasks that have begun, after a worker of a large pool became free");
-            assertTrue(pool.tryExecute(gate), "tryExecute after a worker took a task from a long queue");
-            assertFalse(pool.tryExecute(gate), "tryExecute with a full queue");
+            gate.assertEntered(threads + i + 1, "[shown] When one worker of a large, busy pool became free, it did not start exactly one task.");
+            assertTrue(pool.tryExecute(gate), "[shown] tryExecute refused a task after a worker had taken one from a long queue.");
+            assertFalse(pool.tryExecute(gate), "[shown] tryExecute accepted a task although queueCapacity accepted tasks were waiting.");
         }
-        assertEquals(List.of(0, 1), ran, "The first tasks that were taken from a long queue");
+        assertEquals(List.of(0, 1), ran, "[shown] The workers of a large pool did not take the oldest tasks first.");
         gate.open();
         pool.close();
-        gate.assertEntered(threads + capacity + 2, "Tasks of a large pool that have run");
+        gate.assertEntered(threads + capacity + 2, "[shown] The tasks of a large pool did not each run exactly once.");
     }
 
     /** The workers may not have begun, or may not exist yet. */
     void closeUnused() throws Exception {
         CheckedPool pool = new CheckedPool(2, 1, workers);
         pool.close();
-        assertFalse(pool.tryExecute(task(0)), "tryExecute after an unused pool was closed");
+        assertFalse(pool.tryExecute(task(0)), "[shown] tryExecute accepted a task after a pool that had never been used was closed.");
         workers.assertAllEnded();
     }
 
@@ -181,6 +185,6 @@ final class PoolWaits {
         pool.close();
         workers.assertAllEnded();
         first.result();
-        assertEquals(List.of(0), ran, "Tasks that have run when close returns, after another close was interrupted");
+        assertEquals(List.of(0), ran, "[shown] After one call of close was interrupted, a queued task had not run when a second call returned.");
     }
 }

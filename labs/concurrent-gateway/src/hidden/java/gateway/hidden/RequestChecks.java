@@ -13,6 +13,10 @@ import gateway.WorkerPool;
 import gateway.open.Call;
 import gateway.open.Origin;
 import gateway.open.Workers;
+import gateway.stress.CallRules;
+import gateway.stress.CheckedGateway;
+import gateway.stress.MarkedThreads;
+import gateway.stress.Scenario;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -49,15 +53,15 @@ final class RequestChecks {
         assertEquals(
                 2,
                 Collections.frequency(Call.together(request, request, request, request), 200),
-                "A client with 2 tokens made 4 requests at once. Responses with status 200");
-        assertEquals(new Response(429, ""), gateway.handle("u", "q", 500), "The response to a client without tokens");
-        assertEquals(new Response(502, ""), gateway.handle("w", "bad", 500), "The response when the load fails");
+                "[shown] A client made more concurrent requests than it had tokens, and the number with status 200 differed from its tokens.");
+        assertEquals(new Response(429, ""), gateway.handle("u", "q", 500), "[shown] handle did not return status 429 to a client without tokens.");
+        assertEquals(new Response(502, ""), gateway.handle("w", "bad", 500), "[shown] handle did not return status 502 for a key whose load fails.");
         gateway.close();
-        assertEquals(0, origin.loads("q"), "Loads for a request that got status 429");
+        assertEquals(0, origin.loads("q"), "[shown] The key of a request with status 429 was loaded.");
         assertEquals(
                 List.of(2L, 3L, 1L, 0L),
                 List.of(gateway.count(200), gateway.count(429), gateway.count(502), gateway.count(504)),
-                "count(200), count(429), count(502) and count(504) after 6 responses");
+                "[shown] count differed from the number of responses with that status, after concurrent, refused and failed requests.");
     }
 
     @Test
@@ -66,12 +70,13 @@ final class RequestChecks {
         assertEquals(
                 List.of("slow x1", "slow y1", "slow x1"),
                 assertTakes(
+                        "[shown] Concurrent slow requests, with a worker for each, did not take as long as one load.\nIt",
                         1_000,
                         () -> Call.together(
                                 () -> gateway.handle("u", "slow x", 5_000).body(),
                                 () -> gateway.handle("u", "slow y", 5_000).body(),
                                 () -> gateway.handle("w", "slow x", 5_000).body())),
-                "Bodies from concurrent calls of handle, two of which must share a load");
+                "[shown] Concurrent calls of handle did not return the values of one load per key.");
         gateway.close();
     }
 
@@ -80,30 +85,30 @@ final class RequestChecks {
         Gateway gateway = unchecked(9, 1, 1);
         assertEquals(
                 504,
-                assertTakes(200, () -> gateway.handle("u", "slow", 200)).status(),
-                "Status from handle when the load outlasts the timeout");
-        Call<Response> queued = Call.start(() -> assertTakes(200, () -> gateway.handle("u", "p", 200)));
+                assertLoadingTakes(200, () -> gateway.handle("u", "slow", 200)).status(),
+                "[shown] handle did not return status 504 when the load outlasted the timeout.");
+        Call<Response> queued = Call.start(() -> assertQueuedTakes(200, () -> gateway.handle("u", "p", 200)));
         settle();
         assertEquals(
                 503,
-                assertTakes(0, () -> gateway.handle("u", "p", 200)).status(),
-                "Status from handle when the queue is full");
-        assertEquals(504, queued.result().status(), "Status from handle when the timeout passes in the queue");
+                assertRefusalTakes(0, () -> gateway.handle("u", "p", 200)).status(),
+                "[shown] handle did not return status 503 although a load whose request had timed out should occupy the worker, and the queue should be full.");
+        assertEquals(504, queued.result().status(), "[shown] handle did not return status 504 when its timeout passed in the queue.");
         Call<Response> abandoned = Call.start(() -> gateway.handle("u", "p", 5_000));
         settle();
         abandoned.interrupt();
         assertThrows(
-                InterruptedException.class, abandoned::result, "A call of handle that is interrupted while it waits");
+                InterruptedException.class, abandoned::result, "[shown] After a request had timed out in the full queue, the next call of handle did not wait in its place until an interrupt, and then throw InterruptedException.");
         assertEquals(
                 new Response(200, "slow1"),
                 gateway.handle("u", "slow", 5_000),
-                "Result of handle after earlier requests timed out or were interrupted");
+                "[shown] After earlier requests had timed out or were interrupted, handle did not return the value of the load that one of them had begun.");
         gateway.close();
-        assertEquals(0, origin.loads("p"), "Loads for requests that must have left the queue");
+        assertEquals(0, origin.loads("p"), "[shown] The key of a request that had timed out or was interrupted in the queue was still loaded.");
         assertEquals(
                 List.of(1L, 1L, 2L),
                 List.of(gateway.count(200), gateway.count(503), gateway.count(504)),
-                "count(200), count(503) and count(504) after 4 responses and an interrupted request");
+                "[shown] count differed from the number of responses with that status, after timeouts, an overload and an interrupted request.");
         new SharedLoads(origin).inGateway(workers);
     }
 
@@ -115,12 +120,12 @@ final class RequestChecks {
         Call<Response> racing = gateway.startUnchecked("u", "p", 5_000);
         gateway.close();
         workers.assertAllEnded();
-        assertEquals(200, running.result().status(), "Status of a request that was running when close was called");
+        assertEquals(200, running.result().status(), "[shown] A request that was running when close was called did not get status 200.");
         assertEquals(
                 origin.loads("p") == 1 ? 200 : 503,
                 racing.result().status(),
-                "Status of a request during close: 200 if its key was loaded, and otherwise 503");
-        assertEquals(503, gateway.handle("u", "q", 5_000).status(), "Status from handle after close");
+                "[shown] A request that arrived during close was neither served with status 200, nor refused with status 503 and without a load.");
+        assertEquals(503, gateway.handle("u", "q", 5_000).status(), "[shown] handle did not return status 503 after close.");
         Scenario.oneIn(4, () -> closeTwice(new Random().nextBoolean()));
     }
 
@@ -139,7 +144,19 @@ final class RequestChecks {
         workers.assertAllEnded();
         first.result();
         assertEquals(
-                200, running.result().status(), "Status of a request that was running when close was called twice");
+                200, running.result().status(), "[shown] A request that was running when close was called twice did not get status 200.");
+    }
+
+    private static <T> T assertLoadingTakes(long millis, Callable<T> work) throws Exception {
+        return assertTakes("[shown] handle did not return at its timeout while a slow load was running.\nIt", millis, work);
+    }
+
+    private static <T> T assertQueuedTakes(long millis, Callable<T> work) throws Exception {
+        return assertTakes("[shown] handle did not return at its timeout, although the load of a request that had timed out should still occupy the only worker.\nIt", millis, work);
+    }
+
+    private static <T> T assertRefusalTakes(long millis, Callable<T> work) throws Exception {
+        return assertTakes("[shown] handle did not return at once when the queue was full.\nIt", millis, work);
     }
 
     @AfterEach

@@ -13,6 +13,11 @@ import gateway.WorkerPool;
 import gateway.open.Call;
 import gateway.open.Origin;
 import gateway.open.Workers;
+import gateway.stress.CallRules;
+import gateway.stress.CheckedCache;
+import gateway.stress.CheckedGateway;
+import gateway.stress.MarkedThreads;
+import gateway.stress.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -46,16 +51,16 @@ final class SharedLoads {
         }
         Call<String> victim = calls.remove(random.nextInt(1, calls.size()));
         victim.interrupt();
-        assertThrows(InterruptedException.class, victim::result, "A get that is interrupted while it waits");
+        assertThrows(InterruptedException.class, victim::result, "[shown] A get of a key that another thread was loading was interrupted, and did not throw InterruptedException.");
         cache.get("x");
         cache.get("y");
         cache.invalidate(random.nextBoolean() ? "x" : "y");
         pause(millis - 700);
         calls.add(Call.start(() -> cache.get("shared")));
         for (Call<String> call : calls) {
-            assertEquals("shared1", call.result(), "Result of a get that shares a long load, after a waiter has left");
+            assertEquals("shared1", call.result(), "[shown] A get did not share a long load, during which a waiter was interrupted and other keys were loaded and invalidated.");
         }
-        assertEquals("shared1", cache.get("shared"), "Result of get after a load during which other keys were used");
+        assertEquals("shared1", cache.get("shared"), "[shown] A value was not stored after a load during which other keys were loaded and invalidated.");
     }
 
     /** The loading thread is interrupted, and its loader finishes anyway. Another key has the same text and hash code. */
@@ -76,7 +81,7 @@ final class SharedLoads {
         assertEquals(
                 List.of("int", "long"),
                 Call.together(() -> cache.get(1_000), () -> cache.get(1_000L)),
-                "Results of get for two keys that print alike, while a loading thread is interrupted");
+                "[shown] get returned a wrong value for one of two unequal keys with the same text and hash code, while a loading thread was interrupted.");
         loading.result();
     }
 
@@ -85,8 +90,9 @@ final class SharedLoads {
         MarkedThreads factory = new MarkedThreads(workers);
         LoadingCache<String, String> cache = new LoadingCache<>(1, factory.inWorker(loader(600)));
         WorkerPool pool = new WorkerPool(random.nextInt(1, 4), 3, factory);
+        RateLimiter limiter = new RateLimiter(5, 100, () -> 0);
         CheckedGateway gateway = new CheckedGateway(
-                new Gateway(new RateLimiter(5, 100, () -> 0), cache, pool), new CallRules(workers.callbacks()));
+                new Gateway(limiter, cache, pool), new CallRules(workers.callbacks()));
         int leaving = random.nextInt(3);
         boolean timesOut = random.nextBoolean();
         if (random.nextInt(3) == 0) {
@@ -104,23 +110,23 @@ final class SharedLoads {
         Call<Response> victim = calls.remove(leaving);
         if (timesOut) {
             Response response = gateway.judge(startNanos[leaving], 250, victim.result());
-            assertEquals(504, response.status(), "Status from handle when a shared load outlasts the timeout");
+            assertEquals(504, response.status(), "[shown] handle did not return status 504 when a shared load outlasted its timeout.");
         } else {
             victim.interrupt();
-            assertThrows(InterruptedException.class, victim::result, "A call of handle that is interrupted");
+            assertThrows(InterruptedException.class, victim::result, "[shown] handle did not throw InterruptedException when it was interrupted before its result was ready.");
         }
         pause(1_200);
         for (Call<Response> call : calls) {
-            assertTrue(call.isDone(), "A request got no answer after another request for its key had left.");
+            assertTrue(call.isDone(), "[shown] A request got no answer after another request for its key had timed out or was interrupted.");
             assertEquals(
                     new Response(200, "shared1"),
                     call.result(),
-                    "Result of handle after another request for its key timed out or was interrupted");
+                    "[shown] A request with a very long timeout did not get the shared load's value after another request for its key had timed out or was interrupted.");
         }
         cache.invalidate("shared");
-        assertEquals("shared2", gateway.handle("u", "shared", 5_000).body(), "Body from handle after invalidate");
+        assertEquals("shared2", gateway.handle("u", "shared", 5_000).body(), "[shown] handle did not return a newly loaded value after the key was invalidated in the cache.");
         gateway.close();
-        assertEquals(503, gateway.handle("u", "shared", 500).status(), "Status for a cached key after close");
-        assertEquals(429, gateway.handle("u", "shared", 500).status(), "Status after every token was spent");
+        assertEquals(503, gateway.handle("u", "shared", 500).status(), "[shown] handle did not return status 503 for a cached key after close.");
+        assertTrue(limiter.available("u") <= 1, "[shown] An accepted request did not cost its client a token.");
     }
 }

@@ -17,7 +17,7 @@ public final class Callbacks {
         try {
             Thread.sleep(millis);
         } catch (InterruptedException e) {
-            throw violation("A task or a load was interrupted.");
+            throw violation("[shown] A task or a load was interrupted.");
         }
     }
 

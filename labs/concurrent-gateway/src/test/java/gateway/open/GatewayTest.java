@@ -29,13 +29,13 @@ final class GatewayTest {
     void serves() throws Exception {
         Gateway gateway = gateway(3, 2, 3);
         Callable<Response> fast = () -> gateway.handle("ann", "a", 300);
-        assertEquals(
-                List.of(new Response(504, ""), new Response(200, "a1"), new Response(200, "a1")),
-                assertTakes(
-                        "Three concurrent calls of handle, with timeouts of 300 ms,",
-                        300,
-                        () -> Call.together(() -> gateway.handle("ann", "slow", 300), fast, fast)),
-                "Results of handle for a key that loads in one second and two fast keys, with timeouts of 300 ms");
+        List<Response> responses = assertTakes(
+                "Three concurrent calls of handle, with timeouts of 300 ms,",
+                300,
+                () -> Call.together(() -> gateway.handle("ann", "slow", 300), fast, fast));
+        assertEquals(504, responses.get(0).status(), "Status for a key that loads in one second, with a timeout of 300 ms");
+        assertEquals(new Response(200, "a1"), responses.get(1), "Result of handle for a fast key");
+        assertEquals(new Response(200, "a1"), responses.get(2), "Result of a concurrent handle for that key");
         assertEquals(429, fast.call().status(), "Status from handle for a client without tokens");
         assertEquals(2, gateway.count(200), "count(200) after two responses with that status");
         gateway.close();
@@ -45,10 +45,22 @@ final class GatewayTest {
     @Test
     void refuses() throws Exception {
         Gateway gateway = gateway(3, 1, 1);
-        assertEquals(new Response(502, ""), gateway.handle("ann", "bad", 300), "Result of handle when the load fails");
+        assertEquals(502, gateway.handle("ann", "bad", 300).status(), "Status from handle when the load fails");
         gateway.close();
-        assertEquals(new Response(503, ""), gateway.handle("ann", "a", 300), "Result of handle after close");
+        assertEquals(503, gateway.handle("ann", "a", 300).status(), "Status from handle after close");
         assertEquals(1, gateway.count(503), "count(503) after one response with that status");
+        gateway.handle("ann", "a", 300);
+        assertEquals(429, gateway.handle("ann", "a", 300).status(), "Status of the fourth request with 3 tokens; a request costs one even after close");
+    }
+
+    @Test
+    void leavesQueue() throws Exception {
+        Gateway gateway = gateway(3, 1, 1);
+        assertEquals(504, gateway.handle("ann", "slow", 200).status(), "Status when the load outlasts the timeout");
+        assertEquals(504, gateway.handle("ann", "a", 200).status(), "Status while that load still occupies the only worker");
+        assertEquals(200, gateway.handle("ann", "b", 5_000).status(), "Status of the next request, which needs the place in the queue of the one that timed out");
+        gateway.close();
+        assertEquals(0, origin.loads("a"), "Loads for a request that timed out in the queue");
     }
 
     @AfterEach

@@ -2,6 +2,7 @@ package gateway.open;
 
 import static gateway.open.Time.assertTakes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -51,8 +52,18 @@ final class LoadingCacheTest {
         assertEquals("a1", cache.get("a"), "get of a after gets of a, b, a and c, which must evict b");
         assertEquals("b2", cache.get("b"), "get of the evicted key b, which must be loaded a second time");
         assertThrows(ExecutionException.class, () -> cache.get("bad"), "get of a key whose load fails");
-        assertThrows(ExecutionException.class, () -> cache.get("bad"), "A second get of that key");
+        ExecutionException thrown = assertThrows(ExecutionException.class, () -> cache.get("bad"), "A second get of that key");
         assertEquals(2, origin.loads("bad"), "Loads after two gets that failed; a failure must not be cached");
+        assertInstanceOf(IllegalStateException.class, thrown.getCause(), "The cause of the ExecutionException, which must be the loader's exception");
+    }
+
+    @Test
+    void invalidatesLoad() throws Exception {
+        Call<String> outdated = Call.start(() -> cache.get("slow"));
+        Time.pause(300);
+        cache.invalidate("slow");
+        assertEquals("slow1", outdated.result(), "A get whose key is invalidated during its load");
+        assertEquals("slow2", cache.get("slow"), "The next get, which must not find the outdated value");
     }
 
     @AfterEach

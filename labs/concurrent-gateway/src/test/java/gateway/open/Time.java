@@ -15,7 +15,7 @@ public final class Time {
         try {
             Thread.sleep(millis);
         } catch (InterruptedException e) {
-            throw new AssertionError("A task or a load was interrupted.", e);
+            throw new AssertionError("[shown] A sleeping thread of the test was interrupted.", e);
         }
     }
 

@@ -35,9 +35,9 @@ public final class Workers implements ThreadFactory {
     }
 
     public void assertAllEnded() {
-        assertFalse(threads.isEmpty(), "The pool must create its threads with the factory.");
+        assertFalse(threads.isEmpty(), "[shown] The pool created no thread with its factory.");
         for (Thread thread : threads) {
-            assertFalse(thread.isAlive(), "A worker is still alive after close.");
+            assertFalse(thread.isAlive(), "[shown] A worker was still alive when a call of close returned.");
         }
     }
 }

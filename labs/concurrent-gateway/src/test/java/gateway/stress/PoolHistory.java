@@ -1,11 +1,11 @@
-package gateway.hidden;
+package gateway.stress;
 
-import static gateway.hidden.History.onlyIf;
-import static gateway.hidden.Scenario.SLOT_NANOS;
+import static gateway.stress.History.onlyIf;
+import static gateway.stress.Scenario.SLOT_NANOS;
 
-import gateway.hidden.Scenario.Completed;
-import gateway.hidden.Scenario.Operation;
-import gateway.hidden.Scenario.Span;
+import gateway.stress.Scenario.Completed;
+import gateway.stress.Scenario.Operation;
+import gateway.stress.Scenario.Span;
 import gateway.open.Call;
 import gateway.open.Workers;
 import java.util.function.Predicate;

@@ -1,4 +1,4 @@
-package gateway.hidden;
+package gateway.stress;
 
 import gateway.open.Callbacks;
 import java.util.function.Supplier;
@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * <p>Released traces rule out these checks in two places. A fixed scene that precedes a {@code new Random()} must not take
  * longer, because the seed depends on the time. And a check at the very end of a {@code Call} adds a step to the trace.
  */
-record CallRules(Callbacks callbacks) {
+public record CallRules(Callbacks callbacks) {
     void require(boolean condition, String rule) {
         if (!condition) {
             callbacks.violation(rule);

@@ -1,10 +1,10 @@
-package gateway.hidden;
+package gateway.stress;
 
-import static gateway.hidden.History.onlyIf;
+import static gateway.stress.History.onlyIf;
 import static gateway.open.Time.pause;
 
-import gateway.hidden.Scenario.Completed;
-import gateway.hidden.Scenario.Operation;
+import gateway.stress.Scenario.Completed;
+import gateway.stress.Scenario.Operation;
 import gateway.open.Workers;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,8 +172,13 @@ record PoolCalls(
         return new Operation(
                 () -> "execute(" + task.name() + ")",
                 () -> {
-                    pool.execute(task);
-                    return null;
+                    try {
+                        pool.execute(task);
+                        return null;
+                    } catch (IllegalStateException refusal) {
+                        // The type of this exception is only a convention.
+                        throw new RejectedExecutionException(refusal);
+                    }
                 },
                 call -> checkExecute(call, task));
     }
@@ -202,7 +207,7 @@ record PoolCalls(
     }
 
     private boolean isTrue(Completed call) {
-        scenario.require(call.result() instanceof Boolean, call, "it must return true or false");
+        scenario.require(call.result() instanceof Boolean, call, "[shown] tryExecute or cancel threw an exception.");
         return (Boolean) call.result();
     }
 }

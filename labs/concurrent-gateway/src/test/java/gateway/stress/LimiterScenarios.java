@@ -1,4 +1,4 @@
-package gateway.hidden;
+package gateway.stress;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,8 +37,8 @@ final class LimiterScenarios {
     private static boolean drainClients(RateLimiter growing, int first) {
         for (int id = first; id < first + 45; id++) {
             String client = Integer.toString(id);
-            assertTrue(growing.tryAcquire(client, 1), "tryAcquire of a new client, while other threads add clients");
-            assertEquals(0, growing.available(client), "Tokens of an emptied bucket, while other threads add clients");
+            assertTrue(growing.tryAcquire(client, 1), "[shown] tryAcquire refused a new client while other threads were adding many clients.");
+            assertEquals(0, growing.available(client), "[shown] An emptied bucket was not empty while other threads were adding many clients.");
         }
         return true;
     }

@@ -1,4 +1,4 @@
-package gateway.hidden;
+package gateway.stress;
 
 import static gateway.open.Time.pause;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,24 +7,24 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Keeps tasks or loads running until the test lets them end. */
-final class Gate implements Runnable {
+public final class Gate implements Runnable {
     /** Long enough for a call to end one wait and begin the next, each "at once". */
     static final long QUIET_MILLIS = 120;
 
     private final Semaphore exits = new Semaphore(0);
     private final AtomicInteger entered = new AtomicInteger();
 
-    interface Pool {
+    public interface Pool {
         void execute(Runnable task) throws InterruptedException;
     }
 
     /** Occupies this many idle workers. */
-    static Gate occupy(Pool pool, int workers) throws InterruptedException {
+    public static Gate occupy(Pool pool, int workers) throws InterruptedException {
         Gate gate = new Gate();
         for (int i = 0; i < workers; i++) {
             pool.execute(gate);
         }
-        gate.assertEntered(workers, "Tasks that run at once, with an idle worker for each");
+        gate.assertEntered(workers, "[shown] Tasks did not all start at once, although there was an idle worker for each.");
         return gate;
     }
 
@@ -34,17 +34,17 @@ final class Gate implements Runnable {
         exits.acquireUninterruptibly();
     }
 
-    void assertEntered(int expected, String what) {
+    public void assertEntered(int expected, String what) {
         pause(QUIET_MILLIS);
         assertEquals(expected, entered.get(), what);
     }
 
-    void releaseOne() {
+    public void releaseOne() {
         exits.release();
     }
 
     /** Lets all present and future work pass. */
-    void open() {
+    public void open() {
         exits.release(Integer.MAX_VALUE / 2);
         pause(QUIET_MILLIS);
     }

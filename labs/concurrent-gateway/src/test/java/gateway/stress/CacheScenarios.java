@@ -1,4 +1,4 @@
-package gateway.hidden;
+package gateway.stress;
 
 import java.util.List;
 import java.util.Random;

@@ -1,8 +1,8 @@
-package gateway.hidden;
+package gateway.stress;
 
-import static gateway.hidden.History.onlyIf;
-import static gateway.hidden.Lists.with;
-import static gateway.hidden.Lists.without;
+import static gateway.stress.History.onlyIf;
+import static gateway.stress.Lists.with;
+import static gateway.stress.Lists.without;
 
 import java.util.List;
 

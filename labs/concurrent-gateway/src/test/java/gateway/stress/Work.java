@@ -1,11 +1,11 @@
-package gateway.hidden;
+package gateway.stress;
 
-import gateway.hidden.Scenario.Span;
+import gateway.stress.Scenario.Span;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A task or a load of a {@link Scenario}. It runs at most once, and records when. */
-final class Work implements Runnable {
+public final class Work implements Runnable {
     private final Scenario scenario;
     private final String kind;
     private final String name;
@@ -16,10 +16,10 @@ final class Work implements Runnable {
 
     /** What failing work throws. */
     @SuppressWarnings("OverrideThrowableToString") // Timelines show it without its class name.
-    static final class Failure extends RuntimeException {
+    public static final class Failure extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        Failure(String name) {
+        public Failure(String name) {
             super(name, null, false, false);
         }
 
@@ -41,12 +41,12 @@ final class Work implements Runnable {
     public void run() {
         long start = scenario.now();
         if (hasBegun.getAndSet(true)) {
-            throw scenario.callbacks().violation("The " + this + " ran twice, but it was requested only once.");
+            throw scenario.callbacks().violation("[shown] A task or a load that was requested once ran twice.\nIt was the " + this + ".");
         }
         try {
             scenario.sleepUntil(start / Scenario.SLOT_NANOS + slots);
         } catch (InterruptedException e) {
-            throw scenario.callbacks().violation("The " + this + " was interrupted while it ran.");
+            throw scenario.callbacks().violation("[shown] A task or a load was interrupted.\nIt was the " + this + ".");
         }
         span = new Span(Thread.currentThread().getName(), start, scenario.now());
         if (fails) {

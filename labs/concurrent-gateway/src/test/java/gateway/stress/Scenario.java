@@ -1,4 +1,4 @@
-package gateway.hidden;
+package gateway.stress;
 
 import gateway.open.Call;
 import gateway.open.Callbacks;
@@ -23,9 +23,11 @@ import java.util.function.Supplier;
  * Released traces replay the small one, so its draws and its synchronization must not change. Nor must the length of a
  * test's field initializers: the seed of a {@code new Random()} depends on the instructions so far, which a method pays in advance.
  *
+ * <p>When a graded test fails, its report has the line of the message that starts with {@code [shown]}.
+ *
  * <p>The scenario tests avoid enums and static variables, because Assay would reload all classes for every schedule.
  */
-final class Scenario {
+public final class Scenario {
     static final long SLOT_MILLIS = 200;
     static final long SLOT_NANOS = SLOT_MILLIS * 1_000_000;
 
@@ -92,14 +94,14 @@ final class Scenario {
     }
 
     /** Runs a longer scenario in some schedules. Call it last in a test, so that older traces of the test still replay. */
-    static void oneIn(int schedules, Call.Action scenario) throws Exception {
+    public static void oneIn(int schedules, Call.Action scenario) throws Exception {
         if (new Random().nextInt(schedules) == 0) {
             scenario.run();
         }
     }
 
     /** A second, or sometimes 11, to outlast a made-up timeout. Several threads may poll for that long. */
-    static long longWaitMillis(Random random) {
+    public static long longWaitMillis(Random random) {
         return random.nextInt(4) == 0 ? 11_000 : 1_000;
     }
 
@@ -109,7 +111,7 @@ final class Scenario {
     }
 
     /** Whether a call returns rather than being interrupted. */
-    static boolean completes(Call.Action action) throws Exception {
+    public static boolean completes(Call.Action action) throws Exception {
         try {
             action.run();
             return true;
@@ -187,7 +189,7 @@ final class Scenario {
         }
         if (interrupting && time < call.end()) {
             interrupts.add(new Line(time, call.span().thread(), "is interrupted"));
-            require(call.end() - time <= TOLERANCE_NANOS, call, "it must stop waiting when it is interrupted");
+            require(call.end() - time <= TOLERANCE_NANOS, call, "[shown] A call kept waiting after its thread was interrupted.");
         }
     }
 
@@ -200,15 +202,15 @@ final class Scenario {
                         interrupts.stream()
                                 .anyMatch(one -> one.thread().equals(call.span().thread())),
                         call,
-                        "the test did not interrupt that thread");
+                        "[shown] A call threw InterruptedException although the test had not interrupted its thread.");
             }
             call.operation().check().accept(call);
         }
     }
 
-    void require(boolean condition, Completed call, String objection) {
+    void require(boolean condition, Completed call, String statement) {
         if (!condition) {
-            throw failure(call + ", but " + objection + ".", call.end());
+            throw failure(statement + "\n" + call + ".", call.end());
         }
     }
 

@@ -1,4 +1,4 @@
-package gateway.hidden;
+package gateway.stress;
 
 import gateway.open.Workers;
 import java.util.ArrayList;

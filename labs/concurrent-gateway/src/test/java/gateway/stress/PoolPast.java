@@ -1,4 +1,4 @@
-package gateway.hidden;
+package gateway.stress;
 
 import static gateway.open.Time.pause;
 import static gateway.open.Time.settle;
@@ -40,8 +40,8 @@ record PoolPast(CheckedPool pool, int threads, int capacity, Callbacks callbacks
             pool.execute(task);
         }
         drain();
-        assertEquals(calls, runs.get(), "Runs of a task that was accepted many times");
-        assertFalse(pool.cancel(task), "cancel of a task that has finished");
+        assertEquals(calls, runs.get(), "[shown] A task object that was accepted repeatedly did not run once for each time.");
+        assertFalse(pool.cancel(task), "[shown] cancel returned true for a task that had finished.");
     }
 
     /** One task is canceled, refused and given up by its producer. It must still run when it is finally accepted. */
@@ -57,22 +57,22 @@ record PoolPast(CheckedPool pool, int threads, int capacity, Callbacks callbacks
                 // Calls that never wait work as usual in an interrupted thread.
                 Thread.currentThread().interrupt();
             }
-            assertTrue(pool.tryExecute(task), "tryExecute for the last place in the queue");
-            assertTrue(pool.cancel(task), "cancel of a queued task");
+            assertTrue(pool.tryExecute(task), "[shown] tryExecute refused a task although one place in the queue was free.");
+            assertTrue(pool.cancel(task), "[shown] cancel returned false for a queued task.");
             Thread.interrupted();
-            assertTrue(pool.tryExecute(last), "tryExecute for the place of a canceled task");
-            assertFalse(pool.tryExecute(task), "tryExecute with a full queue");
+            assertTrue(pool.tryExecute(last), "[shown] tryExecute refused a task although cancel had freed a place.");
+            assertFalse(pool.tryExecute(task), "[shown] tryExecute accepted a task although queueCapacity accepted tasks were waiting.");
             Call<Boolean> producer = Call.run(() -> pool.execute(task));
             settle();
-            assertFalse(pool.cancel(task), "cancel of a task whose producer still waits");
+            assertFalse(pool.cancel(task), "[shown] cancel returned true for a task whose producer had to wait for room.");
             producer.interrupt();
-            assertThrows(InterruptedException.class, producer::result, "An execute that is interrupted while it waits");
-            assertTrue(pool.cancel(last), "cancel of a queued task");
+            assertThrows(InterruptedException.class, producer::result, "[shown] execute did not throw InterruptedException when it was interrupted while the queue was full.");
+            assertTrue(pool.cancel(last), "[shown] cancel returned false for a queued task.");
         }
-        assertTrue(pool.tryExecute(task), "tryExecute for the place of a canceled task");
+        assertTrue(pool.tryExecute(task), "[shown] tryExecute refused a task although cancel had freed a place.");
         gate.open();
         drain();
-        assertEquals(1, runs.get(), "Runs of a task that was canceled and then accepted again");
+        assertEquals(1, runs.get(), "[shown] A task that was canceled and later accepted again did not run exactly once.");
     }
 
     @Override
@@ -92,9 +92,9 @@ record PoolPast(CheckedPool pool, int threads, int capacity, Callbacks callbacks
         other.execute(() -> callbacks.pause(millis));
         Call<Boolean> closing = Call.run(other::close);
         pause(millis - Gate.QUIET_MILLIS);
-        assertFalse(closing.isDone(), "close must wait for a task that takes a minute.");
+        assertFalse(closing.isDone(), "[shown] close did not wait for a very slow task.");
         pause(3 * Gate.QUIET_MILLIS);
-        assertTrue(closing.isDone(), "close still waits although the last task has ended.");
+        assertTrue(closing.isDone(), "[shown] close was still waiting although the last task had ended.");
         closing.result();
         gate.open();
     }
@@ -117,19 +117,19 @@ record PoolPast(CheckedPool pool, int threads, int capacity, Callbacks callbacks
             producers.add(Call.run(() -> pool.execute(runs::incrementAndGet)));
         }
         pause(millis);
-        assertFalse(producers.stream().anyMatch(Call::isDone), "execute must wait while the queue is full.");
+        assertFalse(producers.stream().anyMatch(Call::isDone), "[shown] execute did not keep waiting while the queue was full.");
         gate.open();
-        assertTrue(producers.stream().anyMatch(Call::isDone), "A producer still waits although the queue has room.");
+        assertTrue(producers.stream().anyMatch(Call::isDone), "[shown] execute was still waiting although the workers were free to empty the queue.");
         for (Call<Boolean> producer : producers) {
             producer.result();
         }
         drain();
-        assertEquals(count, runs.get(), "Tasks of waiting producers that have run");
+        assertEquals(count, runs.get(), "[shown] The tasks of producers that had waited for room did not each run exactly once.");
     }
 
     private void fill(int places) {
         for (int i = 0; i < places; i++) {
-            assertTrue(pool.tryExecute(pool::requireWorker), "tryExecute with room in the queue");
+            assertTrue(pool.tryExecute(pool::requireWorker), "[shown] tryExecute refused a task although the queue had room.");
         }
     }
 

@@ -1,4 +1,4 @@
-package gateway.hidden;
+package gateway.stress;
 
 import static gateway.open.Time.settle;
 
@@ -6,19 +6,19 @@ import gateway.WorkerPool;
 import gateway.open.Workers;
 
 /** The submission's pool, with the rules that apply to every call. */
-final class CheckedPool {
+public final class CheckedPool {
     private final MarkedThreads threads;
     private final CallRules rules;
     private final WorkerPool pool;
 
-    CheckedPool(int size, int queueCapacity, Workers workers) {
+    public CheckedPool(int size, int queueCapacity, Workers workers) {
         threads = new MarkedThreads(workers);
         rules = new CallRules(workers.callbacks());
         pool = new WorkerPool(size, queueCapacity, threads);
     }
 
     /** A pool whose only worker has just begun a task of one second. */
-    static CheckedPool busy(int queueCapacity, Workers workers) throws InterruptedException {
+    public static CheckedPool busy(int queueCapacity, Workers workers) throws InterruptedException {
         CheckedPool pool = new CheckedPool(1, queueCapacity, workers);
         pool.execute(() -> workers.callbacks().pause(1_000));
         settle();
@@ -30,19 +30,19 @@ final class CheckedPool {
         threads.requireWorker();
     }
 
-    void execute(Runnable task) throws InterruptedException {
+    public void execute(Runnable task) throws InterruptedException {
         pool.execute(task);
     }
 
-    boolean tryExecute(Runnable task) {
-        return rules.atOnce(() -> pool.tryExecute(task), "tryExecute must return at once.");
+    public boolean tryExecute(Runnable task) {
+        return rules.atOnce(() -> pool.tryExecute(task), "[shown] tryExecute did not return at once.");
     }
 
-    boolean cancel(Runnable task) {
-        return rules.atOnce(() -> pool.cancel(task), "cancel must return at once.");
+    public boolean cancel(Runnable task) {
+        return rules.atOnce(() -> pool.cancel(task), "[shown] cancel did not return at once.");
     }
 
-    void close() throws InterruptedException {
+    public void close() throws InterruptedException {
         pool.close();
     }
 }

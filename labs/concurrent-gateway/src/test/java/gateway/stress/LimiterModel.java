@@ -1,6 +1,6 @@
-package gateway.hidden;
+package gateway.stress;
 
-import static gateway.hidden.History.onlyIf;
+import static gateway.stress.History.onlyIf;
 
 import java.util.List;
 

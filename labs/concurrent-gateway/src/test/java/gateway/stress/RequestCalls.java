@@ -1,16 +1,16 @@
-package gateway.hidden;
+package gateway.stress;
 
-import static gateway.hidden.History.onlyIf;
-import static gateway.hidden.Scenario.TOLERANCE_NANOS;
+import static gateway.stress.History.onlyIf;
+import static gateway.stress.Scenario.TOLERANCE_NANOS;
 
 import gateway.Gateway;
 import gateway.Gateway.Response;
 import gateway.LoadingCache;
 import gateway.RateLimiter;
 import gateway.WorkerPool;
-import gateway.hidden.Scenario.Completed;
-import gateway.hidden.Scenario.Operation;
-import gateway.hidden.Scenario.Span;
+import gateway.stress.Scenario.Completed;
+import gateway.stress.Scenario.Operation;
+import gateway.stress.Scenario.Span;
 import gateway.open.Workers;
 import java.util.Collections;
 import java.util.HashMap;
@@ -142,7 +142,7 @@ record RequestCalls(
                     call.end(),
                     model -> List.of(new Counts(Lists.with(model.statuses(), response.status()))));
         } else {
-            scenario.require(call.result() instanceof InterruptedException, call, "it must return a response");
+            scenario.require(call.result() instanceof InterruptedException, call, "[shown] handle neither returned a response nor threw InterruptedException.");
         }
         boolean hasToken = !hasStatus(call, 429);
         boolean isAccepted = hasToken && !hasStatus(call, 503);
@@ -152,9 +152,9 @@ record RequestCalls(
         }
         Optional<Span> run = load.span();
         if (run.isPresent()) {
-            scenario.require(isAccepted, call, "a refused request must not be loaded");
+            scenario.require(isAccepted, call, "[shown] The key of a request with status 429 or 503 was loaded.");
             scenario.require(
-                    run.get().start() <= call.end() + TOLERANCE_NANOS, call, "its load began after it had returned");
+                    run.get().start() <= call.end() + TOLERANCE_NANOS, call, "[shown] The load of a request began after its call of handle had ended.");
             PoolHistory.addRun(pool, load, run.get(), Math.min(run.get().start(), call.end()));
         } else if (isAccepted) {
             pool.add(call::toString, call.start(), call.end(), model -> model.cancel(load.name(), true));
@@ -163,26 +163,26 @@ record RequestCalls(
 
     private void checkResponse(Completed call, Response response, Work load, long deadline) {
         int status = response.status();
-        scenario.require(statuses.contains(status), call, "the contract has no such status");
+        scenario.require(statuses.contains(status), call, "[shown] handle returned a status that the specification does not list.");
         scenario.require(
                 (status == 200 ? load.name() : "").equals(response.body()),
                 call,
-                "the body must be the value for status 200, and empty otherwise");
+                "[shown] handle returned status 200 with a body that is not the key's value.");
         long loaded = load.span().map(Span::end).orElse(Long.MAX_VALUE);
         if (status == 429 || status == 503) {
-            scenario.require(call.end() == call.soon(), call, "it must refuse a request at once");
+            scenario.require(call.end() == call.soon(), call, "[shown] handle waited before it returned status 429 or 503.");
             return;
         }
         scenario.require(
                 call.end() - Math.min(loaded, deadline) <= TOLERANCE_NANOS,
                 call,
-                "it must return as soon as the load has ended or the timeout has passed");
+                "[shown] handle kept waiting after its load had ended or its timeout had passed.");
         if (status == 504) {
-            scenario.require(call.end() >= deadline - TOLERANCE_NANOS, call, "its timeout had not passed");
+            scenario.require(call.end() >= deadline - TOLERANCE_NANOS, call, "[shown] handle returned status 504 before its timeout had passed.");
         } else {
-            scenario.require(loaded <= call.end(), call, "its load had not ended");
+            scenario.require(loaded <= call.end(), call, "[shown] handle returned status 200 or 502 before its load had ended.");
             scenario.require(
-                    load.fails() == (status == 502), call, load.fails() ? "its load failed" : "its load succeeded");
+                    load.fails() == (status == 502), call, load.fails() ? "[shown] handle returned status 200 although the load had failed." : "[shown] handle returned status 502 although the load had succeeded.");
         }
     }
 

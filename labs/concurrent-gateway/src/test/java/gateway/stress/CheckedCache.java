@@ -1,4 +1,4 @@
-package gateway.hidden;
+package gateway.stress;
 
 import gateway.LoadingCache;
 import gateway.open.Callbacks;
@@ -6,7 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 
 /** The submission's cache, with the rules that apply to every call and every load. */
-final class CheckedCache<K> {
+public final class CheckedCache<K> {
     /** The key of the thread's latest call of get, until it has run the loader. */
     @SuppressWarnings("ThreadLocalUsage") // Each cache has its own callers.
     private final ThreadLocal<K> current = new ThreadLocal<>();
@@ -15,11 +15,11 @@ final class CheckedCache<K> {
     private final CallRules rules;
     private final LoadingCache<K, String> cache;
 
-    CheckedCache(int capacity, Function<K, String> loader) {
+    public CheckedCache(int capacity, Function<K, String> loader) {
         this(capacity, loader, new Callbacks());
     }
 
-    CheckedCache(int capacity, Function<K, String> loader, Callbacks callbacks) {
+    public CheckedCache(int capacity, Function<K, String> loader, Callbacks callbacks) {
         this.capacity = capacity;
         rules = new CallRules(callbacks);
         cache = new LoadingCache<>(capacity, key -> {
@@ -32,28 +32,33 @@ final class CheckedCache<K> {
         K wanted = current.get();
         current.remove();
         rules.require(
-                key.equals(wanted), "Only a thread that calls get may run the loader: once, and for its own key.");
+                key.equals(wanted), "[shown] The loader ran in a thread that had not called get for that key, or twice in one call.");
     }
 
-    void assertNoViolation() {
+    public void assertNoViolation() {
         rules.callbacks().assertNoViolation();
     }
 
     /** Calls nothing after the cache, which could add a step to a released trace. */
-    String get(K key) throws InterruptedException, ExecutionException {
+    public String get(K key) throws InterruptedException, ExecutionException {
         current.set(key);
-        return cache.get(key);
+        try {
+            return cache.get(key);
+        } catch (IllegalStateException | Work.Failure ofLoader) {
+            // Passing on the loader's exception as it is breaks only a convention.
+            throw new ExecutionException(ofLoader);
+        }
     }
 
-    void invalidate(K key) {
+    public void invalidate(K key) {
         long start = System.nanoTime();
         cache.invalidate(key);
-        rules.requireAtOnce(start, "invalidate must return at once.");
+        rules.requireAtOnce(start, "[shown] invalidate did not return at once.");
     }
 
-    int size() {
-        int size = rules.atOnce(cache::size, "size must return at once.");
-        rules.require(size >= 0 && size <= capacity, "size must be between 0 and the capacity.");
+    public int size() {
+        int size = rules.atOnce(cache::size, "[shown] size did not return at once.");
+        rules.require(size >= 0 && size <= capacity, "[shown] size was negative or exceeded the capacity.");
         return size;
     }
 }

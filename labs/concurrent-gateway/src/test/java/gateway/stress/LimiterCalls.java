@@ -1,7 +1,7 @@
-package gateway.hidden;
+package gateway.stress;
 
 import gateway.RateLimiter;
-import gateway.hidden.Scenario.Operation;
+import gateway.stress.Scenario.Operation;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 

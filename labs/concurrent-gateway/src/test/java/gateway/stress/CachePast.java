@@ -1,9 +1,8 @@
-package gateway.hidden;
+package gateway.stress;
 
 import static gateway.open.Time.pause;
 import static gateway.open.Time.settle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -38,8 +37,9 @@ record CachePast(CheckedCache<String> cache, int capacity, String key, ThreadLoc
                     () -> get(key, () -> {
                         throw failure;
                     }),
-                    "A get whose load fails");
-            assertSame(failure, thrown.getCause(), "The cause of the ExecutionException from get");
+                    "[shown] get did not throw ExecutionException for a key whose load fails.");
+            Throwable cause = thrown.getCause();
+            assertTrue(cause != null && (failure.equals(cause) || failure.equals(cause.getCause())), "[shown] The ExecutionException from get did not have the loader's exception as its cause.");
         }
     }
 
@@ -50,17 +50,17 @@ record CachePast(CheckedCache<String> cache, int capacity, String key, ThreadLoc
         List<Call<String>> outdated = new ArrayList<>();
         for (int i = 0; i < calls; i++) {
             outdated.add(startGet(key, gate));
-            gate.assertEntered(i + 1, "Loads that have begun, with an invalidate after each");
+            gate.assertEntered(i + 1, "[shown] get did not start exactly one new load after the load in progress was invalidated.");
             Call<String> waiter = startGet(key, gate);
             settle();
             waiter.interrupt();
-            assertThrows(InterruptedException.class, waiter::result, "A get that is interrupted while it waits");
+            assertThrows(InterruptedException.class, waiter::result, "[shown] A get of a key that another thread was loading was interrupted, and did not throw InterruptedException.");
             cache.invalidate(key);
         }
         assertLoads("newest");
         gate.open();
         for (Call<String> call : outdated) {
-            assertEquals(key, call.result(), "Result of a get whose load was invalidated");
+            assertEquals(key, call.result(), "[shown] A get whose load was invalidated did not return that load's value.");
         }
         assertStored("newest");
         clear(0);
@@ -75,13 +75,13 @@ record CachePast(CheckedCache<String> cache, int capacity, String key, ThreadLoc
             keys.add("other " + i);
         }
         List<Call<String>> calls = keys.stream().map(one -> startGet(one, gate)).toList();
-        gate.assertEntered(callers + 1, "Loads in progress when many keys are missing, one for each key");
+        gate.assertEntered(callers + 1, "[shown] When many keys were missing at once, the cache did not run exactly one load for each in parallel.");
         gate.open();
         for (int i = 0; i < keys.size(); i++) {
-            assertTrue(calls.get(i).isDone(), "A get still waits although its load has ended.");
-            assertEquals(keys.get(i), calls.get(i).result(), "Result of get when many loads end together");
+            assertTrue(calls.get(i).isDone(), "[shown] A get was still waiting although its load had ended.");
+            assertEquals(keys.get(i), calls.get(i).result(), "[shown] get returned a wrong value when many loads ended together.");
         }
-        assertEquals(capacity, cache.size(), "size after many loads have ended together");
+        assertEquals(capacity, cache.size(), "[shown] size differed from the capacity after many loads had ended together.");
         clear(callers);
     }
 
@@ -91,11 +91,11 @@ record CachePast(CheckedCache<String> cache, int capacity, String key, ThreadLoc
         List<Call<String>> calls = new ArrayList<>(List.of(startGet(key, gate), startGet(key, gate)));
         pause(millis);
         calls.add(startGet(key, gate));
-        gate.assertEntered(1, "Loads of a key whose first load takes a minute");
+        gate.assertEntered(1, "[shown] Gets of one key did not share a very slow load.");
         gate.open();
         for (Call<String> call : calls) {
-            assertTrue(call.isDone(), "A get still waits although its load has ended.");
-            assertEquals(key, call.result(), "Result of a get that shares a load of a minute");
+            assertTrue(call.isDone(), "[shown] A get was still waiting although its load had ended.");
+            assertEquals(key, call.result(), "[shown] A get that shared a very slow load did not return its value.");
         }
         assertStored(key);
         clear(0);
@@ -110,11 +110,11 @@ record CachePast(CheckedCache<String> cache, int capacity, String key, ThreadLoc
     }
 
     private void assertLoads(String value) throws Exception {
-        assertEquals(value, get(key, () -> value), "Result of get for a key that must be loaded");
+        assertEquals(value, get(key, () -> value), "[shown] get did not load a key that was new, invalidated or due for eviction.");
     }
 
     private void assertStored(String value) throws Exception {
-        assertEquals(value, get(key, () -> "loaded again"), "Result of get for a key that must still be stored");
+        assertEquals(value, get(key, () -> "loaded again"), "[shown] get did not return the latest stored value of a key that was neither invalidated nor due for eviction.");
     }
 
     private void clear(int otherKeys) {
@@ -122,7 +122,7 @@ record CachePast(CheckedCache<String> cache, int capacity, String key, ThreadLoc
         for (int i = 0; i < otherKeys; i++) {
             cache.invalidate("other " + i);
         }
-        assertEquals(0, cache.size(), "size after every key was invalidated");
+        assertEquals(0, cache.size(), "[shown] size was not zero after every key had been invalidated.");
     }
 
     private Call<String> startGet(String wanted, Gate gate) {

@@ -1,10 +1,10 @@
-package gateway.hidden;
+package gateway.stress;
 
 import gateway.Gateway;
 import gateway.LoadingCache;
 import gateway.RateLimiter;
 import gateway.WorkerPool;
-import gateway.hidden.RequestCalls.Counts;
+import gateway.stress.RequestCalls.Counts;
 import gateway.open.Workers;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
-package gateway.hidden;
+package gateway.stress;
 
-import gateway.hidden.Scenario.Completed;
+import gateway.stress.Scenario.Completed;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -44,7 +44,7 @@ final class History<M> {
 
     /** Adds a call that is one step and must not wait. */
     void addImmediate(Completed call, Function<M, List<M>> effect) {
-        scenario.require(call.end() == call.soon(), call, "it must return at once");
+        scenario.require(call.end() == call.soon(), call, "[shown] A call that must return at once waited.");
         add(call::toString, call.start(), call.end(), effect);
     }
 
@@ -56,7 +56,8 @@ final class History<M> {
             Position<M> furthest = records.getLast();
             Step<M> step = steps.get(furthest.done().nextClearBit(0));
             throw scenario.failure(
-                    step.text().get() + ", which the contract allows in no order of the overlapping calls."
+                    "[shown] The results and waits of random calls fit no order of those calls that the specification allows.\n"
+                            + "No order explains this: " + step.text().get() + "."
                             + "\nIn the order that explains the most, the state before that is: " + furthest.state()
                             + ".",
                     step.until());

@@ -1,17 +1,17 @@
-package gateway.hidden;
+package gateway.stress;
 
 import gateway.open.Workers;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 
 /** A thread factory that recognizes its threads, even if the pool renames them. */
-final class MarkedThreads implements ThreadFactory {
+public final class MarkedThreads implements ThreadFactory {
     @SuppressWarnings("ThreadLocalUsage") // Each factory has its own threads.
     private final ThreadLocal<Boolean> mark = new ThreadLocal<>();
 
     private final Workers workers;
 
-    MarkedThreads(Workers workers) {
+    public MarkedThreads(Workers workers) {
         this.workers = workers;
     }
 
@@ -24,7 +24,7 @@ final class MarkedThreads implements ThreadFactory {
     }
 
     /** A loader that must run in one of these threads. */
-    Function<String, String> inWorker(Function<String, String> loader) {
+    public Function<String, String> inWorker(Function<String, String> loader) {
         return key -> {
             requireWorker();
             return loader.apply(key);
@@ -35,6 +35,6 @@ final class MarkedThreads implements ThreadFactory {
         new CallRules(workers.callbacks())
                 .require(
                         mark.get() != null,
-                        "Tasks and the loads of requests must run in threads from the pool's factory.");
+                        "[shown] A task or a request's load ran in a thread that the pool's factory had not created.");
     }
 }

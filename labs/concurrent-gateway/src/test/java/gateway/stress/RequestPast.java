@@ -1,4 +1,4 @@
-package gateway.hidden;
+package gateway.stress;
 
 import static gateway.open.Time.pause;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -54,7 +54,7 @@ final class RequestPast implements StartingState.Past {
         for (int i = 0; i < calls; i++) {
             serve(List.of("Aa", "BB", "aa").get(i % 3), "x".repeat(i % 3));
         }
-        assertEquals(0, gateway.count(500), "count of a status that no response had");
+        assertEquals(0, gateway.count(500), "[shown] count was not zero for a status that no response had.");
     }
 
     /** A key fails and recovers, and then a client runs out of tokens. */
@@ -64,7 +64,7 @@ final class RequestPast implements StartingState.Past {
             throw new RejectedExecutionException("planned", new TimeoutException());
         });
         for (int i = 0; i < calls; i++) {
-            expect(502, "", request("flaky", TIMEOUT_MILLIS), "The response when the load fails");
+            expect(502, "", request("flaky", TIMEOUT_MILLIS), "[shown] handle did not return status 502 for a key whose load fails.");
         }
         serve("flaky", "recovered");
         for (int i = 0; i < tokens + calls; i++) {
@@ -72,7 +72,7 @@ final class RequestPast implements StartingState.Past {
                     i < tokens ? 200 : 429,
                     i < tokens ? "recovered" : "",
                     gateway.handle("u", "flaky", TIMEOUT_MILLIS),
-                    "The response to a client that uses up its tokens");
+                    "[shown] handle did not serve a client until its tokens were used up, and then return status 429.");
         }
         refill();
     }
@@ -91,7 +91,7 @@ final class RequestPast implements StartingState.Past {
             leave("queued", i % 3 == 1, 1);
         }
         busy.open();
-        load.assertEntered(0, "Loads for requests that must have left the queue");
+        load.assertEntered(0, "[shown] The key of a request that had timed out or was interrupted in the queue was still loaded.");
         serve("queued", "served");
     }
 
@@ -100,9 +100,9 @@ final class RequestPast implements StartingState.Past {
             Call<Response> call = Call.start(() -> request(key, TIMEOUT_MILLIS));
             pause(Gate.QUIET_MILLIS);
             call.interrupt();
-            assertThrows(InterruptedException.class, call::result, "A call of handle that is interrupted");
+            assertThrows(InterruptedException.class, call::result, "[shown] handle did not throw InterruptedException when it was interrupted before its result was ready.");
         } else {
-            expect(504, "", request(key, timeoutMillis), "The response when the timeout passes");
+            expect(504, "", request(key, timeoutMillis), "[shown] handle did not return status 504 for a request that could not be served within its timeout.");
         }
     }
 
@@ -118,11 +118,11 @@ final class RequestPast implements StartingState.Past {
             pause(Gate.QUIET_MILLIS);
         }
         for (int i = 0; i < callers; i++) {
-            expect(503, "", request("popular", 500), "The response for a cached key when the pool is full");
+            expect(503, "", request("popular", 500), "[shown] handle did not return status 503 for a cached key when the pool was full.");
         }
         gates.forEach(Gate::open);
         for (Call<Response> call : accepted) {
-            expect(200, "slow", call.result(), "The response to a request that was accepted before an overload");
+            expect(200, "slow", call.result(), "[shown] A request that arrived before the pool was full did not get its value.");
         }
         serve("popular", "stored");
     }
@@ -138,8 +138,8 @@ final class RequestPast implements StartingState.Past {
             Call<Response> call = Call.start(() -> request("long", TIMEOUT_MILLIS));
             pause(millis);
             load.open();
-            assertTrue(call.isDone(), "A request still waits although its load has ended.");
-            expect(200, "slow", call.result(), "The response when the load takes a minute");
+            assertTrue(call.isDone(), "[shown] handle was still waiting although its load had ended.");
+            expect(200, "slow", call.result(), "[shown] handle did not return the value of a very slow load that ended within the timeout.");
         }
         busy.open();
     }
@@ -162,7 +162,7 @@ final class RequestPast implements StartingState.Past {
 
     private void serve(String key, String value) throws InterruptedException {
         loads.put(key, () -> value);
-        expect(200, value, request(key, 5_000), "The response of an idle gateway when the load succeeds");
+        expect(200, value, request(key, 5_000), "[shown] An idle gateway did not return status 200 and the key's value to a client with tokens.");
     }
 
     private Response request(String key, long timeoutMillis) throws InterruptedException {
