@@ -92,6 +92,22 @@ class InstalledProgramIT {
     }
 
     @Test
+    @DisplayName("prints what the first tutorial shows, and no further warning")
+    void firstLab() throws Exception {
+        String page = Files.readString(installed.resolve("share/docs/tutorials/first-lab.md"));
+        Path start = Files.createDirectory(folder.resolve("tutorial"));
+
+        String followed = new TutorialReader(start, folder, "'%s'".formatted(installed.resolve("bin/assay"))).follow(page);
+
+        assertEquals(words(page), words(followed));
+    }
+
+    /** The installed program has a shorter name than a project's launcher, so its lines wrap elsewhere. */
+    private static String words(String page) {
+        return page.replace("./assay", "assay").replaceAll("\\s+", " ");
+    }
+
+    @Test
     @DisplayName("publishes the same projects for students as the checkout")
     void publishes() throws Exception {
         Run published = assay("publish", "students", "raft-election", "--out", "by-installed");

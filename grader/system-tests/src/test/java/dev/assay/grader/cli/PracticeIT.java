@@ -181,6 +181,18 @@ class PracticeIT {
     }
 
     @Test
+    void openTestsAreNoDifferenceUntilOneIsHiddenAgain() throws Exception {
+        solved(new StudentPackage.Contents(true, false));
+        Program installed = new Program(folder);
+        assertNoNotice(installed.run("check", "--test", "P1"));
+
+        Path manifest = folder.resolve(".assay/labs/" + LAB + "/lab.json");
+        Files.writeString(manifest, Files.readString(manifest).replaceFirst("\"open\"", "\"hidden\""));
+
+        assertNotice(installed.run("check", "--test", "P1"));
+    }
+
+    @Test
     void oneProjectsLabNeverChecksAnotherFolder() throws Exception {
         Path ada = folder.resolve("ada");
         bundle(LAB, StudentPackage.Contents.DEFAULT).writeFolder(ada);

@@ -5,12 +5,15 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.publish.student.StudentPackage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -61,7 +64,6 @@ record CopyNotice(Optional<String> tests) {
     private static boolean isPublishedFrom(Path copy, Lab lab) throws IOException {
         for (Path jar : List.of(
                 lab.contractJar(),
-                lab.publicJar(),
                 lab.librariesJar(),
                 lab.checkstyleJar(),
                 lab.checkstyleConfigJar())) {
@@ -72,12 +74,19 @@ record CopyNotice(Optional<String> tests) {
         // These are never published, but the test process would load them.
         return Stream.of(lab.hiddenJar(), lab.referenceJar(), lab.versionsJar())
                         .allMatch(jar -> Files.notExists(copy.resolve(jar.getFileName())))
-                && LabManifest.read(copy.resolve(Lab.MANIFEST))
-                        .json()
-                        .equals(lab.manifest().forStudents().json());
+                && hasPublishedTests(copy, lab);
     }
 
-    /** Publishing repacks a jar, and checksums can be forged, so this compares the bytes of the files inside. */
+    /** A project may have been published with open tests, as by {@code assay start}, or without stress tests. */
+    private static boolean hasPublishedTests(Path copy, Lab lab) throws IOException {
+        LabManifest manifest = LabManifest.read(copy.resolve(Lab.MANIFEST));
+        boolean hasOpenTests = manifest.tests().stream().anyMatch(LabManifest.Test::isOpen);
+        boolean hasStress = !manifest.guidance().stress().isEmpty();
+        StudentPackage.LabCopy expected = StudentPackage.copyOf(lab, new StudentPackage.Contents(hasOpenTests, hasStress));
+        return manifest.json().equals(expected.manifest().json())
+                && hasExactly(copy.resolve(lab.publicJar().getFileName()), expected.tests());
+    }
+
     private static boolean hasSameContents(Path copy, Path original) throws IOException {
         if (!Files.isRegularFile(copy) || !Files.isRegularFile(original)) {
             return Files.notExists(copy) && Files.notExists(original);
@@ -85,15 +94,24 @@ record CopyNotice(Optional<String> tests) {
         if (Files.mismatch(copy, original) < 0) {
             return true;
         }
-        try (ZipFile theirs = new ZipFile(copy.toFile());
-                ZipFile ours = new ZipFile(original.toFile())) {
-            if (!names(theirs).equals(names(ours))) {
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        try (ZipFile jar = new ZipFile(original.toFile())) {
+            for (String name : names(jar)) {
+                files.put(name, jar.getInputStream(jar.getEntry(name)).readAllBytes());
+            }
+        }
+        return hasExactly(copy, files);
+    }
+
+    /** Publishing repacks a jar, and checksums can be forged, so this compares the bytes of the files inside. */
+    private static boolean hasExactly(Path copy, SortedMap<String, byte[]> files) throws IOException {
+        try (ZipFile jar = new ZipFile(copy.toFile())) {
+            if (!names(jar).equals(List.copyOf(files.keySet()))) {
                 return false;
             }
-            for (String name : names(ours)) {
-                byte[] expected = ours.getInputStream(ours.getEntry(name)).readAllBytes();
-                if (!Arrays.equals(
-                        expected, theirs.getInputStream(theirs.getEntry(name)).readNBytes(expected.length + 1))) {
+            for (String name : files.keySet()) {
+                byte[] expected = files.get(name);
+                if (!Arrays.equals(expected, jar.getInputStream(jar.getEntry(name)).readNBytes(expected.length + 1))) {
                     return false;
                 }
             }

@@ -70,6 +70,13 @@ final class PublishedTests {
         return jar.zipped();
     }
 
+    /** The files in that jar, by name. */
+    SortedMap<String, byte[]> files() {
+        SortedMap<String, byte[]> files = new TreeMap<>(all);
+        files.keySet().retainAll(kept);
+        return files;
+    }
+
     /** Whether the source at this path, such as {@code dev/assay/labs/raft/stress/Search.java}, goes with them. */
     boolean hasSource(String path) {
         String folder = folder(path);

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.commons.codec.digest.DigestUtils;
 
@@ -158,6 +159,19 @@ public final class StudentPackage {
         List<String> scripts = files.keySet().stream().filter(path -> bundle.items().get(path).isExecutable()).toList();
         Edition.filesFor(lab.manifest().id(), files, scripts, previous).forEach(bundle::add);
         return bundle;
+    }
+
+    /** The lab.json of a project's copy of the lab, and the files in its public.jar by name. */
+    public record LabCopy(LabManifest manifest, SortedMap<String, byte[]> tests) {}
+
+    /** What a project with these contents gets of a lab. */
+    public static LabCopy copyOf(Lab lab, Contents contents) throws IOException {
+        if (lab.manifest().isJUnit()) {
+            PublishedJUnitTests tests = PublishedJUnitTests.of(lab, contents);
+            return new LabCopy(tests.manifest().forStudents(), tests.jar().entries());
+        }
+        PublishedTests tests = new PublishedTests(lab, contents);
+        return new LabCopy(tests.manifest().forStudents(), tests.files());
     }
 
     private Bundle contractBundle() throws IOException {

@@ -1,0 +1,126 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Follows a tutorial as a reader does.
+ *
+ * <p>In a {@code console} block, a line that starts with {@code $} is run in a shell. The comment {@code paragraphs: N}
+ * before the block cuts each output after N paragraphs. The comment {@code edit: FILE} before a {@code java} block
+ * replaces the methods of that file that have the same first lines, and {@code write: FILE} creates the file. The
+ * comment {@code insert: FILE} before a {@code json} block adds its fields to that lab.json.
+ */
+final class TutorialReader {
+    private static final Pattern BLOCK =
+            Pattern.compile("(?ms)(?:^<!-- (?:edit|insert|paragraphs|(?<write>write)): (?<argument>\\S+) -->\n)?"
+                    + "^```(?<language>console|java|json|text)\n(?<text>.*?)^```$");
+    private static final Pattern METHOD = Pattern.compile("(?ms)^( {4}public [^\n]*\\{\n).*?^ {4}}\n");
+    private static final long TIMEOUT_SECONDS = 240;
+
+    private final Path start;
+    private final Path temporary;
+    private final String launcher;
+
+    /** The {@code cd} and {@code export} commands so far, which each new shell repeats. */
+    private String shellState = "";
+
+    /** A reader who begins in the folder {@code start}, and types {@code launcher} where the page says {@code ./assay}. */
+    TutorialReader(Path start, Path temporary, String launcher) {
+        this.start = start;
+        this.temporary = temporary;
+        this.launcher = launcher;
+    }
+
+    /** Returns the page with the actual output of its commands. */
+    String follow(String text) throws Exception {
+        StringBuilder actual = new StringBuilder();
+        int copied = 0;
+        for (Matcher block = BLOCK.matcher(text); block.find(); ) {
+            String argument = block.group("argument");
+            if (block.group("write") != null) {
+                Path file = Path.of(run("pwd").strip(), argument);
+                Files.createDirectories(file.getParent());
+                Files.writeString(file, block.group("text"));
+            } else if (block.group("language").equals("java")) {
+                edit(Path.of(run("pwd").strip(), argument), block.group("text"));
+            } else if (block.group("language").equals("json") && argument != null) {
+                Path file = Path.of(run("pwd").strip(), argument);
+                Files.writeString(file, Files.readString(file).replace("\"parts\"", block.group("text") + "\"parts\""));
+            } else if (block.group("language").equals("console")) {
+                int paragraphs = argument == null ? Integer.MAX_VALUE : Integer.parseInt(argument);
+                actual.append(text, copied, block.start("text")).append(transcript(block.group("text"), paragraphs));
+                copied = block.end("text");
+            }
+        }
+        return actual.append(text, copied, text.length()).toString();
+    }
+
+    private static void edit(Path file, String methods) throws IOException {
+        String source = Files.readString(file);
+        for (Matcher method = METHOD.matcher(methods); method.find(); ) {
+            String edited = source.replaceFirst(
+                    "(?ms)^" + Pattern.quote(method.group(1)) + ".*?^ {4}}\n",
+                    Matcher.quoteReplacement(method.group()));
+            assertNotEquals(source, edited, file + " has no method " + method.group(1));
+            source = edited;
+        }
+        Files.writeString(file, source);
+    }
+
+    private String transcript(String block, int paragraphs) throws Exception {
+        StringBuilder transcript = new StringBuilder();
+        for (String line : block.lines().filter(one -> one.startsWith("$ ")).toList()) {
+            String command = line.substring(2).replace("./assay", launcher);
+            List<String> output =
+                    List.of(run(command).replace(start.toString(), "~/assay").split("\n\n", -1));
+            transcript.append(line).append('\n');
+            transcript.append(String.join("\n\n", output.subList(0, Math.min(paragraphs, output.size()))));
+            transcript.append(output.size() > paragraphs ? "\n...\n" : "");
+            if (command.startsWith("cd ") || command.startsWith("export ")) {
+                shellState += command + " || exit 9\n";
+                Path current = Path.of(run("pwd").strip());
+                if (Files.isDirectory(current.resolve(".assay/lib"))) {
+                    PreparedCache.copyFor(current, temporary.resolve("caches"));
+                }
+            }
+        }
+        return transcript.toString();
+    }
+
+    /** Returns both output streams, without progress and the notices that depend on the machine. */
+    private String run(String command) throws Exception {
+        Path log = temporary.resolve("output");
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", shellState + command)
+                .directory(start.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        shell.environment().keySet().removeIf(name -> name.startsWith("ASSAY_") && !name.equals("ASSAY_HUGE_PAGES"));
+        shell.environment().put("ASSAY_JAVA_HOME", System.getProperty("java.home"));
+        shell.environment().put("BUILT", System.getProperty("assay.home"));
+        shell.environment().put("CHECKOUT", Checkout.root().toString());
+        shell.environment().put("XDG_CACHE_HOME", temporary.resolve("caches").toString());
+        shell.environment().put("JDK_JAVA_OPTIONS", "-Dassay.aot=off");
+        shell.environment().put("LC_ALL", "C.UTF-8");
+        Process process = shell.start();
+        process.getOutputStream().close();
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+            throw new AssertionError(command + " did not finish");
+        }
+        String output = Files.readString(log);
+        // Exit code 1 reports a failed test, which the student's tutorial is about.
+        assertTrue(process.exitValue() <= 1, command + ": " + output);
+        return output.replaceAll("(?m)^(NOTE: Picked up|assay: (preparing|.*building a start-up)) .*\n", "")
+                .replaceAll(command.contains(" --from ") ? "(?m)^assay: .*\n" : "(?m)^assay: sandbox level .*\n", "");
+    }
+}
