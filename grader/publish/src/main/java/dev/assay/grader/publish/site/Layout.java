@@ -20,6 +20,9 @@ import org.jsoup.nodes.Element;
 
 /** How every page looks: one frame, one style, one script. */
 final class Layout {
+    /** An attribute of a heading: the id to which the table of contents links in place of the heading's own. */
+    static final String TARGET = "data-target";
+
     /** The page that lists the labs. */
     static final String INDEX = "index.html";
 
@@ -76,9 +79,13 @@ final class Layout {
 
     private static List<Map<String, List<Entry>>> contents(Page page, String headings) {
         List<Entry> entries = page.body().select(headings).stream()
-                .map(heading -> new Entry(heading.id(), words(heading), heading.normalName().equals("h3")))
+                .map(heading -> new Entry(target(heading), words(heading), heading.normalName().equals("h3")))
                 .toList();
         return entries.size() < FEW ? List.of() : List.of(Map.of("entries", entries));
+    }
+
+    private static String target(Element heading) {
+        return heading.hasAttr(TARGET) ? heading.attr(TARGET) : heading.id();
     }
 
     private static String style() {

@@ -63,11 +63,21 @@ public final class OfflineHandout {
             picture.attr("src", dataUrl(path, pictures.items().get(path).bytes()));
         }
         appendix.appendTo(page.body());
+        page.body().select("h2[id^=guide:], h2#_javadoc").forEach(OfflineHandout::collapse);
         // Canvas and Moodle show the file in a frame, in which many sites refuse to open.
         page.body().select("a[href^=http]").attr("target", "_blank");
         // What may scroll sideways must be reachable with the keyboard.
         page.body().select("pre, .wide").attr("tabindex", "0");
         return new Layout(Optional.empty()).offline(page);
+    }
+
+    /** Folds an appendix under its heading. Browsers open it for a link whose target is in the folded part. */
+    private static void collapse(Element heading) {
+        Element content = new Element("div").id(heading.id()).appendChildren(heading.nextElementSiblings());
+        Element details = new Element("details").addClass("appendix");
+        heading.replaceWith(details);
+        details.appendElement("summary").appendChild(heading.removeAttr("id").attr(Layout.TARGET, content.id()));
+        details.appendChild(content);
     }
 
     private static String dataUrl(String path, byte[] picture) {

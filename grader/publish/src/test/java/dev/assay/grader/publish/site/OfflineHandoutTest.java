@@ -127,6 +127,19 @@ class OfflineHandoutTest {
     }
 
     @Test
+    void appendicesStartCollapsedAndTheContentsLinkIntoThem() throws IOException {
+        write("docs/how-to/run.md", "# Running\nStart it.");
+        write("labs/clocks/src/main/java/Clock.java", "public interface Clock {}");
+
+        Document page = page("## A\n## B\n## C\n[run](../docs/how-to/run.md)");
+
+        assertEquals(List.of("Guide: Running", "Javadoc"), page.select("details:not([open]) > summary").eachText());
+        assertEquals(List.of("guide:run", "_javadoc"), page.select("details > div").eachAttr("id"));
+        assertEquals(List.of("Start it.", "Clock Clock public interface Clock"), page.select("details > div").eachText());
+        assertEquals(List.of("#a", "#b", "#c", "#guide:run", "#_javadoc"), page.select(".contents a").eachAttr("href"));
+    }
+
+    @Test
     void onlyOutsideLinksLeaveTheFrame() throws IOException {
         Document page = page("## Top\n[in](#top) [out](https://example.org)");
         assertEquals(List.of("out"), page.select("a[target=_blank]").eachText());
@@ -181,7 +194,7 @@ class OfflineHandoutTest {
                 page.select(".api a").eachAttr("href"));
         assertEquals(
                 "#" + page.expectFirst("h3").id(), page.expectFirst(".text a").attr("href"));
-        assertEquals("Never null.", page.select("#_javadoc + .api").text());
+        assertEquals("Never null.", page.select("#_javadoc > .api:first-child").text());
         assertFalse(page.html().contains("secret"));
     }
 }
