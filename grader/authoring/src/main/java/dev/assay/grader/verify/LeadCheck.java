@@ -1,5 +1,6 @@
 package dev.assay.grader.verify;
 
+import dev.assay.exam.protocol.DeclaredStatements;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.score.Hints;
@@ -31,13 +32,18 @@ final class LeadCheck {
                 .toList();
     }
 
-    private Optional<String> gap(Outcome outcome) {
+    Optional<String> gap(Outcome outcome) {
         LabManifest.Test test = manifest.test(outcome.testId()).orElseThrow();
         if (!test.isHidden() || outcome.status() != Outcome.Status.FAILED || isShownWhole(test)) {
             return Optional.empty();
         }
         if (outcome.statement().isEmpty()) {
             return Optional.of("%s fails with only a generic message; give that failure a statement".formatted(test.id()));
+        }
+        if (outcome.statement().equals(DeclaredStatements.GENERIC)) {
+            return Optional.of(("%s fails with only a generic message; start the assertion's message with \"[shown] \""
+                            + " and a sentence for students")
+                    .formatted(test.id()));
         }
         if (new Hints(manifest).of(test, outcome).isEmpty()) {
             return Optional.of("%s reports the rule \"%s\" without a hint; add one to the test, or to \"rules\" in lab.json"
