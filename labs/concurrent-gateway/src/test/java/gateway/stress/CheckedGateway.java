@@ -30,13 +30,15 @@ public record CheckedGateway(Gateway gateway, CallRules rules) {
         return withoutErrorBody(response);
     }
 
-    /** An error may have any body, so tests do not get to see it. */
+    /** An error may have any body, so tests do not see it. Released traces depend on this method's length. */
     private Response withoutErrorBody(Response response) {
-        boolean isComparable = response.status() == 200 || "".equals(response.body());
-        if (isComparable) {
-            return response;
+        int status = response.status();
+        boolean hasErrorBody = status != 200 && !"".equals(response.body());
+        Response result = response;
+        if (hasErrorBody) {
+            result = new Response(status, "");
         }
-        return new Response(response.status(), "");
+        return result;
     }
 
     public long count(int status) {

@@ -24,7 +24,7 @@ public final class Gate implements Runnable {
         for (int i = 0; i < workers; i++) {
             pool.execute(gate);
         }
-        gate.assertEntered(workers, "[shown] Tasks did not all start at once, although there was an idle worker for each.");
+        gate.assertEntered(workers, "[shown] One task object was submitted once for each idle worker, and did not start in all of them at once.");
         return gate;
     }
 
