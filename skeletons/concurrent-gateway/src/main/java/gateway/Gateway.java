@@ -2,7 +2,7 @@ package gateway;
 
 /** A thread-safe gateway in front of a slow service. It serves requests in parallel, as far as its pool allows. */
 public final class Gateway {
-    /** An HTTP status, and a body that is empty unless the status is 200. */
+    /** An HTTP status and a body. With status 200, the body is the value; an error may have any body. */
     public record Response(int status, String body) {}
 
     /** Creates a gateway from its parts. */

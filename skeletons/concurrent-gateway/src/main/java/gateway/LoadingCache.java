@@ -9,6 +9,8 @@ import java.util.function.Function;
  *
  * <p>When a new value would exceed the capacity, the least recently used value is evicted. A value is used when it is stored,
  * and when {@code get} finds it. A load in progress takes no room and is never evicted.
+ *
+ * <p>Conventions: {@code get} wraps the loader's exception exactly once, also in the thread that ran the loader.
  */
 public final class LoadingCache<K, V> {
     /**

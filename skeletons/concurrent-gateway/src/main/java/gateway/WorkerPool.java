@@ -8,6 +8,8 @@ import java.util.concurrent.ThreadFactory;
  * accepted, and run them in parallel. Every accepted task runs exactly once, unless it is canceled.
  *
  * <p>A task that throws a {@code RuntimeException} does not cost the pool a worker. Nor does one that leaves its interrupt flag set.
+ *
+ * <p>Conventions: a closed pool throws {@code RejectedExecutionException}, and not {@code IllegalStateException}.
  */
 public final class WorkerPool {
     /**
