@@ -2,6 +2,7 @@ package gateway.stress;
 
 import gateway.LoadingCache;
 import gateway.open.Callbacks;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 
@@ -44,6 +45,8 @@ public final class CheckedCache<K> {
         current.set(key);
         try {
             return cache.get(key);
+        } catch (CancellationException notOfLoader) {
+            throw notOfLoader;
         } catch (IllegalStateException | Work.Failure ofLoader) {
             // Passing on the loader's exception as it is breaks only a convention.
             throw new ExecutionException(ofLoader);

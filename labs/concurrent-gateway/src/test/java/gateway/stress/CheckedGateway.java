@@ -27,17 +27,13 @@ public record CheckedGateway(Gateway gateway, CallRules rules) {
         rules.require(
                 status != 504 || lateNanos >= -Scenario.TOLERANCE_NANOS,
                 "[shown] handle returned status 504 before its timeout had passed.");
-        return withoutErrorBody(response);
+        return withoutErrorBody(response.status(), response);
     }
 
-    /** An error may have any body, so tests do not see it. Released traces depend on this method's length. */
-    private Response withoutErrorBody(Response response) {
-        int status = response.status();
-        boolean hasErrorBody = status != 200 && !"".equals(response.body());
-        Response result = response;
-        if (hasErrorBody) {
-            result = new Response(status, "");
-        }
+    /** An error may have any body, so tests do not see it. Released traces depend on its instruction count. */
+    private Response withoutErrorBody(int status, Response response) {
+        boolean isComparable = status == 200 || "".equals(response.body());
+        Response result = isComparable ? response : new Response(status, "");
         return result;
     }
 
