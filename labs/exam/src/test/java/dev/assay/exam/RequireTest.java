@@ -56,7 +56,7 @@ class RequireTest {
     void everyKindOfInjectedFaultIsListed() {
         List<Fault> faults = List.of(new Fault.Pause(hidden), new Fault.CrashAfter(), new Fault.Pause(1));
         assertEquals(
-                "Lost. (injected faults: a crash after a call, a long pause)",
+                "Lost (injected faults: a crash after a call, a long pause).",
                 Violation.of("rule", "Lost.")
                         .during(Fault.kinds(faults), "at call " + hidden)
                         .statement());

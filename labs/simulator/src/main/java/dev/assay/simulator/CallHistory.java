@@ -35,7 +35,7 @@ public final class CallHistory {
     }
 
     /**
-     * The latest calls of each shape, oldest first, each on an indented line.
+     * The latest calls of each shape, oldest first, each on an indented line. None if the violation has its own history.
      *
      * @param violation empty if the test failed with an exception
      * @param maxLines about how many lines of a terminal the text may take
@@ -43,7 +43,7 @@ public final class CallHistory {
     public static List<String> of(List<MethodCall> calls, Optional<Violation> violation, int maxLines) {
         List<MethodCall> made =
                 calls.stream().filter(call -> !call.name().equals("new")).toList();
-        if (made.isEmpty()) {
+        if (made.isEmpty() || violation.filter(Violation::hasOwnHistory).isPresent()) {
             return List.of();
         }
         return new CallHistory(made, maxLines)

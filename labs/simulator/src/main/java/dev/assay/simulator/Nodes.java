@@ -214,7 +214,7 @@ final class Nodes<M, N extends Node<M, C>, C extends Context<M>> {
      */
     Error misuse(int id, String kind, String what) {
         String statement = FixedText.orEmpty(kind).isEmpty() ? "" : FixedText.of("A server ", kind);
-        observation.keep(Violation.of("API", statement, "S" + id + " " + what));
+        observation.keep(Violation.of("API", statement, "S" + id + " " + what).about("S" + id));
         return HandlerAborted.SIGNAL;
     }
 }

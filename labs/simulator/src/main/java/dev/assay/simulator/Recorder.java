@@ -208,7 +208,7 @@ record Recorder(Recording recording) {
     private void changedTimer(String timer, String text) {
         if (recording.current != null && recording.current.activities.size() < MAX_JOURNAL_LINES) {
             recording.current.activities.add(located(Activity.Kind.SET_TIMER, text, NOTHING));
-            recording.current.timers.put(shortened(timer), recording.current.activities.getLast());
+            recording.current.timers.add(shortened(timer));
         }
     }
 

@@ -204,8 +204,8 @@ public final class Recording {
         /** The first of the student's methods that a node's handler ran. */
         final Set<String> methods = new LinkedHashSet<>();
 
-        /** The last setting of each timer, by name. */
-        final Map<String, Activity> timers = new HashMap<>();
+        /** The names of the timers that it set or cancelled. */
+        final Set<String> timers = new LinkedHashSet<>();
 
         boolean hasHandlerEnded;
         boolean foundNothing;

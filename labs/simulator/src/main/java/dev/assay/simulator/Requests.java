@@ -67,6 +67,10 @@ final class Requests {
         return methods.getOrDefault(request, List.of());
     }
 
+    boolean threw(int request) {
+        return methods(request).stream().anyMatch(call -> call.ending() == MethodCall.Ending.THREW);
+    }
+
     /** The request's name, and the uncut values in its arguments. */
     List<String> input(int request) {
         return Stream.concat(

@@ -42,6 +42,11 @@ final class Selection {
 
     private static final int MIN_SERIES = 6;
 
+    /** A port call and its answer count as one step. */
+    private static final int MAX_STEPS_OF_SHORT_RUN = 16;
+
+    private static final int MAX_READS_OF_START = 20;
+
     final Recording recording;
     final Violation violation;
     final Requests requests;
@@ -49,7 +54,7 @@ final class Selection {
     /** For each selected event, all events that it stands for, in order. */
     final NavigableMap<Integer, List<Event>> selected = new TreeMap<>();
 
-    /** The declared subject with the ids that its requests name; none if the run never mentions it. */
+    /** The declared subject with the ids that its requests name; none if the run is short or never mentions it. */
     final Subject subject;
 
     /** The reads of a race: another request wrote the row before the reader's own next write. */
@@ -69,6 +74,7 @@ final class Selection {
     /** Whether the recording tells the student's code from the lab's, which it cannot do in an IDE. */
     private final boolean knowsStudentCode;
 
+    private final boolean isShort;
     private final List<Event> events;
     private final Map<List<?>, List<Event>> alike = new HashMap<>();
 
@@ -83,12 +89,15 @@ final class Selection {
                 .toList();
         knowsStudentCode =
                 !recording.methodCalls.isEmpty() || events.stream().anyMatch(event -> !event.methods.isEmpty());
-        subject = recording.isOfServices ? widened(violation.subject()) : Subject.NONE;
-        timing = new Timing(recording, violation, events);
+        isShort = events.stream().filter(event -> !recording.isOutside(event.node())).count() <= MAX_STEPS_OF_SHORT_RUN;
+        subject = recording.isOfServices && !isShort ? widened(violation.subject()) : Subject.NONE;
+        timing = new Timing(recording, events);
         if (recording.isOfServices) {
             placeMentions();
             selectInServices();
             foldSeries();
+        } else if (isShort) {
+            events.stream().filter(event -> isFault(event) || !isBackground(event)).forEach(event -> add(event.id()));
         } else {
             selectInCluster();
         }
@@ -227,15 +236,9 @@ final class Selection {
                 && series.get(event.id()).getLast().equals(event);
     }
 
-    /** The subject's nodes, or else those that the lab's message names, or else the busiest if messages are limited, or else all. */
+    /** The subject's nodes, or else the busiest if messages are limited, or else all. */
     private Set<Integer> declaredNodes() {
-        List<String> declared = violation.subject().ids();
-        List<String> names = !declared.isEmpty()
-                ? declared
-                : IntStream.range(0, recording.size())
-                        .mapToObj(recording::name)
-                        .filter(name -> Subjects.occursIn(name, violation.sentence()))
-                        .toList();
+        List<String> names = violation.subject().ids();
         boolean namesNone = names.stream().noneMatch(recording::hasLane);
         if (namesNone && failing < 0 && TraceNotes.isAboutCost(violation) && !recording.messages.isEmpty()) {
             Map<Integer, Long> sent = recording.messages.stream()
@@ -424,6 +427,8 @@ final class Selection {
         }
         int checked = failing < 0 ? last : requests.of(recording.events.get(failing));
         findOvertakenReads();
+        Set<Integer> startReads = findStartReads();
+        boolean showsAllReads = isShort || !recording.isSummarized || TraceNotes.isAboutCost(violation);
         // A read that has waited for its input belongs where the input arrived.
         Map<Integer, Event> lateAnswers = new HashMap<>();
         for (Event event : events) {
@@ -441,17 +446,14 @@ final class Selection {
             ServiceCall call = requests.calls.get(event.id());
             boolean isStep;
             if (call != null) {
-                isStep = (whole.contains(request) || call.statements().stream().anyMatch(one -> concerns(subject, one)))
-                        && (!call.isRead()
-                                || !recording.isSummarized
-                                || request == checked
-                                || (failing < 0
-                                        && checked >= 0
-                                        && requests.end(request).id() > checked
-                                        && requests.end(request).result != null
-                                        && whole.contains(request))
-                                || TraceNotes.isAboutCost(violation)
-                                || call.statements().stream().anyMatch(one -> overtaken.contains(one.id())));
+                Event end = requests.end(request);
+                boolean isRelevant =
+                        whole.contains(request) || call.statements().stream().anyMatch(one -> concerns(subject, one));
+                boolean endsAfterChecked = checked >= 0 && end.id() > checked && end.result != null;
+                boolean isChecked = request == checked || (failing < 0 && endsAfterChecked && whole.contains(request));
+                boolean lostRace = call.statements().stream().anyMatch(one -> overtaken.contains(one.id()));
+                boolean matters = !call.isRead() || showsAllReads || isChecked || lostRace;
+                isStep = (isRelevant && matters) || startReads.contains(event.id());
             } else {
                 isStep = whole.contains(request)
                         && (event.kind() == Kind.REQUEST
@@ -463,7 +465,8 @@ final class Selection {
             if (isStep && call != null) {
                 // A stale read belongs where it happened, which may be long before its transaction ends.
                 call.statements().stream()
-                        .filter(one -> !one.equals(event) && overtaken.contains(one.id()))
+                        .filter(one -> !one.equals(event))
+                        .filter(one -> overtaken.contains(one.id()) || (isShort && !one.rowsRead.isEmpty()))
                         .forEach(steps.computeIfAbsent(request, _ -> new ArrayList<>())::add);
             }
             if (isStep || isFault(event)) {
@@ -471,6 +474,24 @@ final class Selection {
             }
         }
         return steps;
+    }
+
+    /** The reads of each instance's latest start, which is the first request of its process. Its memory depends on them. */
+    private Set<Integer> findStartReads() {
+        Map<Integer, Integer> startsByInstance = new HashMap<>();
+        for (Event event : events) {
+            if (event.kind() == Kind.CRASH) {
+                startsByInstance.remove(event.node());
+            } else if (event.kind() == Kind.REQUEST) {
+                startsByInstance.merge(event.node(), event.id(), (first, next) -> requests.threw(first) ? next : first);
+            }
+        }
+        return startsByInstance.values().stream()
+                .flatMap(start -> requests.calls.values().stream()
+                        .filter(call -> call.request() == start && call.isRead())
+                        .limit(MAX_READS_OF_START))
+                .map(call -> call.last().id())
+                .collect(Collectors.toSet());
     }
 
     private boolean isFault(Event event) {

@@ -23,7 +23,7 @@ record Subjects(List<String> names) {
     }
 
     /** Whether a text has a name, other than as the beginning of a longer number: {@code o1} is not in {@code o12}. */
-    static boolean occursIn(String name, String text) {
+    private static boolean occursIn(String name, String text) {
         for (int at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1)) {
             int end = at + name.length();
             if (end == text.length() || !Character.isDigit(text.charAt(end))) {

@@ -3,14 +3,11 @@ package dev.assay.simulator;
 import dev.assay.simulator.Recording.Event;
 import dev.assay.simulator.Recording.Kind;
 import dev.assay.simulator.Recording.Message;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -18,21 +15,14 @@ import java.util.stream.Stream;
 final class Timing {
     private static final int MIN_INTERVALS = 3;
 
-    /** A rule about timing fails when a timer fires, or when the test has waited. */
-    final boolean matters;
-
     /** For an event that changed nothing, the nanoseconds for which its sender had interrupted a regular series of such messages. */
     final Map<Event, Long> silences = new HashMap<>();
 
     private final Recording recording;
     private final Map<Event, Event> settersByTimeout = new LinkedHashMap<>();
-    private final Set<Activity> replaced = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    Timing(Recording recording, Violation violation, List<Event> events) {
+    Timing(Recording recording, List<Event> events) {
         this.recording = recording;
-        matters = violation.history().isEmpty()
-                && recording.eventOf(violation).stream()
-                        .allMatch(id -> recording.events.get(id).kind() == Kind.TIMER);
         Map<List<?>, Event> pending = new HashMap<>();
         Map<List<?>, Event> arrivals = new HashMap<>();
         Map<List<?>, LongSummaryStatistics> intervals = new HashMap<>();
@@ -55,16 +45,8 @@ final class Timing {
                     usual.accept(gap);
                 }
             }
-            for (String name : event.timers.keySet()) {
-                Optional.ofNullable(pending.put(List.of(event.node(), name), event))
-                        .ifPresent(earlier -> replaced.add(earlier.timers.get(name)));
-            }
+            event.timers.forEach(name -> pending.put(List.of(event.node(), name), event));
         }
-    }
-
-    /** Whether this setting of a timer fired, or was its last. */
-    boolean tookEffect(Event event, Activity setting) {
-        return event.timers.containsValue(setting) && !replaced.contains(setting);
     }
 
     /** Whether a timer that had set itself fires, and no timer is set. */
@@ -76,8 +58,7 @@ final class Timing {
     /** For the last of these events in which a node gave up waiting: the message that set its timer, and the next one. */
     Stream<Event> aroundLastTimeout(Set<Integer> ids) {
         return settersByTimeout.entrySet().stream()
-                .filter(one -> matters
-                        && ids.contains(one.getKey().id())
+                .filter(one -> ids.contains(one.getKey().id())
                         && !one.getKey().changes.isEmpty())
                 .map(Map.Entry::getValue)
                 .filter(setter -> setter.message() >= 0)

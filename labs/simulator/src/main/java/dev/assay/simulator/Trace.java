@@ -25,7 +25,7 @@ public record Trace(int size, List<Recording.Event> events, List<Recording.Messa
      * Picks the events that explain a failure.
      *
      * @param recording the failing run
-     * @param violation how it failed; its {@linkplain Violation#about subject} is looked at, or else the nodes named in its sentence
+     * @param violation how it failed; its {@linkplain Violation#about subject} narrows the trace of a long run
      * @param mostEvents how many events are picked at most, at least 1; the middle of a longer trace is left out
      */
     public static Trace of(Recording recording, Violation violation, int mostEvents) {

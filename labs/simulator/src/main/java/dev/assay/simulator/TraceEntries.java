@@ -36,7 +36,6 @@ public final class TraceEntries {
     private static final int MAX_ALIASES = 100;
     private static final int MAX_CHANGES = 8;
     private static final int NEARBY_ENTRIES = 3;
-    private static final int MAX_ENTRIES_WITH_ALL_TIMERS = 6;
     private static final int MAX_ROWS_OF_BATCH = 3;
     private static final int MAX_DETAIL_CHARS = 300;
     private static final Pattern ID = Pattern.compile("[\\w.-]{" + MIN_LONG_ID_CHARS + ",}");
@@ -146,9 +145,9 @@ public final class TraceEntries {
             List<Event> next =
                     trace.events().stream().skip(i + 1L).limit(NEARBY_ENTRIES).toList();
             if (event.id() == selection.failing
-                    || next.isEmpty()
+                    || next.size() <= 1
                     || wrongWrite.map(ServiceCall::last).equals(Optional.of(event))) {
-                // Students read this entry first, so it depends on no other.
+                // Students read these entries first, so they depend on no other.
                 positions.forget();
             }
             int defined = usedAliases.size();
@@ -209,25 +208,17 @@ public final class TraceEntries {
                         + field.value())
                 .collect(Collectors.joining(", ")));
         journal.addAll(actions(event, next));
-        if (selection.timing.matters
-                && selection.timing.endsPeriod(event)
-                && event.id() != selection.failing
-                && !selection.isProvided(event)) {
+        if (selection.timing.endsPeriod(event) && event.id() != selection.failing && !selection.isProvided(event)) {
             journal.add("sets no timer");
         }
         if (selection.timing.silences.containsKey(event)) {
             journal.addFirst("(after none for " + selection.timing.silences.get(event) / 1_000_000 + " ms)");
         }
-        if (event.kind() != Kind.BOOT
-                && (!selection.isLastOfSeries(event) || event.id() == selection.failing)
-                && view.isEmpty()
-                && event.changed.isEmpty()
-                && shown(event).isEmpty()) {
-            event.activities(Activity.Kind.SET_TIMER).forEach(timer -> journal.add(line(timer)));
-            if (!event.methods.isEmpty()
-                    && event.activities(Activity.Kind.SET_TIMER).isEmpty()) {
-                journal.add("(only runs " + String.join(", ", event.methods) + ")");
-            }
+        boolean hasNoEffect =
+                view.isEmpty() && event.changed.isEmpty() && shown(event).isEmpty();
+        boolean isRepeat = selection.isLastOfSeries(event) && event.id() != selection.failing;
+        if (hasNoEffect && !isRepeat && event.kind() != Kind.BOOT && !event.methods.isEmpty()) {
+            journal.add("(only runs " + String.join(", ", event.methods) + ")");
         }
         return new Entry(what, journal, fields(view));
     }
@@ -248,14 +239,7 @@ public final class TraceEntries {
         return event.activities.stream()
                 .filter(activity -> switch (activity.kind()) {
                     case QUERY -> false;
-                    case SET_TIMER ->
-                        selection.timing.matters
-                                && (selection.timing.tookEffect(event, activity)
-                                        || selection.selected.size() <= MAX_ENTRIES_WITH_ALL_TIMERS
-                                        || (selection.series.containsKey(event.id())
-                                                && !selection.isLastOfSeries(event)))
-                                && !selection.isProvided(activity);
-                    case SEND -> !selection.isProvided(activity);
+                    case SEND, SET_TIMER -> !selection.isProvided(activity);
                     default ->
                         !selection.isProvided(event) || event.changes.isEmpty() || event.id() == selection.failing;
                 })
@@ -303,7 +287,7 @@ public final class TraceEntries {
                     ? activity.type()
                     : recording.messages.get(activity.message()).type();
             boolean isLast = later.stream().allMatch(one -> one.action().place().isEmpty());
-            boolean isLocated = event.id() == selection.failing || next.isEmpty() || !selection.isLastOfSeries(event);
+            boolean isLocated = event.id() == selection.failing || next.size() <= 1 || !selection.isLastOfSeries(event);
             lines.add(CallText.cut(aliased(words), 2 * maxChars)
                     + (isLocated && (isLast || !positions.isKnown(activity))
                             ? positions.ifChanged(activity, trigger, type)
@@ -640,9 +624,13 @@ public final class TraceEntries {
                         + (isLost ? " (not delivered)" : ""));
             }
         }
+        Map<String, Field> changes = new LinkedHashMap<>();
         Stream.of(event.shownChanges, recording.isOfServices ? event.written : fields(event.changed))
-                .filter(changes -> !changes.isEmpty())
-                .forEach(changes -> parts.add("now " + joined(changes)));
+                .flatMap(List::stream)
+                .forEach(field -> changes.put(field.name(), field));
+        if (!changes.isEmpty()) {
+            parts.add("now " + joined(List.copyOf(changes.values())));
+        }
         return event.timeNanos() / 1_000_000 + " ms " + (event.node() < 0 ? "fault" : recording.name(event.node()))
                 + ": " + String.join("; ", parts);
     }

@@ -1,6 +1,5 @@
 package dev.assay.simulator;
 
-import dev.assay.simulator.fuel.CallPath;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +15,7 @@ import java.util.stream.Collectors;
  * @param lines by event, how often its step was repeated, and where its request still waits
  * @param labels by event, a name such as {@code a.2} for its request, if the trace shows overlapping requests of that instance
  * @param cause an addition to the failure's message, after a line break: the line that made the most calls or messages if
- *     they exceeded a limit, or where an unanswered request waits; otherwise empty
+ *     they exceeded a limit; otherwise empty
  */
 public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels, String cause) {
     /** No notes. */
@@ -65,30 +64,11 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
         }
         waits(recording, violation).forEach(add);
         String busiest = isAboutCost(violation) ? findBusiestLine(recording) : "";
-        return new TraceNotes(lines, labelRequests(selection, trace), busiest + findStuckRequest(recording, violation));
+        return new TraceNotes(lines, labelRequests(selection, trace), busiest);
     }
 
     static boolean isAboutCost(Violation violation) {
         return COST_RULES.contains(violation.rule());
-    }
-
-    /** Only considers requests that the message names, because others, such as background loops, may wait forever. */
-    private static String findStuckRequest(Recording recording, Violation violation) {
-        if (!violation.rule().equals("answer")
-                || CallPath.isIn(violation.sentence())
-                || recording.eventOf(violation).isPresent()) {
-            return "";
-        }
-        for (var request : recording.running.entrySet()) {
-            String name = recording.events.get(request.getKey()).what();
-            List<String> places = Subjects.occursIn(name, violation.sentence())
-                    ? request.getValue().get()
-                    : List.of();
-            if (!places.isEmpty()) {
-                return "\nThe request '%s' %s.".formatted(name, describeWait(places));
-            }
-        }
-        return "";
     }
 
     private static String describeWait(List<String> places) {

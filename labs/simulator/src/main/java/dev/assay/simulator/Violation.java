@@ -98,12 +98,23 @@ public final class Violation extends AssertionError implements Uncatchable {
     public Violation during(String kind, String details) {
         String extended = statement.isEmpty() || FixedText.orEmpty(kind).isEmpty()
                 ? statement
-                : FixedText.of(statement, " (", kind, ")");
+                : withAside(statement, kind).intern();
         // After an indented list, the circumstances would seem to belong to its last item.
         boolean endsInList = sentence.substring(sentence.lastIndexOf('\n') + 1).startsWith(" ");
-        Violation same = copy(extended, sentence + (endsInList ? "\n(" : " (") + details + ")", hint, history);
+        Violation same = copy(extended, endsInList ? sentence + "\n(" + details + ")" : withAside(sentence, details), hint, history);
         same.bare = withoutCircumstances();
         return same;
+    }
+
+    /** Inside the last of several sentences, an aside would seem to apply to that sentence alone. */
+    private static String withAside(String text, String aside) {
+        boolean isOneSentence = text.endsWith(".") && !text.contains(". ") && !text.contains("\n");
+        return isOneSentence ? text.substring(0, text.length() - 1) + " (" + aside + ")." : text + " (" + aside + ")";
+    }
+
+    /** Whether it has client operations, or an indented list that is not a stack trace. */
+    boolean hasOwnHistory() {
+        return !history.isEmpty() || (sentence.contains("\n  ") && !CallPath.isIn(sentence));
     }
 
     /** The failure before any call of {@link #during}. */
@@ -127,7 +138,7 @@ public final class Violation extends AssertionError implements Uncatchable {
     }
 
     /**
-     * The same failure, about one thing such as an order or a file. The replay of a run of services then shows only the
+     * The same failure, about one thing such as an order or a file. The replay of a long run of services then shows only the
      * requests, calls and rows in which one of its ids occurs as a whole word. In a cluster, pass the names of the nodes
      * whose steps the replay should show, such as {@code "S0"}. Null and empty ids are ignored.
      */

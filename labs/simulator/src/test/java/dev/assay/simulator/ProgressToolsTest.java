@@ -85,7 +85,7 @@ final class ProgressToolsTest {
                         throw Violation.of("stale", "A stale read.");
                     }
                 }));
-        assertEquals("A stale read. (order of events: reply, then read)", failure.sentence());
+        assertEquals("A stale read (order of events: reply, then read).", failure.sentence());
     }
 
     @Test

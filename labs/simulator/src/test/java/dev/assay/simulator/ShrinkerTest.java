@@ -87,7 +87,7 @@ class ShrinkerTest {
     void onlyTheActsThatMatterAreLeft() {
         Shrinker.Failure failure = new Shrinker(ShrinkerTest::storm, 400).shrink(FAILING_SEED, "B1").orElseThrow();
         assertEquals(2, failure.acts().size(), "a crash of S1 and its boot");
-        Trace trace = Trace.of(failure.recording(), failure.violation(), 40);
+        Trace trace = Trace.of(failure.recording(), failure.violation().about("S1"), 40);
         List<String> faults = trace.events().stream()
                 .filter(event -> event.kind() == Recording.Kind.CRASH || event.kind() == Recording.Kind.BOOT)
                 .map(event -> event.kind() + " S" + event.node())

@@ -181,7 +181,7 @@ final class Examination {
         // The explanation of a cost has the counts of the whole workload.
         Tracer tracer = new Tracer(ofTraces.next(), order.traces().shrinksWorkloads() && cost.isEmpty());
         TestResult result = traced(failed.finished(), failed.context(), tracer);
-        String message = result.finished().message() + cost;
+        String message = result.finished().message() + cost + (result.traced().isEmpty() ? tracer.whyMissing() : "");
         if (result.traced().isEmpty() && cost.isEmpty() && !hasStoppedAtStub(failed.context())) {
             List<MethodCall> calls = tracer.shrunk().isPresent() ? tracer.calls() : repeatedCalls(test, parent, failed);
             List<String> lines = CallHistory.of(calls, tracer.shrunk().or(failed.context()::violation),
@@ -295,7 +295,7 @@ final class Examination {
 
     private static String workloadNote(TestContext testContext) {
         return testContext.workload()
-                .map(stress -> " This happened in the workload of stress test %s: %s.".formatted(stress.id(), stress.title()))
+                .map(stress -> Finished.WORKLOAD_NOTE + "%s (%s).".formatted(stress.id(), stress.title()))
                 .orElse("");
     }
 

@@ -39,6 +39,16 @@ public record Finished(
     public static final String TRACE_MISSING =
             " The trace of this failure is missing because of an error in Assay. The verdict is not affected.";
 
+    /** Follows the message of a failure whose run exceeds the limits of a trace. */
+    public static final String TOO_LARGE = "\nThere is no trace, because the failing run is too large to record.";
+
+    /** Follows the message of a failure that did not occur in any of the runs that were made to shrink it. */
+    public static final String NOT_REPEATED =
+            "\nThere is no trace, because the failure did not recur within the limits for recording a run.";
+
+    /** Begins the sentence that names the stress test whose workload has failed in a graded test. */
+    public static final String WORKLOAD_NOTE = " The failing run came from stress test ";
+
     /** The rule of a test that uses something that its runtime does not have. This says nothing about the submission. */
     public static final String UNSUPPORTED = "UNSUPPORTED";
 

@@ -44,7 +44,8 @@ final class ElectionSafety<M> implements Monitor<M> {
                     "M1",
                     "Two servers led the same term.",
                     "Two leaders in term " + term + ": S" + Math.min(leader, id) + " and S" + Math.max(leader, id)
-                            + ".");
+                            + ".")
+                    .about("S" + leader, "S" + id);
         }
         leaders.put(term, id);
     }

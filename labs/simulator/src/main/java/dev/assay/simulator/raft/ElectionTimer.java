@@ -132,7 +132,8 @@ final class ElectionTimer<M> implements Monitor<M> {
             throw Violation.of(
                     "timeout",
                     FixedText.of("A server started a campaign less than 150 ms after ", timing.armedBecause, "."),
-                    "S" + id + " started a campaign less than 150 ms after " + timing.armedBecause + ".");
+                    "S" + id + " started a campaign less than 150 ms after " + timing.armedBecause + ".")
+                    .about("S" + id);
         }
         if (timing.armedBecause.equals(LEADER_SPOKE)) {
             timing.shortestTimeoutNanos = Math.min(timing.shortestTimeoutNanos, waitedNanos);
@@ -147,7 +148,8 @@ final class ElectionTimer<M> implements Monitor<M> {
                     "A server did not campaign for more than a second, although nothing happened that may restart"
                             + " its election timer.",
                     "S" + id + " has not started a campaign in a new term for more than a second, although nothing"
-                            + " happened that may restart its election timer.");
+                            + " happened that may restart its election timer.")
+                    .about("S" + id);
         }
     }
 }

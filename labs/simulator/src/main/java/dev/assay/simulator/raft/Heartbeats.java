@@ -61,7 +61,8 @@ final class Heartbeats<M> implements Monitor<M> {
             throw Violation.of(
                     "deposed",
                     "A server that does not lead sent a message that only a leader may send.",
-                    "S" + id + " sent " + sentAsLeader + ", which only a leader may send, but it is not the leader.");
+                    "S" + id + " sent " + sentAsLeader + ", which only a leader may send, but it is not the leader.")
+                    .about("S" + id);
         }
         sentAsLeader = null;
         for (int follower = 0; leads[id] && follower < cluster.size(); follower++) {

@@ -65,7 +65,8 @@ final class MajorityCertificate<M> implements Monitor<M> {
                     "M4",
                     "A server became leader without the votes of a majority of the cluster in that term.",
                     "S" + id + " leads term " + term + " with " + votes(id, term) + " of " + cluster.size()
-                            + " votes, its own included. It needs " + (cluster.size() / 2 + 1) + ".");
+                            + " votes, its own included. It needs " + (cluster.size() / 2 + 1) + ".")
+                    .about("S" + id);
         }
     }
 }

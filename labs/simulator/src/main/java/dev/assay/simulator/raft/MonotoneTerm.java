@@ -34,7 +34,8 @@ final class MonotoneTerm<M> implements Monitor<M> {
                     "A server sent a message with a lower term than one that it had sent before. Terms never"
                             + " decrease, even across a crash.",
                     "S" + from + " sent a message with term " + term + " after one with term " + sent[from]
-                            + ". A term must never decrease.");
+                            + ". A term must never decrease.")
+                    .about("S" + from);
         }
         sent[from] = term;
     }
@@ -52,7 +53,8 @@ final class MonotoneTerm<M> implements Monitor<M> {
                     "M3",
                     "The term of a running server decreased.",
                     "S" + id + " went back from term " + shown[id] + " to term " + term
-                            + ". A term must never decrease.");
+                            + ". A term must never decrease.")
+                    .about("S" + id);
         }
         shown[id] = term;
     }

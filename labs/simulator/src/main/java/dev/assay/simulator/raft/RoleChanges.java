@@ -69,7 +69,8 @@ final class RoleChanges<M> implements Monitor<M> {
                     "role",
                     mistake.get(),
                     "S" + id + " was " + roles[id] + " in term " + terms[id] + " and is " + role + " in term " + term
-                            + (received == null ? "" : " after " + received) + ". " + mistake.get());
+                            + (received == null ? "" : " after " + received) + ". " + mistake.get())
+                    .about("S" + id);
         }
         if (role != Role.CANDIDATE) {
             votes[id] = 0;

@@ -28,7 +28,8 @@ final class SavedBeforeSent<M> implements Monitor<M> {
                     "disk",
                     "A server sent a message before the term of that message was on its disk.",
                     "S" + from + " sent " + message + " while its disk still had term " + saved
-                            + ". It must save the new term first.");
+                            + ". It must save the new term first.")
+                    .about("S" + from);
         }
         if (saved > term || (kind != Kind.GRANT && kind != Kind.REQUEST)) {
             return;
@@ -49,7 +50,8 @@ final class SavedBeforeSent<M> implements Monitor<M> {
                     "request",
                     "A candidate's vote request did not have the index and term of the last entry on its disk.",
                     "S" + from + " asks for votes with " + message + ", but lastLogIndex and lastLogTerm must be"
-                            + " those of the last entry in its own log.");
+                            + " those of the last entry in its own log.")
+                    .about("S" + from);
         }
     }
 }

@@ -44,14 +44,16 @@ final class StepDown<M> implements Monitor<M> {
                     "M5",
                     "A server received a message with a higher term and did not move to that term.",
                     "S" + id + " received a message with term " + seen + " and must adopt that term, but stayed in term "
-                            + term + ".");
+                            + term + ".")
+                    .about("S" + id);
         }
         if (fromLeader && term == seen && view.isCandidate(id)) {
             throw Violation.of(
                     "M5",
                     "A candidate heard from the leader of its own term and remained a candidate.",
                     "S" + id + " received a message from the leader of term " + seen
-                            + " and must become a follower, but stayed a candidate.");
+                            + " and must become a follower, but stayed a candidate.")
+                    .about("S" + id);
         }
     }
 }

@@ -52,7 +52,7 @@ public final class PrintLog {
     }
 
     /**
-     * Starts a simulated system. If a run builds several, its trace shows the last, so earlier output counts as cut
+     * Starts a simulated system. If a run builds several, its trace shows the last, so earlier output is forgotten
      * as soon as this one prints.
      *
      * @param recorder receives what is printed from now on, in the pieces in which it is printed
@@ -77,7 +77,10 @@ public final class PrintLog {
         if (isPaused || text.isEmpty()) {
             return;
         }
-        if (skippedChars > 0 || isStale) {
+        if (isStale) {
+            TAIL.reset(TextTail.Snapshot.EMPTY);
+        }
+        if (skippedChars > 0) {
             TAIL.skip(skippedChars);
         }
         isStale = false;

@@ -132,7 +132,7 @@ final class ServiceRecordingTest {
         Shrinker.Failure failure = new Shrinker(ServiceRecordingTest::explored, 100).shrink(7, "known").orElseThrow();
         assertEquals(2, failure.acts().size(), "which run it is, and that what it makes go wrong does");
         assertTrue(
-                failure.violation().sentence().endsWith("(the process crashes right after call #1 of a, store.insert)"),
+                failure.violation().sentence().endsWith("(the process crashes right after call #1 of a, store.insert)."),
                 failure.violation().sentence());
         assertEquals(
                 List.of(

@@ -161,6 +161,7 @@ class TraceEntriesTest {
 
     @Test
     void aRequestThatChangedTheSubjectBringsItsOwnHistory() {
+        setAll("NEW");
         request(
                 "hold r1",
                 () -> store.insert(ORDERS, "night", new Order("HELD")) && store.insert(ORDERS, "r1", new Order("NEW")));
@@ -221,6 +222,7 @@ class TraceEntriesTest {
 
     @Test
     void whatTheTestMentionsSeparatesEqualRequestsWithoutAddingAnEvent() {
+        IntStream.range(0, 20).forEach(_ -> request("status o3", () -> "NEW"));
         world.mentionAt(5, "the month ends");
         world.mentionAt(500, "the year ends");
         request("status o1", () -> "NEW");
@@ -233,7 +235,7 @@ class TraceEntriesTest {
                 entries(violation.about("o1")).stream()
                         .map(TraceEntries.Entry::journal)
                         .toList());
-        assertEquals(2, trial.recording().eventCount());
+        assertEquals(22, trial.recording().eventCount());
     }
 
     @Test
@@ -250,5 +252,30 @@ class TraceEntriesTest {
         world.runFor(50);
         setAll("FAST");
         assertEquals("nothing", entries(violation.about("o1")).get(1).what());
+    }
+
+    @Test
+    void aShortRunKeepsItsReadsAndWhatSeemsUnrelated() {
+        world.summarizeFailures();
+        request("hold o2", () -> store.insert(ORDERS, "o2", new Order("NEW")));
+        request("look", () -> store.get(ORDERS, "o2"));
+        request("status o1", () -> "NEW");
+
+        assertEquals(5, entries(violation.about("o1")).size(), "three requests and two calls");
+    }
+
+    @Test
+    void aLongRunShowsWhatAnInstanceReadInItsLatestStart() {
+        world.summarizeFailures();
+        for (String status : List.of("EARLIER", "LATEST")) {
+            store.seed(ORDERS, status, new Order(status));
+            instance.crash();
+            request("start", () -> store.get(ORDERS, status) != null);
+            setAll("NEW");
+        }
+
+        String text = entries(violation.about("o1")).toString();
+
+        assertTrue(text.contains("LATEST") && !text.contains("EARLIER"), text);
     }
 }

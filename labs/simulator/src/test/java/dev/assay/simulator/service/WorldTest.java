@@ -196,7 +196,7 @@ final class WorldTest {
                 throw new Violation("lost", "It was lost.");
             }
         }));
-        assertEquals("It was lost. (the process crashes before call #1 of a, counters.set)", violation.sentence());
+        assertEquals("It was lost (the process crashes before call #1 of a, counters.set).", violation.sentence());
     }
 
     @Test

@@ -51,12 +51,12 @@ class PrintLogTest {
     }
 
     @Test
-    void theOutputOfAnEarlierSystemCountsAsCut() {
+    void theOutputOfAnEarlierSystemIsForgotten() {
         for (String line : List.of("first\n", "second\n")) {
             var _ = new World(World.Setup.quiet(Schedule.of(1), "student"));
             print(line);
         }
-        assertEquals(new Snapshot("second\n", 6), PrintLog.current());
+        assertEquals(new Snapshot("second\n", 0), PrintLog.current());
     }
 
     @Test

@@ -176,10 +176,15 @@ public final class ThreadedTest {
         if (order.withTraces() && run.result().status() == Finished.Status.FAILED) {
             TestResult small = recorded(shrunk(run), index);
             if (small.finished().rule().equals(run.result().rule())) {
-                return small;
+                return small.traced().isPresent() ? small : untraced(small.finished(), Finished.TOO_LARGE);
             }
+            return untraced(run.result().inSchedule(index, index + 1), Finished.NOT_REPEATED);
         }
         return new TestResult(run.result().inSchedule(index, index + 1), Optional.empty());
+    }
+
+    private static TestResult untraced(Finished failure, String reason) {
+        return new TestResult(failure.saying(failure.message() + reason), Optional.empty());
     }
 
     /** Removes ever smaller stretches of the deviations for as long as the run still fails in the same way. */

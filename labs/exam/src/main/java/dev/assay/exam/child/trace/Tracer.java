@@ -3,6 +3,7 @@ package dev.assay.exam.child.trace;
 import dev.assay.exam.FailedSchedule;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.child.io.TestOutputs;
+import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.FrameCodec;
 import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.TestOutput;
@@ -56,6 +57,7 @@ public final class Tracer {
     private Optional<Violation> shrunk = Optional.empty();
     private TestOutput output = TestOutput.NONE;
     private List<String> writers = List.of();
+    private String whyMissing = "";
 
     /**
      * @param fuel how much all runs for one failure may use together, and the last one once more; at least 1
@@ -84,6 +86,9 @@ public final class Tracer {
         shrunk = found.map(Shrinker.Failure::violation);
         Optional<Shrinker.Failure> smallest = found.filter(one -> one.recording() != null);
         writers = smallest.map(one -> TraceEntries.writers(one.recording(), one.violation())).orElse(List.of());
+        whyMissing = found.isEmpty()
+                ? Finished.NOT_REPEATED
+                : smallest.filter(one -> one.recording().eventCount() > 0).map(_ -> Finished.TOO_LARGE).orElse("");
         return smallest
                 .flatMap(one -> frame(
                         testId,
@@ -91,6 +96,11 @@ public final class Tracer {
                         failed.index(),
                         one.recording(),
                         new ReplayOrder(one.seed(), Stream.concat(one.acts().stream(), workloadActs.stream()).toList(), one.edits())));
+    }
+
+    /** What to add to the message if the last {@link #trace} was empty; nothing if the test simulates nothing. */
+    public String whyMissing() {
+        return whyMissing;
     }
 
     /** How the run of the last {@link #trace} failed, even if it has no trace. */

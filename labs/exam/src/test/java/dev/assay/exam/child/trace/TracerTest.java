@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.exam.FailedSchedule;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.FrameCodec;
 import dev.assay.exam.protocol.TestOutput;
 import dev.assay.exam.protocol.Traced;
@@ -28,6 +29,7 @@ import dev.assay.simulator.Trace;
 import dev.assay.simulator.Trial;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.service.World;
 import dev.assay.simulator.text.PrintLog;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -81,9 +83,8 @@ class TracerTest {
         }
     }
 
-    /** Breaks the rule B1 when S1 has come back from a crash. */
-    private static void storm(Schedule schedule, int price, String remark) {
-        var cluster = new Cluster<>(new Cluster.Setup<>(
+    private static Cluster<String, ?, ?> greeters(Schedule schedule, int price, String remark) {
+        return new Cluster<>(new Cluster.Setup<>(
                 3,
                 id -> new Greeter(price, remark),
                 Greeter.Ctx::new,
@@ -91,6 +92,11 @@ class TracerTest {
                 LinkOptions.LAN.withLoss(100),
                 TracerTest.class.getPackageName(),
                 schedule));
+    }
+
+    /** Breaks the rule B1 when S1 has come back from a crash. */
+    private static void storm(Schedule schedule, int price, String remark) {
+        var cluster = greeters(schedule, price, remark);
         cluster.watch(new Monitor<>() {
             private boolean crashed;
 
@@ -102,7 +108,7 @@ class TracerTest {
             @Override
             public void booted(int id) {
                 if (crashed && id == 1) {
-                    throw new Violation("B1", "S1 has come back.");
+                    throw new Violation("B1", "S1 has come back.").about("S1");
                 }
             }
         });
@@ -238,5 +244,37 @@ class TracerTest {
                     .forEach(earlier -> assertTrue(kept.contains(earlier.id())));
             assertTrue(event.message() < 0 || kept.contains(recording.messages().get(event.message()).sentBy()));
         }
+    }
+
+    @Test
+    @DisplayName("that has no trace says why, unless it simulates nothing")
+    void missing() {
+        assertEquals("", whyMissing(0));
+        assertEquals(Finished.TOO_LARGE, whyMissing(Traced.MOST_LANES + 1));
+    }
+
+    private static String whyMissing(int instances) {
+        Tracer tracer = new Tracer(FUEL, false);
+        FailedSchedule failed = failed(schedule -> {
+            World world = new World(World.Setup.quiet(schedule, "student"));
+            IntStream.range(0, instances).forEach(i -> world.instance("a" + i).crash());
+            throw new Violation("B1", "Wrong.");
+        });
+        assertEquals(Optional.empty(), tracer.trace("T1", failed, List.of()));
+        return tracer.whyMissing();
+    }
+
+    @Test
+    @DisplayName("in a short run is shown whole, with its timers")
+    void shortRun() {
+        Schedules.ScheduleBody body = schedule -> {
+            var cluster = greeters(schedule, 1, "hello");
+            cluster.bootAll();
+            cluster.runFor(70);
+            throw new Violation("B1", "S1 is wrong.").about("S1");
+        };
+        Traced traced = trace(body, FUEL).orElseThrow();
+        assertEquals(0, traced.omitted());
+        assertTrue(traced.events().toString().contains("set timer greet to 50 ms"), traced.events().toString());
     }
 }
