@@ -3,6 +3,7 @@ package dev.assay.grader.handout;
 import dev.assay.exam.protocol.Traced;
 import dev.assay.exam.protocol.Traced.Event;
 import dev.assay.exam.protocol.Traced.Message;
+import dev.assay.grader.report.TerminalCard.Detail;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.report.TerminalCard.Style;
 import dev.assay.grader.report.TraceText;
@@ -26,13 +27,19 @@ import java.util.stream.Collectors;
  *
  * @param card the scorecard of the public tests
  * @param traces recordings of their failures, by the ids of the tests
+ * @param isExcerpt whether the recordings have only some of their steps, and so may lack the failing one
  */
-public record HandoutRun(Scorecard card, SortedMap<String, TraceFile> traces) {
+public record HandoutRun(Scorecard card, SortedMap<String, TraceFile> traces, boolean isExcerpt) {
     private static final String LEFT_OUT = "...";
     /** What students type in their project. */
     private static final String PROGRAM = "./assay";
     private static final Style STYLE = Style.DEFAULT.startedAs(PROGRAM);
     private static final Pattern FAILURE = Pattern.compile("[✗◌] (\\S+)  .*", Pattern.DOTALL);
+
+    /** A check with whole recordings. */
+    public HandoutRun(Scorecard card, SortedMap<String, TraceFile> traces) {
+        this(card, traces, false);
+    }
 
     /**
      * What {@code assay check} prints.
@@ -42,7 +49,8 @@ public record HandoutRun(Scorecard card, SortedMap<String, TraceFile> traces) {
     List<String> checked(List<String> tests) {
         List<String> shown = new ArrayList<>();
         boolean showsAll = !tests.isEmpty() && !card.steps().isEmpty();
-        for (String paragraph : TerminalCard.progress(card, STYLE, showsAll).split("\n\n")) {
+        Detail detail = showsAll ? Detail.EVERYTHING : Detail.FIRST_FAILURE;
+        for (String paragraph : TerminalCard.progress(card, STYLE, detail, List.of(), List.of(), traces).split("\n\n")) {
             Matcher failure = FAILURE.matcher(paragraph);
             if (tests.isEmpty() || !failure.matches() || tests.contains(failure.group(1))) {
                 shown.add(paragraph);
@@ -62,7 +70,9 @@ public record HandoutRun(Scorecard card, SortedMap<String, TraceFile> traces) {
     Optional<List<String>> steps(String test) {
         return Optional.ofNullable(traces.get(test)).map(trace -> lines(
                 "$ %s replay assay-out/traces/%s.json --steps\n".formatted(PROGRAM, test)
-                        + TraceText.told(trace, STYLE)));
+                        + TraceText.head(trace) + "\n"
+                        + (isExcerpt ? "" : TraceText.opening(trace.run(), STYLE))
+                        + TraceText.render(trace.run(), STYLE)));
     }
 
     /** The drawing of a failure, as an SVG file; empty if there is no recording of it. */
@@ -85,7 +95,7 @@ public record HandoutRun(Scorecard card, SortedMap<String, TraceFile> traces) {
         SortedMap<String, TraceFile> shorter = new TreeMap<>();
         traces.forEach((id, trace) -> shorter.put(
                 id, new TraceFile(trace.lab(), trace.test(), some(trace.run(), from, to))));
-        return new HandoutRun(card, shorter);
+        return new HandoutRun(card, shorter, true);
     }
 
     private static FailedRun some(FailedRun run, int from, int to) {

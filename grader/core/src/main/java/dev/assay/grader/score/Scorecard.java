@@ -32,6 +32,7 @@ import java.util.OptionalInt;
  *     has stopped at one
  * @param steps the progress in each step that has a test here, in the order of work; empty for a lab without steps
  * @param missedLines the lines that coverage goals measure and the student's tests miss, sorted by place
+ * @param isSelection whether a check ran only some of the tests; not stored in score.json
  */
 public record Scorecard(
         LabName lab,
@@ -46,7 +47,8 @@ public record Scorecard(
         List<Refusal> refusals,
         List<UnwrittenMethod> unwritten,
         List<StepProgress> steps,
-        List<MissedLine> missedLines) {
+        List<MissedLine> missedLines,
+        boolean isSelection) {
 
     /** The rule of the entries that are goals for the student's tests. */
     public static final String GOAL = "student-tests";
@@ -68,6 +70,14 @@ public record Scorecard(
         missedLines = List.copyOf(missedLines);
     }
 
+    /** A scorecard of all tests. */
+    public Scorecard(
+            LabName lab, Grader grader, SubmissionName submission, Status status, int score, int max,
+            List<PartScore> parts, List<TestScore> tests, List<Diagnostic> diagnostics, List<Refusal> refusals,
+            List<UnwrittenMethod> unwritten, List<StepProgress> steps, List<MissedLine> missedLines) {
+        this(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, unwritten, steps, missedLines, false);
+    }
+
     /** A scorecard without missed lines. */
     public Scorecard(
             LabName lab, Grader grader, SubmissionName submission, Status status, int score, int max,
@@ -80,7 +90,7 @@ public record Scorecard(
     public Scorecard withTests(List<TestScore> others) {
         return new Scorecard(
                 lab, grader, submission, status, score, max, parts, others, diagnostics, refusals,
-                others.stream().anyMatch(TestScore::notStarted) ? unwritten : List.of(), steps, missedLines);
+                others.stream().anyMatch(TestScore::notStarted) ? unwritten : List.of(), steps, missedLines, isSelection);
     }
 
     /**
@@ -116,7 +126,7 @@ public record Scorecard(
         List<StepProgress> counted = steps.stream()
                 .map(step -> step.withUnselected(leftOut.stream().filter(whole.guidance().step(step.id()).orElseThrow()::has).count()))
                 .toList();
-        return new Scorecard(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, unwritten, counted, missedLines);
+        return new Scorecard(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, unwritten, counted, missedLines, !leftOut.isEmpty());
     }
 
     private static int rescaled(int score, int max, int newMax) {

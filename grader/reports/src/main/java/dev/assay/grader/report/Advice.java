@@ -7,7 +7,6 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import dev.assay.grader.score.StepProgress;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,17 +57,18 @@ public final class Advice {
             return NotStarted.of(card).map(NotStarted::advice);
         }
         if (card.tests().size() == 1) {
-            return start(card).filter(TestScore::isHidden).map(test -> forHidden(card, test));
+            return start(card).filter(TestScore::isHidden).map(Advice::forHidden);
         }
-        return start(card).map(test -> where(card, test) + (test.isHidden() ? " " + forHidden(card, test) : ""));
+        return start(card).map(test -> where(card, test) + (test.isHidden() ? " " + forHidden(test) : ""));
     }
 
     /** The summary of a run in which this many tests have passed and none has failed. */
     public static String allPassed(Scorecard card, int count) {
         boolean hasOwn = card.tests().stream().anyMatch(test -> test.id().startsWith(ExaminationOrder.OWN_PREFIX));
         String kind = card.tests().stream().anyMatch(TestScore::isHidden) ? "" : hasOwn ? "public and own " : "public ";
-        boolean isSelection = card.steps().stream().anyMatch(step -> step.unselected() > 0);
-        return "All %d %stests passed.".formatted(count, isSelection ? "selected " : kind);
+        return card.isSelection()
+                ? "%d of %d selected tests passed.".formatted(count, count)
+                : "All %d %stests passed.".formatted(count, kind);
     }
 
     /** The next step's failure, or else the method that its tests need. */
@@ -82,7 +82,7 @@ public final class Advice {
                     id(test),
                     stepToFix(card, test),
                     test.stub().map(stub -> " It runs %s, which still has a TODO.".formatted(Sentences.line(stub.name()))).orElse(""),
-                    test.isHidden() ? " " + forHidden(card, test) : ""));
+                    test.isHidden() ? " " + forHidden(test) : ""));
         }
         return NotStarted.of(card).map(work -> "%s It is needed for %s.%s".formatted(
                 work.advice(),
@@ -106,37 +106,23 @@ public final class Advice {
 
     /** The failure to fix first; never a test that stopped at a stub. Scorecards of earlier versions mark none. */
     static Optional<TestScore> start(Scorecard card) {
-        return Failures.of(card).stream().findFirst().filter(test -> test.startHere() || NotStarted.of(card).isEmpty());
+        List<TestScore> failures = Failures.of(card);
+        return failures.stream().findFirst().filter(_ -> failures.stream().anyMatch(TestScore::startHere) || NotStarted.of(card).isEmpty());
     }
 
     /** How to find the cause of a failure that a student cannot run. */
-    static String forHidden(Scorecard card, TestScore test) {
+    static String forHidden(TestScore test) {
         if (test.isGoal()) {
             return ("`./assay check` does not run %s, because it needs the course's solutions. Compare your tests with the"
                             + " handout: they must accept all that it allows, and check all that it requires.")
                     .formatted(id(test));
         }
-        String opening = stressAdvice(card, test)
-                .map(advice -> advice + " If that finds nothing, or your project has no stress tests,")
+        String opening = test.cause().stress()
+                .map(stress -> "To reproduce the failure, run `./assay stress --test %s`.".formatted(Sentences.line(stress)))
+                .or(() -> Optional.of("To search for the failure, run `./assay stress`.").filter(_ -> test.cause().suggestsStress()))
+                .map(command -> command + " If that finds nothing,")
                 .orElse("To reproduce the failure,");
-        return ("%s is a hidden test, so `./assay check` runs it only in a project with open tests."
-                        + " %s write a test for this situation (docs/how-to/writing-tests.md).")
-                .formatted(id(test), opening);
-    }
-
-    /** Prefers a stress test whose workload has already failed: in this test, for the same rule, or in any other test. */
-    private static Optional<String> stressAdvice(Scorecard card, TestScore start) {
-        List<TestScore> failures = Failures.of(card).stream()
-                .sorted(Comparator.comparing((TestScore test) -> !test.equals(start)).thenComparing(test -> !test.rule().equals(start.rule())))
-                .toList();
-        return failures.stream()
-                .flatMap(test -> test.cause().stress().stream().map(stress ->
-                        "To reproduce the failure of %s, run `./assay stress --test %s`.".formatted(id(test), Sentences.line(stress))))
-                .findFirst()
-                .or(() -> failures.stream()
-                        .filter(test -> test.cause().suggestsStress())
-                        .findFirst()
-                        .map(test -> "To search for the failure of %s, run `./assay stress`.".formatted(id(test))));
+        return opening + " write a test for this situation (docs/how-to/writing-tests.md).";
     }
 
     private static String where(Scorecard card, TestScore start) {

@@ -11,10 +11,15 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The failures that a report explains one by one. Tests that stopped at a stub belong to {@link NotStarted}. */
 public final class Failures {
     private static final Pattern SOURCE_LINE = Pattern.compile("([^\\s\\[(]{1,300}\\.java):(\\d{1,9})");
+
+    /** What tells the runs of one failure apart: asides at the end, such as the injected faults, and the workload. */
+    private static final Pattern CIRCUMSTANCES =
+            Pattern.compile("(?:\\.? \\([^()]*+\\)){0,9}+\\.?(?:" + Finished.WORKLOAD_NOTE + ".*)?$");
 
     private Failures() {}
 
@@ -32,13 +37,21 @@ public final class Failures {
 
     /** First the failure to start with, then the others step by step. Those that ran through a stub come last. */
     public static List<TestScore> of(Scorecard card) {
-        return card.tests().stream()
+        List<TestScore> failures = card.tests().stream()
                 .filter(test -> test.hasFailed() && !test.isStretchGoal() && !test.notStarted())
                 .sorted(Comparator.comparing((TestScore test) -> !test.startHere())
                         .thenComparingInt(test ->
                                 card.stepOf(test).map(card.steps()::indexOf).orElse(Integer.MAX_VALUE))
                         .thenComparing(test -> test.stub().isPresent()))
                 .toList();
+        if (failures.isEmpty() || !failures.getFirst().isHidden()) {
+            return failures;
+        }
+        // Of the hidden failures, a student can run only those that name a stress test.
+        Optional<TestScore> reproducible = failures.stream()
+                .filter(test -> test.cause().stress().isPresent())
+                .min(Comparator.comparing(test -> !test.rule().equals(failures.getFirst().rule())));
+        return Stream.concat(reproducible.stream(), failures.stream()).distinct().toList();
     }
 
     /** Empty only if there is a test and all tests have passed, apart from stretch goals. Otherwise, the reason. */
@@ -85,6 +98,14 @@ public final class Failures {
                         .formatted(Sentences.line(stub.name()), Place.of(stub)));
     }
 
+    /** The calls that end the message of a failure without a trace, one on each line and without their heading. */
+    public static List<String> calls(TestScore test) {
+        return test.message().stream()
+                .flatMap(text -> Stream.of(text.split(Finished.CALLS_HEADING + "\n", 2)).skip(1))
+                .flatMap(String::lines)
+                .toList();
+    }
+
     /** Where a test failed. Monitors and testbeds name the line only in their messages. */
     public static Optional<Place> place(Scorecard card, TestScore test) {
         return test.file()
@@ -107,7 +128,7 @@ public final class Failures {
 
     /**
      * The first failure with the same cause as this one, unless that is the test itself: the same rule and line, and the
-     * same message apart from its values. Without a known line, the messages must be equal apart from numbers, and only labs with steps
+     * same statement, or the same message apart from its values. Without a known line, the messages must be equal apart from numbers, and only labs with steps
      * have messages that are specific enough to compare. JUnit labs do not: all hidden assertions have the same message.
      */
     public static Optional<TestScore> sameAs(Scorecard card, TestScore test) {
@@ -121,18 +142,25 @@ public final class Failures {
             return Optional.empty();
         }
         boolean ignoresValues = place.isPresent() && !card.steps().isEmpty();
-        Function<TestScore, Optional<String>> text = ignoresValues
-                ? one -> one.statement()
-                        .or(() -> one.message().map(Finished::withoutCalls).map(Failures::throwingFrameOrMessage))
-                : one -> one.message()
-                        .map(Finished::withoutCalls)
-                        .map(all -> hasSpecificMessages ? withoutNumbers(all) : all);
+        Function<TestScore, Optional<String>> text = one -> one.message()
+                .map(Finished::withoutCalls)
+                .map(all -> ignoresValues ? throwingFrameOrMessage(all) : hasSpecificMessages ? withoutNumbers(all) : all);
+        Optional<String> statement = statement(test).filter(_ -> hasSpecificMessages);
         return of(card).stream()
                 .takeWhile(earlier -> !earlier.id().equals(test.id()))
-                .filter(earlier -> earlier.rule().equals(test.rule())
-                        && text.apply(earlier).equals(text.apply(test))
-                        && place(card, earlier).equals(place(card, test)))
-                .findFirst();
+                .filter(earlier -> earlier.rule().equals(test.rule()))
+                .filter(earlier -> place.isEmpty() || place(card, earlier).equals(place))
+                .filter(earlier -> text.apply(earlier).equals(text.apply(test))
+                        || (statement.isPresent() && statement(earlier).equals(statement)))
+                .findFirst()
+                .map(earlier -> sameAs(card, earlier).orElse(earlier));
+    }
+
+    /** In standard feedback, the message of a hidden test is its statement. */
+    private static Optional<String> statement(TestScore test) {
+        return test.statement()
+                .or(() -> test.message().filter(_ -> test.isHidden()).map(Finished::withoutCalls))
+                .map(text -> CIRCUMSTANCES.matcher(text).replaceFirst(""));
     }
 
     /** An exception's second line is where it was thrown, which does not depend on the request that met it. */

@@ -118,28 +118,32 @@ public final class FeedbackText {
         Failures.todo(first).ifPresent(this::indented);
         first.hint().ifPresent(hint -> indented("Hint: " + Sentences.lines(hint)));
         if (failed.size() > 1) {
-            int alike = Failures.byCause(card).getFirst().size() - 1;
-            paragraph("%d more %s%s.".formatted(
-                    failed.size() - 1,
-                    failed.size() == 2 ? "test failed" : "tests failed",
-                    alike == 0 ? "" : alike == failed.size() - 1 ? " in the same way" : ", %d of them in the same way".formatted(alike)));
+            paragraph(others(failed.size() - 1));
         }
         line("");
-        Optional<TestScore> open = failed.stream().filter(test -> !test.isHidden()).findFirst();
-        if (open.isPresent()) {
+        if (!first.isHidden()) {
             paragraph("To reproduce the failure of %s%s, run this in your project folder:".formatted(
-                    Sentences.line(open.get().id()),
-                    open.get().trace().isPresent() ? " and print its trace" : ""));
+                    Sentences.line(first.id()), first.trace().isPresent() ? " and print its trace" : ""));
             indented("./assay check");
-            open.get().trace().ifPresent(trace -> steps(CHECKED + trace));
+            first.trace().ifPresent(trace -> steps(CHECKED + trace));
         } else {
-            paragraph(Advice.forHidden(card, first));
+            paragraph(Advice.forHidden(first));
             failed.stream().flatMap(test -> test.trace().stream()).findFirst().ifPresent(trace -> {
                 paragraph("A trace of a hidden failure is included with this feedback. Copy it to the same path in"
                         + " your project folder, then print its steps with:");
                 steps(trace);
             });
         }
+    }
+
+    /** Counts the tests that failed besides the first, and failures with one cause as one. */
+    private String others(int count) {
+        String opening = count == 1 ? "1 more test failed" : count + " more tests failed";
+        int causes = Failures.byCause(card).size();
+        if (causes == 1) {
+            return opening + " in the same way.";
+        }
+        return causes > count ? opening + "." : "%s. In all, there are %d different failures.".formatted(opening, causes);
     }
 
     private void steps(String trace) {

@@ -1,5 +1,6 @@
 package dev.assay.grader.report;
 
+import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.Scorecard;
@@ -18,6 +19,11 @@ final class Sentences {
     /** What a hidden test says that may say nothing. */
     static final String NO_MORE = "This hidden test failed. Its title and hint describe what it checks.";
 
+    static final int MAX_CALL_LINES = 10;
+
+    private static final int CALLS_WIDTH = 100;
+    /** The indentation of the methods that a call ran. */
+    private static final String INNER_CALL = "    ";
     private static final int MOST_LINE_CHARS = 300;
     private static final int MOST_CHARS = 2_000;
     private static final int MAX_STEPS_CHARS = 6_000;
@@ -77,7 +83,7 @@ final class Sentences {
         if (run == 0) {
             return Advice.NO_TESTS;
         }
-        return passed == run && run != 1
+        return passed == run && (run != 1 || card.isSelection())
                 ? Advice.allPassed(card, run)
                 : StressSummary.sentence(card).orElse("%d of %d tests passed.".formatted(passed, run));
     }
@@ -107,7 +113,7 @@ final class Sentences {
                     yield "Not started: this test needs %s, which is not written yet."
                             .formatted(test.stub().map(stub -> line(stub.name())).orElse("a method"));
                 }
-                yield test.message().map(Sentences::lines).orElse(NO_MORE);
+                yield test.message().map(Finished::withoutCalls).map(Sentences::lines).orElse(NO_MORE);
             }
             case SKIPPED -> (test.isNotCounted() ? "Not counted: " : "Not run: ") + test.message().map(Sentences::lines)
                     .orElse("it depends on a test that did not pass.");
@@ -129,7 +135,32 @@ final class Sentences {
         Failures.todo(test).ifPresent(details::add);
         test.hint().ifPresent(hint -> details.add("Hint: " + lines(hint)));
         test.trace().ifPresent(trace -> details.add("Trace: " + line(trace)));
+        details.addAll(calls(test, CALLS_WIDTH, MAX_CALL_LINES, "shortened"));
         return details;
+    }
+
+    /**
+     * The latest calls of a failure without a trace, under their heading; empty if it lists none.
+     *
+     * @param maxLines includes the heading
+     * @param ifCut what the heading says if calls are left out
+     */
+    static List<String> calls(TestScore test, int width, int maxLines, String ifCut) {
+        List<List<String>> calls = Failures.calls(test).stream().map(call -> Cells.wrap(lines(call), width)).toList();
+        boolean isCut = calls.stream().mapToInt(List::size).sum() >= maxLines;
+        List<String> heading = Cells.wrap("Calls to your code, oldest first" + (isCut ? " (" + ifCut + "):" : ":"), width);
+        List<String> shown = new ArrayList<>();
+        for (List<String> call : calls.reversed()) {
+            if (isCut && call.getFirst().startsWith(INNER_CALL)) {
+                continue;
+            }
+            if (!shown.isEmpty() && heading.size() + shown.size() + call.size() > maxLines) {
+                break;
+            }
+            shown.addAll(0, call);
+        }
+        shown.addAll(0, heading);
+        return calls.isEmpty() ? List.of() : shown.stream().limit(maxLines).toList();
     }
 
     /** The steps of a hidden failure as text, for platforms that show no other files; empty if there are none. */

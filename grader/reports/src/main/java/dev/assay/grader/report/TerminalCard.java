@@ -12,7 +12,9 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.trace.TraceFile;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -122,7 +124,7 @@ public final class TerminalCard {
     public enum Detail {
         FIRST_FAILURE,
         ALL_FAILURES,
-        /** Also the forbidden uses that no test reached. */
+        /** Also the forbidden uses that no test reached, and all calls of a failure without a trace. */
         EVERYTHING
     }
 
@@ -142,23 +144,26 @@ public final class TerminalCard {
 
     /** The text of a scorecard; ends with a line end. */
     public static String render(Scorecard card, Style style) {
-        return render(card, style, List.of());
+        return render(card, style, List.of(), Map.of());
     }
 
-    /** The same, with the line of each compile error quoted from these sources. */
-    public static String render(Scorecard card, Style style, List<SourceFile> sources) {
-        return render(card, style, Optional.empty(), List.of(), sources);
+    /** The same, with the line of each compile error quoted from these sources, and the failing step of each trace. */
+    public static String render(Scorecard card, Style style, List<SourceFile> sources, Map<String, TraceFile> traces) {
+        return render(card, style, Optional.empty(), List.of(), sources, traces);
     }
 
     private static String render(
-            Scorecard card, Style style, Optional<Detail> ofCheck, List<PlotTable> plots, List<SourceFile> sources) {
+            Scorecard card, Style style, Optional<Detail> ofCheck, List<PlotTable> plots, List<SourceFile> sources,
+            Map<String, TraceFile> traces) {
         TerminalCard terminal = new TerminalCard(card, style, sources);
         terminal.title();
         if (card.status() == Scorecard.Status.UNGRADABLE) {
             terminal.ungradable();
         } else {
             terminal.parts();
-            terminal.failures();
+            TerminalFailure writer = new TerminalFailure(card, terminal.page, traces, ofCheck);
+            writer.all();
+            writer.withoutFailure();
             terminal.skipped();
             NotStarted.of(card).ifPresent(terminal::notStarted);
             plots.forEach(plot -> plot.writeTo(terminal.page));
@@ -178,21 +183,23 @@ public final class TerminalCard {
      * @param showsAll whether every failure is explained in full
      */
     public static String progress(Scorecard card, Style style, boolean showsAll) {
-        return progress(card, style, showsAll ? Detail.ALL_FAILURES : Detail.FIRST_FAILURE, List.of(), List.of());
+        return progress(card, style, showsAll ? Detail.ALL_FAILURES : Detail.FIRST_FAILURE, List.of(), List.of(), Map.of());
     }
 
-    /** The same with a summary of each plot, and with the line of each compile error. */
-    public static String progress(Scorecard card, Style style, Detail detail, List<PlotTable> plots, List<SourceFile> sources) {
+    /** The same with a summary of each plot, the line of each compile error, and the failing step of each trace. */
+    public static String progress(Scorecard card, Style style, Detail detail, List<PlotTable> plots, List<SourceFile> sources,
+            Map<String, TraceFile> traces) {
         if (card.steps().isEmpty()) {
-            return render(card, style, Optional.of(detail), plots, sources);
+            return render(card, style, Optional.of(detail), plots, sources, traces);
         }
         TerminalCard terminal = new TerminalCard(card, style, sources);
         TerminalProgress progress = new TerminalProgress(card, terminal.page);
         terminal.title();
         progress.steps();
         plots.forEach(plot -> plot.writeTo(terminal.page));
-        progress.failures(detail != Detail.FIRST_FAILURE);
-        new TerminalFailure(card, terminal.page).withoutFailure();
+        TerminalFailure writer = new TerminalFailure(card, terminal.page, traces, Optional.of(detail));
+        progress.failures(writer, detail != Detail.FIRST_FAILURE);
+        writer.withoutFailure();
         terminal.skipped();
         terminal.diagnostics();
         terminal.trapped(Optional.of(detail));
@@ -263,12 +270,6 @@ public final class TerminalCard {
     }
 
     // -------------------------------------------------------------------------------------------------------- tests
-
-    private void failures() {
-        TerminalFailure writer = new TerminalFailure(card, page);
-        writer.all();
-        writer.withoutFailure();
-    }
 
     private void notStarted(NotStarted work) {
         page.line("");

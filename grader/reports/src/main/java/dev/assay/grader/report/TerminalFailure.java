@@ -4,13 +4,16 @@ import static dev.assay.grader.report.TerminalPage.INDENT;
 import static dev.assay.grader.report.TerminalPage.LABEL;
 import static dev.assay.grader.report.TerminalPage.safe;
 
+import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.report.TerminalPage.Colour;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.trace.TraceFile;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -21,8 +24,13 @@ final class TerminalFailure {
     private final Scorecard card;
     private final TerminalPage page;
     private final TerminalCard.Style style;
+    private final Map<String, TraceFile> traces;
+    private final Optional<TerminalCard.Detail> ofCheck;
 
-    TerminalFailure(Scorecard card, TerminalPage page) {
+    /** @param ofCheck empty for a grade, which has no {@code --all} */
+    TerminalFailure(Scorecard card, TerminalPage page, Map<String, TraceFile> traces, Optional<TerminalCard.Detail> ofCheck) {
+        this.traces = traces;
+        this.ofCheck = ofCheck;
         this.card = card;
         this.page = page;
         this.style = page.style();
@@ -54,7 +62,9 @@ final class TerminalFailure {
     void inFull(List<TestScore> sameCause) {
         TestScore first = sameCause.getFirst();
         heading(first);
-        details(first, first.message(), first.hint());
+        details(first, first.message().map(Finished::withoutCalls), first.hint());
+        int maxCallLines = ofCheck.equals(Optional.of(TerminalCard.Detail.EVERYTHING)) ? Integer.MAX_VALUE : Sentences.MAX_CALL_LINES;
+        block("calls", Sentences.calls(first, textWidth(), maxCallLines, ofCheck.isPresent() ? "--all shows more" : "shortened"));
         Set<String> shownHints = new HashSet<>(first.hint().stream().toList());
         for (TestScore test : sameCause.subList(1, sameCause.size())) {
             oneLine(test, "same failure as " + safe(first.id()));
@@ -95,6 +105,11 @@ final class TerminalFailure {
         }
         Failures.todo(test).ifPresent(todo -> page.indented("todo", todo, Colour.YELLOW));
         hint.ifPresent(text -> page.indented("hint", text, Colour.YELLOW));
+        if (traces.containsKey(test.id())) {
+            block("trace", TraceText.failingStep(traces.get(test.id()).run(), style, textWidth()));
+        } else if (test.status() == TestStatus.SPENT && StressSummary.isStress(test)) {
+            page.indented("trace", "There is no trace, because a run that exceeds a budget is not recorded.", Colour.DIM);
+        }
         output(test);
         // Students cannot rerun a hidden test. A stress failure without a trace is repeated by its search.
         if (test.trace().isPresent()) {
@@ -105,6 +120,16 @@ final class TerminalFailure {
         } else if (!test.isHidden() && !test.part().equals(Guidance.STRESS.id())) {
             command("rerun", style.checkOf(test.id()));
         }
+    }
+
+    private void block(String label, List<String> lines) {
+        if (!lines.isEmpty()) {
+            page.indented(label, String.join("\n", lines), Colour.CYAN);
+        }
+    }
+
+    private int textWidth() {
+        return page.width() - INDENT - LABEL;
     }
 
     /** Shows what {@code check --test} asks for although there is no failure to explain. */

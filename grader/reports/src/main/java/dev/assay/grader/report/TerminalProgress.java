@@ -57,8 +57,7 @@ final class TerminalProgress {
     }
 
     /** @param showsAll whether to explain every failure, except those of tests that stopped at a stub */
-    void failures(boolean showsAll) {
-        TerminalFailure writer = new TerminalFailure(card, page);
+    void failures(TerminalFailure writer, boolean showsAll) {
         if (showsAll) {
             Failures.of(card).forEach(test -> writer.inFull(List.of(test)));
             card.tests().stream()

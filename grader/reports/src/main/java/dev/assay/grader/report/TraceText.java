@@ -36,6 +36,7 @@ public final class TraceText {
     private static final int MOST_NAME_WIDTH = 12;
     /** So far stand the further lines of an event to the right of its first. */
     private static final int HANG = 2;
+    private static final int PARTS_PER_END = 3;
     private static final String QUESTION = "asked by the tests";
 
     private final FailedRun run;
@@ -65,9 +66,51 @@ public final class TraceText {
         this.nameWidth = names.values().stream().mapToInt(Cells::width).max().orElse(0);
     }
 
-    /** Which test failed and which rule was broken, and after an empty line the steps of the run. */
-    public static String told(TraceFile trace, Style style) {
-        return head(trace) + "\n" + render(trace.run(), style);
+    /** The {@link #failingStep} as a paragraph above the steps; empty if there is none. */
+    public static String opening(FailedRun run, Style style) {
+        List<String> lines = failingStep(run, style, Math.clamp(style.width(), LEAST_WIDTH, MOST_WIDTH));
+        return lines.isEmpty() ? "" : WorkflowCommands.inert(String.join("\n", lines) + "\n\n");
+    }
+
+    /** The step in which a run failed, or else its last. If only its node's step just before has a source line, both. */
+    static List<String> failingStep(FailedRun run, Style style, int width) {
+        if (run.hasPassed() || run.events().isEmpty()) {
+            return List.of();
+        }
+        Optional<Event> failing = run.event(run.verdict().event().orElse(-1));
+        Event event = failing.orElse(run.events().getLast());
+        Event previous = run.events().get(Math.max(0, run.events().indexOf(event) - 1));
+        TraceText steps = new TraceText(run, style);
+        boolean showsBoth = !isLocated(event) && isLocated(previous) && steps.actor(previous).equals(steps.actor(event));
+        List<String> lines = new ArrayList<>(List.of("The test failed %s %s:".formatted(
+                failing.isPresent() ? "in" : "after", showsBoth ? "the second of these steps" : "this step")));
+        lines.addAll(showsBoth ? steps.brief(previous, width) : List.of());
+        lines.addAll(steps.brief(event, width));
+        return lines;
+    }
+
+    private static boolean isLocated(Event event) {
+        return event.journal().stream().anyMatch(line -> line.contains(".java:"));
+    }
+
+    /** A long step keeps both ends, which have the source lines. */
+    private List<String> brief(Event event, int maxWidth) {
+        List<String> parts = new ArrayList<>(entries(run).get(event.id()));
+        event.remarks().forEach(remark -> parts.remove(printed(remark)));
+        parts.set(0, (actor(event) + " " + parts.getFirst()).strip());
+        if (parts.size() > 2 * PARTS_PER_END + 1) {
+            parts.subList(PARTS_PER_END, parts.size() - PARTS_PER_END).clear();
+            parts.add(PARTS_PER_END, "...");
+        }
+        return ("  " + String.join("\n    ", lines(parts, maxWidth - 2 * HANG))).lines().toList();
+    }
+
+    private String actor(Event event) {
+        return names.getOrDefault(ServiceEvents.call(run, event).map(Message::from).orElse(event.lane().orElse(-1)), "");
+    }
+
+    private static String printed(String remark) {
+        return "prints \"" + safe(remark) + '"';
     }
 
     /** The test that failed, and its message. */
@@ -140,12 +183,11 @@ public final class TraceText {
         previousNanos = event.timeNanos();
         boolean isFailing = run.verdict().event().isPresent() && run.verdict().event().getAsInt() == event.id();
         Optional<Message> call = ServiceEvents.call(run, event);
-        String name = names.getOrDefault(call.map(Message::from).orElse(event.lane().orElse(-1)), "");
         String when = showsTimes ? millis(event.timeNanos()) : "step " + (run.events().indexOf(event) + 1);
         String head = (isFailing ? (isPlain ? "x" : "✗") : " ")
                 + Cells.padStart(when, timeWidth - 1)
                 + "  "
-                + Cells.padEnd(name, nameWidth)
+                + Cells.padEnd(actor(event), nameWidth)
                 + " ".repeat(call.isPresent() ? 2 + HANG : 2);
         int column = Cells.width(head);
         boolean isFirst = true;
@@ -186,7 +228,7 @@ public final class TraceText {
         journal.stream().takeWhile(TraceText::isAside).forEach(parts::add);
         List<String> changes = event.changes().stream().map(one -> safe(one.name()) + " " + safe(one.text())).toList();
         parts.addAll(changes.isEmpty() || ServiceEvents.isOfServices(run) ? changes : List.of(String.join(", ", changes)));
-        event.remarks().forEach(remark -> parts.add("prints \"" + safe(remark) + '"'));
+        event.remarks().forEach(remark -> parts.add(printed(remark)));
         journal.stream().dropWhile(TraceText::isAside).forEach(parts::add);
         // A lost port call is reported where its caller gives up.
         if (!ServiceEvents.callsServices(run) || ServiceEvents.call(run, event).isPresent() || event.equals(run.events().getLast())) {

@@ -36,10 +36,10 @@ class AdviceTest {
     }
 
     @Test
-    @DisplayName("is told that a test is hidden, and how to reproduce its failure")
+    @DisplayName("is told how to reproduce a hidden failure")
     void hidden() {
         String advice = after("B1").orElseThrow();
-        assertTrue(advice.startsWith("Only B1 failed. B1 is a hidden test") && !advice.contains("assay stress"));
+        assertTrue(advice.startsWith("Only B1 failed. To reproduce the failure") && !advice.contains("assay stress"));
     }
 
     @Test
@@ -53,6 +53,6 @@ class AdviceTest {
                         SampleOutcomes.outcomes(
                                 SampleOutcomes.passed("P1"), failed("A1"), Outcome.skipped("A2", "A1"),
                                 SampleOutcomes.passed("B1"), SampleOutcomes.passed("B2"))))
-                        .map(advice -> advice.substring(0, advice.indexOf(" A1 is a hidden"))));
+                        .map(advice -> advice.substring(0, advice.indexOf(" To reproduce"))));
     }
 }

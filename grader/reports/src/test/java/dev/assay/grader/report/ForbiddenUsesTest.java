@@ -8,6 +8,7 @@ import dev.assay.grader.report.TerminalCard.Style;
 import dev.assay.grader.score.Scorecard;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +45,7 @@ class ForbiddenUsesTest {
     void aCheckWarnsOfHiddenTestsAndListsEveryUseOnRequest() {
         Scorecard card = card("standard", "'rule': 'API', 'line': null");
         String brief = TerminalCard.progress(card, Style.DEFAULT, true);
-        String all = TerminalCard.progress(card, Style.DEFAULT, Detail.EVERYTHING, List.of(), List.of());
+        String all = TerminalCard.progress(card, Style.DEFAULT, Detail.EVERYTHING, List.of(), List.of(), Map.of());
 
         assertTrue(brief.contains("A hidden test could reach 2 forbidden uses") && !brief.contains("Proxy"), brief);
         assertTrue(all.contains("Proxy") && all.contains("Server") && !all.contains("--all"), all);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Observations;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Guidance;
@@ -21,6 +22,7 @@ import dev.assay.grader.score.StepProgress;
 import dev.assay.grader.score.StepProgress.State;
 import dev.assay.grader.score.UnwrittenCode;
 import dev.assay.grader.stub.Stub;
+import dev.assay.grader.trace.SampleTraces;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -253,7 +255,7 @@ class StepsTest {
                         .filter(line -> line.contains("The owner is wrong."))
                         .count(),
                 text);
-        assertTrue(text.contains("same failure as A1") && text.contains("Start with A1. A1 is"), text);
+        assertTrue(text.contains("same failure as A1") && text.contains("Start with A1. To reproduce"), text);
         assertEquals(card, ScoreJson.read(ScoreJson.bytes(card)));
     }
 
@@ -500,7 +502,7 @@ class StepsTest {
         assertTrue(adviceAfter(withStress(), failed("A1", "size"), reproducible).startsWith("Start with A2. "));
         String advice = adviceAfter(withStress(), failed("A1", "owner"), reproducible);
         assertTrue(
-                advice.startsWith("Start with A1") && advice.contains("of A2, run `./assay stress --test X2`"), advice);
+                advice.startsWith("Start with A2") && advice.contains("run `./assay stress --test X2`"), advice);
     }
 
     @Test
@@ -568,5 +570,57 @@ class StepsTest {
         assertTrue(checked.contains("answered\nOnly grading checks all answers of step A."), checked);
         Scorecard graded = card(lab, List.of(), passed("P2"), passed("A1"));
         assertEquals("passed", StepText.result(graded, graded.steps().getFirst()));
+    }
+
+    private static Outcome stating(String id, String statement) {
+        return new Outcome(
+                id, Outcome.Status.FAILED, "size", "Value 7.", "", 0, 0, 1, 5, "", Optional.empty(), statement, "");
+    }
+
+    @Test
+    void oneStatementIsOneFailureWhateverItsFaultsAndWorkload() {
+        Outcome first = stating("A1", "It was lost.");
+        Outcome same = stating("A2", "It was lost (a crash) (in the final audit)." + Finished.WORKLOAD_NOTE + "X1 (Title).");
+        Outcome other = stating("A2", "It was doubled (a crash).");
+
+        assertEquals(1, Failures.byCause(Audience.STUDENT.of(card(LAB, List.of(), first, same), LAB)).size());
+        assertEquals(2, Failures.byCause(Audience.STUDENT.of(card(LAB, List.of(), first, other), LAB)).size());
+    }
+
+    @Test
+    void aCheckOfOneStepClaimsNothingAboutTheOthers() {
+        LabManifest whole = LAB.withPublicTests();
+        Scorecard card = card(whole.withTests(whole.tests().subList(1, 3)), List.of(), passed("P2"), passed("P3"));
+        assertEquals("2 of 2 selected tests passed.", Sentences.passed(card.asSelectionOf(whole)));
+    }
+
+    @Test
+    void theCallsComeLastAndTakeTenLinesUnlessAllAreAskedFor() {
+        String message = "Wrong." + Finished.CALLS_HEADING + "\n  Ring.add()".repeat(29) + "\n  Ring.owner()";
+        Scorecard card = check(List.of(), failed("P2", "owner").saying(message));
+
+        String brief = shown(card, false);
+        String all = TerminalCard.progress(
+                card, TerminalCard.Style.DEFAULT, TerminalCard.Detail.EVERYTHING, List.of(), List.of(), Map.of());
+
+        assertTrue(brief.matches("(?s).*hint .*rerun .*calls ([^\n]+\n){9} +Ring.owner\\(\\)\n\n.*"), brief);
+        assertEquals(29, all.lines().filter(line -> line.endsWith("Ring.add()")).count(), all);
+    }
+
+    @Test
+    void theFailingStepFollowsTheHint() {
+        String text = TerminalCard.render(
+                check(List.of(), failed("P2", "owner")),
+                TerminalCard.Style.DEFAULT,
+                List.of(),
+                Map.of("P2", SampleTraces.of("two-step-save-D2")));
+        assertTrue(text.contains("hint.\n    trace The test failed in this step:\n            S0 RequestVote from S3"), text);
+    }
+
+    @Test
+    void thePageShowsTheStressCommandAsCode() {
+        Scorecard card = card(withStress(), List.of(), failedIn("A1", "size", "X2", ""));
+        byte[] page = HtmlReport.ofCheck(card, List.of(), Map.of(), TerminalCard.Style.DEFAULT, List.of());
+        assertTrue(new String(page, StandardCharsets.UTF_8).contains("<code>./assay stress --test X2</code>"));
     }
 }

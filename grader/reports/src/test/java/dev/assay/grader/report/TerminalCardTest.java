@@ -61,10 +61,8 @@ class TerminalCardTest {
 
             1 of 5 tests passed.
 
-            Start with A1. A1 is a hidden test, so `./assay check` runs
-            it only in a project with open tests. To reproduce the
-            failure, write a test for this situation
-            (docs/how-to/writing-tests.md).
+            Start with A1. To reproduce the failure, write a test for
+            this situation (docs/how-to/writing-tests.md).
             """, card);
     }
 

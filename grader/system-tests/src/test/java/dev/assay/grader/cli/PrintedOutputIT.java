@@ -89,7 +89,6 @@ class PrintedOutputIT {
         StudentProject project = StudentProject.in(folder).with(ANSWER, PRINT);
         Program.Result all = run(0, "check raft-election .");
         assertEquals(List.of(), output(all));
-        assertTrue(all.err().contains("--test ID"), all.err());
         assertFalse(Files.exists(folder.resolve(TRACE)));
 
         Program.Result one = run(0, "check raft-election . --test P6");

@@ -174,7 +174,7 @@ class TracedFailuresIT {
         Program assay = new Program(folder);
         assay.runWithoutTraining("grade", "paxos", "project", "--audience", "instructor", "--out", "out");
         String score = Files.readString(folder.resolve("out/score.json"));
-        assertTrue(score.contains("in the workload of stress test X5"), score);
+        assertTrue(score.contains("came from stress test X5"), score);
         String replay = assay.run("replay", "out/traces/E4.json", "project").out();
         assertTrue(replay.contains("REPRODUCED: it fails in the same way"), replay);
         String steps = assay.run("replay", "out/traces/E4.json", "--steps").out();

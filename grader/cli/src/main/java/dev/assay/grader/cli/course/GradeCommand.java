@@ -295,7 +295,7 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
                 ReportContent shown = courseFile == null ? content : new ReportContent(
                         assignment().shown(labId, lab.manifest(), card), sources, traces, audience, content.sourceRoot(), classroom50, later, content.labTests());
                 List<Path> written = write(folder, content, shown);
-                terminal.out().print(TerminalCard.render(shown.card(), style().of(path, out.toString()), sources));
+                terminal.out().print(TerminalCard.render(shown.card(), style().of(path, out.toString()), sources, traces));
                 terminal.out().flush();
                 if (card.dependsOnMachine()) {
                     terminal.say((card.lab().canVary()

@@ -20,7 +20,6 @@ import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
-import dev.assay.grader.report.Failures;
 import dev.assay.grader.report.PlotTable;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Scorecard;
@@ -180,8 +179,8 @@ public final class CheckCommand extends LabCommand {
                 List<SourceFile> sources = new ArrayList<>(verdict.sources());
                 own.sources().forEach(test -> sources.add(SourceFile.of("src/test/java/" + test.path(), test.text())));
                 Scorecard card = verdict.card().asSelectionOf(subject.lab().manifest().withPublicTests());
-                tell(card, plots, sources, subject);
-                pointToOutput(verdict, subject);
+                terminal.out().print(TerminalCard.progress(card, style(subject), selection.detail(), plots, sources, verdict.traces()));
+                advise(card, subject);
                 ContractEdits.warning(subject.path()).ifPresent(terminal::say);
                 new FailurePage(terminal, folder, out, PAGE).write(card, verdict.sources(), verdict.traces(), style(subject), plots);
                 yield exitCode(verdict.card());
@@ -210,8 +209,7 @@ public final class CheckCommand extends LabCommand {
                 : List.of();
     }
 
-    private void tell(Scorecard card, List<PlotTable> plots, List<SourceFile> sources, Subject subject) throws IOException {
-        terminal.out().print(TerminalCard.progress(card, style(subject), selection.detail(), plots, sources));
+    private void advise(Scorecard card, Subject subject) throws IOException {
         subject.notice().besideVerdict(terminal);
         if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
             terminal.out().println(subject.lab().manifest().has(Capability.PUBLIC_POINTS)
@@ -228,16 +226,6 @@ public final class CheckCommand extends LabCommand {
             }
         }
         terminal.out().flush();
-    }
-
-    /** Without this, a student whose println ran only in tests that are not shown would look for it in vain. */
-    private void pointToOutput(Graded.Verdict verdict, Subject subject) {
-        boolean hasPrinted = verdict.run().examined().orElse(null) instanceof ExaminationResult.Outcomes run
-                && !run.printed().isEmpty();
-        boolean isShown = Failures.of(verdict.card()).stream().limit(1).anyMatch(test -> !test.output().isEmpty());
-        if (hasPrinted && !isShown && selection.namedTests().isEmpty()) {
-            terminal.say("some tests printed output; `%s` shows that of one test".formatted(style(subject).checkOf("ID")));
-        }
     }
 
     private TestChoice choice(OwnTests own, Lab lab) {

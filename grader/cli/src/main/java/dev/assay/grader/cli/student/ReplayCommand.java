@@ -259,12 +259,10 @@ public final class ReplayCommand extends LabCommand {
                 if (!answer.answer().message().isEmpty() && answer.answer().kind() == ReplayAnswer.Kind.DIVERGED) {
                     terminal.out().println(WorkflowCommands.inert(answer.answer().message()));
                 }
-                if (steps) {
+                if (steps || !answer.answer().rule().isEmpty()) {
                     terminal.out().println();
-                    answer.run().ifPresentOrElse(
-                            this::print, () -> terminal.out().println("This run is too long to print."));
-                } else if (!answer.answer().rule().isEmpty()) {
-                    answer.run().ifPresent(run -> terminal.out().print("\n" + TraceText.render(run, style())));
+                    answer.run().ifPresentOrElse(this::print, () -> terminal.out().println(
+                            "There is no trace, because this run ended before its first step or is too large to record."));
                 }
                 if (!answer.output().isEmpty() && (!steps || debug || answer.run().isEmpty())) {
                     terminal.out().println();
@@ -292,7 +290,7 @@ public final class ReplayCommand extends LabCommand {
     }
 
     private void print(FailedRun run) {
-        terminal.out().print(TraceText.render(run, style(), allSteps) + TraceText.finalState(run));
+        terminal.out().print(TraceText.opening(run, style()) + TraceText.render(run, style(), allSteps) + (steps ? TraceText.finalState(run) : ""));
     }
 
     private static String inWords(ReplayAnswer answer, boolean hadPassed) {

@@ -38,6 +38,7 @@ import dev.assay.grader.update.ContractEdits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -162,6 +163,7 @@ public final class StressCommand extends LabCommand {
             SubmissionBuild build = new SubmissionBuilder(program, compiler).build(lab, named.path());
             if (build instanceof SubmissionBuild.Ready(var sources, var classes, var fit)) {
                 UnwrittenCode unwritten = UnwrittenCode.in(lab, classes, sources.files());
+                WorkOrder order = new WorkOrder(selected, unwritten);
                 WorkLimit limit = spec.commandLine().getParseResult().hasMatchedOption("--runs")
                         ? WorkLimit.none()
                         : WorkLimit.standard();
@@ -172,7 +174,7 @@ public final class StressCommand extends LabCommand {
                                 ExaminationRequest.of(lab, StubMarks.addedTo(fit.classes(), unwritten.stubs()))
                                         .withTests(selected.tests())
                                         .tracing(Tracing.SHRUNK_WORKLOADS),
-                                new WorkOrder(selected, unwritten),
+                                order,
                                 limit,
                                 request -> examiner.examine(request, ExaminationProgress.NONE),
                                 passed -> line.show("%d of up to %d runs have passed".formatted(passed, runs)),
@@ -189,6 +191,7 @@ public final class StressCommand extends LabCommand {
                         : report(
                                 stop.get(),
                                 scorer(program, lab, selected),
+                                order,
                                 named.path(),
                                 sources,
                                 fit.trapped(),
@@ -243,6 +246,7 @@ public final class StressCommand extends LabCommand {
     private int report(
             StressSearch.Stop stop,
             Scorer scorer,
+            WorkOrder order,
             String path,
             SubmittedSources sources,
             List<Refusal> trapped,
@@ -256,7 +260,7 @@ public final class StressCommand extends LabCommand {
         var card = scorer.graded(sources, List.of(), trapped, unwritten, outcomes);
         terminal.out()
                 .print(TerminalCard.progress(
-                        card, style().of(path, out.toString()), selection.detail(), List.of(), List.of()));
+                        card, style().of(path, out.toString()), selection.detail(), List.of(), List.of(), scorer.traces(outcomes)));
         card.tests().stream()
                 .filter(Scorecard.TestScore::startHere)
                 .forEach(test -> terminal.out()
@@ -274,7 +278,7 @@ public final class StressCommand extends LabCommand {
                                                         : " --test " + test.id(),
                                                 seed,
                                                 stop.run())));
-        if (!card.steps().isEmpty() && card.tests().stream().anyMatch(Scorecard.TestScore::startHere)) {
+        if (!card.steps().isEmpty() && card.tests().stream().anyMatch(test -> test.startHere() && order.stepIndex(test.id()) > 0)) {
             terminal.out()
                     .println("Stress tests run the code of earlier steps too. If `%s` fails, fix that first."
                             .formatted(style().of(path, out.toString()).onProject("check", "")));
@@ -291,7 +295,8 @@ public final class StressCommand extends LabCommand {
                 .print(TerminalCard.render(
                         card,
                         style(),
-                        failed.sources().map(SubmittedSources::files).orElse(List.of())));
+                        failed.sources().map(SubmittedSources::files).orElse(List.of()),
+                        Map.of()));
         return ExitCode.UNGRADABLE;
     }
 

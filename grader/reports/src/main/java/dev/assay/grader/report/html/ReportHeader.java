@@ -77,7 +77,7 @@ final class ReportHeader {
         if (run.isEmpty()) {
             return Advice.NO_TESTS;
         }
-        if (passed == run.size() && passed != 1) {
+        if (passed == run.size() && (passed != 1 || card.isSelection())) {
             return Advice.allPassed(card, run.size());
         }
         String sentence = StressSummary.sentence(card).orElse("%d of %d tests passed.".formatted(passed, run.size()));

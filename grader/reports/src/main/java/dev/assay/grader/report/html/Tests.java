@@ -1,5 +1,6 @@
 package dev.assay.grader.report.html;
 
+import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.report.Failures;
 import dev.assay.grader.report.NotStarted;
 import dev.assay.grader.report.OutputText;
@@ -57,7 +58,7 @@ final class Tests {
         TestScore test = sameCause.getFirst();
         Status status = Status.of(test);
         Element body = Element.of("dl", "facts");
-        test.message().ifPresentOrElse(
+        test.message().map(Finished::withoutCalls).ifPresentOrElse(
                 message -> fact(body, "Why", test.isGoal()
                         ? Element.of("bdi", "said").lines(message, GoalSections.MAX_MESSAGE_CHARS)
                         : Element.of("bdi", "said").lines(message, TraceRules.MOST_MESSAGE_CHARS)),
@@ -79,8 +80,10 @@ final class Tests {
         Failures.todo(test).ifPresent(todo -> fact(body, "To do", Element.of("bdi", "said").text(todo)));
         test.hint().ifPresent(hint -> fact(body, "Hint", Element.of("span", "hint").lines(hint)));
         output(body, test);
-        if (test.isHidden() && !test.isGoal()) {
-            fact(body, "Test", Element.of("span", "quiet").text("Hidden: this test is not in the student project."));
+        List<String> calls = Failures.calls(test);
+        if (!calls.isEmpty()) {
+            fact(body, "Calls", Element.of("details").text("summary", "", "Calls to your code, oldest first")
+                    .add(Element.of("bdi", "said").lines(String.join("\n", calls), TraceRules.MOST_MESSAGE_CHARS)));
         }
         return article(test, status, body);
     }
@@ -127,9 +130,10 @@ final class Tests {
         return article;
     }
 
-    /** The later tests with the first one's failure, and the hints that it does not have. */
+    /** The later tests with the first one's failure, and the messages and hints that it does not have. */
     private static Element others(List<TestScore> sameCause) {
         Set<String> shownHints = new HashSet<>(sameCause.getFirst().hint().stream().toList());
+        Set<String> shownMessages = new HashSet<>(sameCause.getFirst().message().map(Finished::withoutCalls).stream().toList());
         Element list = Element.of("ul", "others");
         for (TestScore test : sameCause.subList(1, sameCause.size())) {
             Element item = Element.of("li")
@@ -139,6 +143,8 @@ final class Tests {
             if (test.max() > 0) {
                 item.text(" ").text("span", "points quiet", "%s / %s".formatted(Points.words(test.score()), Points.words(test.max())));
             }
+            test.message().map(Finished::withoutCalls).filter(shownMessages::add)
+                    .ifPresent(message -> item.add(Element.of("p", "quiet").add(Element.of("bdi", "said").lines(message))));
             test.hint().filter(shownHints::add).ifPresent(hint -> item.add(Element.of("span", "hint").lines(hint)));
             list.add(item);
         }

@@ -76,9 +76,8 @@ class HtmlReportTest {
     }
 
     @Test
-    void showsCommandsAsCodeAndNoRuleIds() {
+    void showsNoMarkdownAndNoRuleIds() {
         String page = page(mixed());
-        assertTrue(page.contains("so <code>./assay check</code> runs it only"), page);
         assertFalse(page.contains("`") || page.contains("FUEL") || page.contains(">M1<"), page);
     }
 

@@ -170,7 +170,7 @@ class ClassFeedbackTest {
 
                 Open report.html in a browser for the full report.
                 """, text(files, "students/ann/feedback.txt"));
-        assertTrue(text(files, "students/a_.._nn/feedback.txt").contains("A1 is a hidden test"));
+        assertTrue(text(files, "students/a_.._nn/feedback.txt").contains("write a test for this situation"));
         files.forEach((path, file) -> {
             String all = new String(file.bytes(), StandardCharsets.UTF_8);
             assertFalse(all.contains(SECRET) || all.contains("Hint of A1") || all.contains("traces/"), path);
