@@ -40,8 +40,8 @@ final class AbrController implements Abr {
                         && elapsedMs >= 1
                         && bufferedMs >= 0,
                 rendition + ", " + bytesDone + " of " + bytesTotal);
-        // TODO Estimate when this fetch will end at its speed so far. Return true if the buffer would run out
-        // first and the lowest rendition would arrive sooner.
+        // TODO Return whether to replace this fetch with one at the lowest rendition. What does the listener
+        // lose if you wait, and what if you abandon? Compare your ideas with the numbers that P5 prints.
         throw new UnsupportedOperationException("AbrController.abandon");
     }
 

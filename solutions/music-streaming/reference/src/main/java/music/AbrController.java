@@ -63,8 +63,8 @@ final class AbrController implements Abr {
                         && bufferedMs >= 0,
                 rendition + ", " + bytesDone + " of " + bytesTotal);
         // BEGIN SOLUTION
-        // STUB: // TODO Estimate when this fetch will end at its speed so far. Return true if the buffer would run out
-        // STUB: // first and the lowest rendition would arrive sooner.
+        // STUB: // TODO Return whether to replace this fetch with one at the lowest rendition. What does the listener
+        // STUB: // lose if you wait, and what if you abandon? Compare your ideas with the numbers that P5 prints.
         // STUB: throw new UnsupportedOperationException("AbrController.abandon");
         if (rendition == 0) {
             return false;

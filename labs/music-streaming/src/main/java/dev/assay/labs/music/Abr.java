@@ -7,11 +7,11 @@ package dev.assay.labs.music;
  * <p>Quality is a sum over the segments of a track. A segment adds ln(its bit rate / the lowest bit rate). A change of
  * bit rate subtracts half the difference of those two values, and each second of silence subtracts 3.
  *
- * <p>The targets apply to 64, 128 and 320 kbit/s on the testbed's eight kinds of networks. Silence, summed over the
- * kinds, is at most 22 s, and quality is at least 0.55 of what a policy with perfect foresight achieves. For full
- * points, the targets are 13 s and 0.73. When the network collapses after 10, 25 or 50 % of a segment, a silence lasts
- * at most 4 s. The silence target of 22 s counts only with a quality of at least 0.1. The methods must also work for
- * other bit rates, including a single one.
+ * <p>The methods must work for any list of bit rates, including a single one.
+ *
+ * <p>Limits: The targets apply to 64, 128 and 320 kbit/s on the testbed's eight kinds of networks. Quality is at least
+ * 0.55 of what perfect foresight achieves, with at most 22 s of silence in total; full points need 0.73 and 13 s. When
+ * the network collapses during a segment, a silence lasts at most 4 s.
  */
 public interface Abr {
     /**
@@ -27,7 +27,7 @@ public interface Abr {
      * Chooses the rendition of the next segment.
      *
      * @param bufferedMs how much is buffered, at least 0
-     * @param lastRendition of the segment that was appended last, even if a seek has followed; -1 if there is none
+     * @param lastRendition of the segment that was appended last; -1 if there is none, and optionally after a seek
      * @throws IllegalArgumentException if the buffer is negative or there is no such rendition
      */
     int choose(long bufferedMs, int lastRendition);

@@ -27,6 +27,9 @@ import java.util.Optional;
  *
  * <p>Every request is answered, whatever happens to the origin. No answer may depend on whether the cache keeps an
  * entry that it was given.
+ *
+ * <p>Conventions: Refusals and errors have exactly the status codes above, and each response has the stated
+ * {@link CacheStatus}.
  */
 public interface EdgeServer extends Origin {
     /**

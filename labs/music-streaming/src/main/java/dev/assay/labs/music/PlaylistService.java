@@ -2,7 +2,12 @@ package dev.assay.labs.music;
 
 import java.util.List;
 
-/** Playlists that several devices edit and many people read. A port's exception may escape; the client then retries. */
+/**
+ * Playlists that several devices edit and many people read. A port's exception may escape; the client then retries. A
+ * playlist remembers the ids of its last {@link #MOST_RECENT_OPS} edits.
+ *
+ * <p>Conventions: {@link Playlist#recentOps} has exactly the last 50 ids, oldest first.
+ */
 public interface PlaylistService {
     /** The maximum number of items in a playlist. */
     int MOST_ITEMS = 10_000;

@@ -12,7 +12,13 @@ package dev.assay.labs.music;
  *   <li>When {@link SongRow#readyRevision} is r, all that is reachable from r's master exists and is right.
  *   <li>The ready revision never decreases, and the worker must not change the latest revision. A revision that is no
  *       longer the latest may be published or skipped. The status is that of the latest revision.
+ *   <li>Once the job of the latest revision is acknowledged, the song is READY or FAILED, even if another worker
+ *       changed its row during the job.
  * </ul>
+ *
+ * <p>In this lab, a blob is never damaged when it is read, so a source that the encoder rejects stays bad.
+ *
+ * <p>Conventions: A job for an unknown song, or for a revision up to the ready one, stores no blobs.
  */
 public interface PublishWorker {
     /**
@@ -21,7 +27,7 @@ public interface PublishWorker {
      * escape.
      *
      * <p>A job for a song that is not in the catalogue, or for a revision that is ready or older than the ready one, is
-     * acknowledged without publishing. If the source is missing or bad, the job is also acknowledged. In that case the
+     * acknowledged and changes no row. If the source is missing or bad, the job is also acknowledged. In that case the
      * song becomes {@link SongStatus#FAILED} if the job's revision is the latest and is not ready. The revision that
      * was ready stays ready.
      *

@@ -4,11 +4,10 @@ import java.util.Optional;
 
 /**
  * Keeps entries by path up to a capacity. You choose which entries it keeps, and it does not check whether they are
- * fresh. It is used by one fiber at a time, and never waits. Each method takes amortised constant or logarithmic time:
- * with 64 times as many entries, it may cost at most three times as much.
+ * fresh. It is used by one fiber at a time, and never waits. Each method takes amortised constant or logarithmic time.
  *
- * <p>The targets are hits on the testbed's workloads, as a fraction of the hits of a cache that knows the future: 0.55
- * when tastes are steady, and 0.45 when they change while a crawler runs. For full points, the latter must be 0.58.
+ * <p>Limits: On the testbed's workloads, the cache must reach a fraction of the hits of a cache that knows the future:
+ * 0.55 when tastes are steady, and 0.45 when they change while a crawler runs. Full points need 0.58 for the latter.
  */
 public interface SegmentCache {
     /**

@@ -99,10 +99,7 @@ final class Caching {
     @Check(
             id = "C3",
             title = "A crawler asks for everything once, and tastes change",
-            points = 3,
-            hint = "Do not evict a popular entry for one that was requested only once. But do evict entries that are"
-                    + " no longer popular.",
-            hintFor = "crawler")
+            points = 3)
     void resistsCrawlers(MusicSolution solution) {
         double hits = hits(solution, true);
         Require.that(

@@ -99,6 +99,11 @@ final class Edges {
         return new EdgeResponse(200, new Body(etag, 48_000), status);
     }
 
+    private static void requireResponse(
+            String rule, String statement, String what, EdgeResponse expected, EdgeResponse actual) {
+        Require.matches(rule, statement, what, expected, EdgeSite.tolerated(expected, actual));
+    }
+
     // ------------------------------------------------------------------------------------------------------- C5
 
     @Test
@@ -135,32 +140,20 @@ final class Edges {
             });
         }
         world.runToRest();
-        int missed = 0;
         for (int i = 0; i < requests.size(); i++) {
             EdgeResponse response = result(requests.get(i));
-            missed += response.cache() == CacheStatus.MISS ? 1 : 0;
-            CacheStatus from = response.cache();
-            boolean isPossible = from == CacheStatus.MISS || from == CacheStatus.COALESCED || from == CacheStatus.HIT
-                    && isKept;
-            Require.matches(
+            requireResponse(
                     "herd",
                     isKept
                             ? "Of many concurrent calls of get(), one did not return 200 with its path's body."
                             : "With a cache that keeps nothing, one of many concurrent calls of get() did not return 200 with"
-                                    + " its path's body, as MISS or COALESCED.",
+                                    + " its path's body.",
                     isKept
                             ? "One of the answers to 100 requests at the same time"
                             : "One of the answers to 100 requests at the same time, with a cache that keeps nothing,",
-                    ok(etags.get(i), isPossible ? from : CacheStatus.COALESCED),
+                    ok(etags.get(i), CacheStatus.COALESCED),
                     response);
         }
-        Require.matches(
-                "coalesce",
-                "get() did not mark exactly one response as MISS for each fetch. The requests that wait"
-                        + " must report COALESCED.",
-                "The number of responses marked MISS, which must equal the number of fetches,",
-                origin.fetches(),
-                missed);
         if (isKept) {
             Require.matches(
                     "coalesce",
@@ -203,16 +196,16 @@ final class Edges {
                             + " requests are not answered a second after the fetch has failed.");
                 }
                 for (Request<EdgeResponse> request : requests) {
-                    Require.matches(
+                    requireResponse(
                             "answer",
                             isSilent
                                     ? "get() did not answer every request with 503 after their shared fetch threw a PortException."
                                     : "get() did not answer every request with 503 after their shared fetch returned 503.",
                             isSilent
-                                    ? "The status of each response after their shared fetch threw a PortException"
-                                    : "The status of each response after their shared fetch returned 503",
-                            503,
-                            request.result().status());
+                                    ? "Each response after their shared fetch threw a PortException"
+                                    : "Each response after their shared fetch returned 503",
+                            new EdgeResponse(503, null, CacheStatus.MISS),
+                            request.result());
                 }
                 Require.matches(
                         "coalesce",
@@ -224,7 +217,7 @@ final class Edges {
                 origin.says(200);
                 Request<EdgeResponse> next = edge.get(SEGMENT);
                 world.runFor(2_000);
-                Require.matches(
+                requireResponse(
                         "recovery",
                         "After the origin had recovered, get() did not fetch again and return 200 as a MISS.",
                         "The edge's response after the origin has recovered",
@@ -242,9 +235,9 @@ final class Edges {
             id = "C7",
             title = "Fresh, expired, stale and missing entries, to the millisecond",
             points = 2,
-            hint = "Fetch an expired entry with its etag, and keep its body at hand for a 304, because the cache may"
-                    + " drop it meanwhile.",
-            hintFor = "etag")
+            hint = "When the origin fails, serve an expired body for less than staleIfErrorMs after its expiry, measured"
+                    + " when the fetch ends. Do not renew the entry, and treat a PortException like a 503.",
+            hintFor = "stale")
     void times(MusicSolution solution) {
         fresh(solution);
         forgotten(solution);
@@ -264,13 +257,24 @@ final class Edges {
     }
 
     private static void says(World world, EdgeSite edge, String path, String what, EdgeResponse wanted) {
+        int callsBefore = world.calls().size();
         EdgeResponse is = now(world, edge, path);
-        Require.matches(
+        requireResponse(
                 "times",
                 FixedText.of(what, " must be ", described(wanted), ", but get() returned another response."),
                 what,
                 wanted,
                 is);
+        boolean isFresh = wanted.cache() == CacheStatus.HIT;
+        boolean hasFetched = world.calls().size() > callsBefore;
+        Require.that(
+                "times",
+                hasFetched != isFresh,
+                FixedText.of(
+                        what,
+                        isFresh
+                                ? " must come from the cache, but get() fetched from the origin."
+                                : " needs a fetch from the origin, but get() made none."));
     }
 
     private static void fresh(MusicSolution solution) {
@@ -325,7 +329,7 @@ final class Edges {
         world.runFor(10);
         Request<EdgeResponse> expired = edge.get(LIST);
         world.runFor(100);
-        Require.matches(
+        requireResponse(
                 "etag",
                 "When the origin said 'not modified' and the cache had dropped the entry meanwhile, get()"
                         + " did not return 200 with the old body as a MISS.",
@@ -403,14 +407,14 @@ final class Edges {
         Request<EdgeResponse> early = edge.get(LIST);
         Request<EdgeResponse> shared = edge.get(LIST);
         world.runFor(1_000);
-        Require.matches(
+        requireResponse(
                 "stale",
                 "When the origin did not answer and the entry had expired less than staleIfErrorMs ago,"
                         + " get() did not return its body as STALE.",
                 "The edge's response when the origin does not answer and the playlist expired 44 s ago",
                 ok("a", CacheStatus.STALE),
                 result(early));
-        Require.matches(
+        requireResponse(
                 "stale",
                 "For a request that waited for a fetch that ended with a stale body, get() did not return"
                         + " that body as COALESCED.",
@@ -422,7 +426,7 @@ final class Edges {
         world.runFor(500);
         Request<EdgeResponse> late = edge.get(LIST);
         world.runFor(1_000);
-        Require.matches(
+        requireResponse(
                 "stale",
                 "For an entry that became too stale during the failing fetch, get() did not return 503 as"
                         + " a MISS. The time counts at the moment of the origin's answer.",
@@ -490,7 +494,7 @@ final class Edges {
             for (Refused refused : all) {
                 Request<EdgeResponse> request = edge.get(refused.path(), refused.cookie());
                 world.runFor(0);
-                Require.matches(
+                requireResponse(
                         "cookie",
                         FixedText.of(
                                 refused.what(),
@@ -516,7 +520,7 @@ final class Edges {
                     result(first).status());
             Request<EdgeResponse> second = edge.get(SEGMENT, signatures.cookie("/hls/s1/r1/*", 8_000));
             world.runFor(0);
-            Require.matches(
+            requireResponse(
                     "key",
                     "get() did not return a HIT to a second listener with a different cookie. The cookie"
                             + " is not part of the cache key.",

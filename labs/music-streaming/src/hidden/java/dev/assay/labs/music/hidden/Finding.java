@@ -142,10 +142,7 @@ final class Finding {
     @Check(
             id = "E2",
             title = "A rare word is found as fast among ten times as many songs",
-            points = 1,
-            hint = "Start with the word that occurs in the fewest songs, wherever it is in the query. Remove a word"
-                    + " from the index when its last song goes.",
-            hintFor = "cost")
+            points = 1)
     void scales(MusicSolution solution) {
         Work few = work(solution, 600);
         Work many = work(solution, 6_000);

@@ -43,10 +43,7 @@ final class Packaging {
             id = "A1",
             title = "Segments are as long as they may be, and their durations add up",
             points = 1,
-            schedules = 60,
-            hint = "Compute each boundary from all frames so far, in long arithmetic, and round it half up. A"
-                    + " duration is the difference of two boundaries.",
-            hintFor = "durations")
+            schedules = 60)
     void plans(MusicSolution solution, Schedules schedules) {
         HlsWriter writer = solution.hlsWriter();
         AudioFormat aac = new AudioFormat(44_100, 1_024);
@@ -129,10 +126,7 @@ final class Packaging {
             id = "A2",
             title = "Playlists follow the HLS format exactly",
             points = 1,
-            schedules = 40,
-            hint = "The target duration is the longest segment's duration, rounded half up to whole seconds, and at"
-                    + " least 1.",
-            hintFor = "target")
+            schedules = 40)
     void playlists(MusicSolution solution, Schedules schedules) {
         HlsWriter writer = solution.hlsWriter();
         for (long[] row : new long[][] {{5_499_999, 5}, {5_500_000, 6}, {6_000_000, 6}, {6_499_999, 6}, {400_000, 1},
@@ -244,10 +238,10 @@ final class Packaging {
                 "song",
                 FixedText.of(
                         what,
-                        " was wrong. handle() must leave it ",
+                        " Afterwards the song must be ",
                         status.name(),
-                        ", with the newest published revision as the ready one."),
-                what,
+                        ", with its newest published revision as the ready one, but handle() left a different row."),
+                what + " Afterwards, the song",
                 status + " with revision " + ready + " ready",
                 row.status() + " with revision " + row.readyRevision() + " ready");
     }
@@ -268,7 +262,7 @@ final class Packaging {
                 throw Violation.of("ack", "200 s after the upload the job is still in the queue.");
             }
             world.runFor(15_000);
-            song(studio, 1, SongStatus.READY, "The song's row after handle");
+            song(studio, 1, SongStatus.READY, "A worker ran a job during which a call could fail, and acknowledged it.");
             studio.requirePublished("s", studio.song("s"));
         });
         longSong(solution);
@@ -282,15 +276,11 @@ final class Packaging {
         Request<Boolean> first = studio.handle("w0", job);
         world.runToRest();
         answered(first);
-        song(studio, 1, SongStatus.READY, "A song of 101 segments after its job");
-        int before = world.calls().size();
+        song(studio, 1, SongStatus.READY, "A worker ran the job of a song with 101 segments.");
         Request<Boolean> again = studio.handle("w1", job);
         world.runToRest();
         answered(again);
-        boolean puts = world.calls().stream().skip(before)
-                .anyMatch(call -> call.port().equals("blobs") && call.operation().startsWith("put"));
-        Require.that("late", !puts, "The job for a finished revision was delivered again, and the worker stored its"
-                + " blobs again instead of skipping it.");
+        song(studio, 1, SongStatus.READY, "The job of a ready revision was delivered again.");
     }
 
     @Test
@@ -304,24 +294,24 @@ final class Packaging {
         Explorer explorer = new Explorer(setup(solution));
         explorer.pauseAtEvery("w0", world -> now[0].handle("w1", job[0]), 60_000, world -> {
             oneJob(solution, world, now, job);
-            song(now[0], 1, SongStatus.READY, "The song's row after two workers did the same job");
+            song(now[0], 1, SongStatus.READY, "Two workers ran the same job.");
         });
         explorer.pauseAtEvery("w0", world -> now[0].upload("w1", "s", 2, "la la la", true), 60_000, world -> {
             oneJob(solution, world, now, job);
             if (now[0].song("s").latestRevision() == 2) {
                 song(now[0], 2, SongStatus.READY,
-                        "The song's row after revision 2 was published while the worker of revision 1 was paused");
+                        "The worker of revision 1 paused, and another worker published revision 2.");
             }
         });
         explorer.pauseAtEvery("w0", world -> now[0].upload("w1", "s", 2, "la la la", false), 60_000, world -> {
             oneJob(solution, world, now, job);
             if (now[0].song("s").latestRevision() == 2) {
                 song(now[0], now[0].song("s").readyRevision(), SongStatus.PROCESSING,
-                        "The song's row after revision 2 was uploaded while the worker of revision 1 was paused");
+                        "The worker of revision 1 paused, and revision 2 was uploaded.");
                 Request<Boolean> second = now[0].handle("w2", new TranscodeJob("s", 2, "uploads/s/2"));
                 world.runToRest();
                 answered(second);
-                song(now[0], 2, SongStatus.READY, "The song's row after the job of revision 2");
+                song(now[0], 2, SongStatus.READY, "A worker ran the job of revision 2.");
             }
         });
         explorer.pauseAtEvery("w0", world -> now[0].handle("w1", job[0]), 60_000, world -> {
@@ -333,7 +323,7 @@ final class Packaging {
             world.runToRest();
             answered(second);
             song(now[0], 2, SongStatus.READY,
-                    "The song's row after the worker of revision 2 paused while revision 1 was published");
+                    "The worker of revision 2 paused, and another worker published revision 1.");
         });
         World world = new World(setup(solution));
         oneJobLate(solution, world);
@@ -357,15 +347,16 @@ final class Packaging {
         Request<Boolean> late = studio.handle("w0", first);
         world.runToRest();
         answered(late);
-        song(studio, 2, SongStatus.READY, "The song's row after the job of revision 1 came when revision 2 was ready");
-        Require.that("late", !studio.blobs().has("hls/s/r1/master.m3u8"),
-                "handle must skip the job of revision 1 when revision 2 is ready, but it stored the files.");
+        song(studio, 2, SongStatus.READY, "The job of revision 1 arrived when revision 2 was ready.");
     }
 
     @Test
     @Check(
             id = "A5",
             title = "An upload is not valid audio",
+            hint = "For a missing or invalid source, read the row again, write FAILED only if this revision is the latest"
+                    + " and not ready, and return normally. Keep readyRevision and masterUri as they are.",
+            hintFor = {"song", "master"},
             points = 2)
     void noise(MusicSolution solution) {
         for (String sound : new String[] {Studio.NOISE, null}) {
@@ -375,8 +366,8 @@ final class Packaging {
             world.runToRest();
             answered(handled);
             song(studio, 0, SongStatus.FAILED, sound == null
-                    ? "The song's row after a job whose source is missing"
-                    : "The song's row after a job whose source is invalid");
+                    ? "The source of a job was missing."
+                    : "The source of a job was invalid.");
             Require.matches(
                     "master",
                     "handle() set a masterUri for a song that was never ready.",
@@ -393,7 +384,7 @@ final class Packaging {
         world.runToRest();
         answered(first);
         answered(second);
-        song(studio, 1, SongStatus.FAILED, "The song's row after a good revision 1 and an invalid revision 2");
+        song(studio, 1, SongStatus.FAILED, "Revision 1 was published, and revision 2 was invalid.");
         Request<Boolean> third = studio.upload("w1", "s", 3, Studio.SONG, true);
         world.runToRest();
         Request<Boolean> again = studio.handle("w2", new TranscodeJob("s", 2, "uploads/s/2"));
@@ -401,7 +392,7 @@ final class Packaging {
         answered(third);
         answered(again);
         song(studio, 3, SongStatus.READY,
-                "The song's row after a good revision 3, and a repeated job of the invalid revision 2");
+                "Revision 3 was published, and the job of the invalid revision 2 arrived again.");
         Request<Boolean> stranger = studio.handle("w3", new TranscodeJob("nobody", 1, "uploads/nobody/1"));
         world.runToRest();
         answered(stranger);
@@ -420,7 +411,7 @@ final class Packaging {
             answered(handled);
             if (now[0].song("s").latestRevision() == 2) {
                 song(now[0], 2, SongStatus.READY,
-                        "The song's row after revision 2 was published while a worker handled the invalid revision 1");
+                        "The worker of the invalid revision 1 paused, and another worker published revision 2.");
             }
         });
     }
@@ -436,7 +427,7 @@ final class Packaging {
         world.runToRest();
         answered(late);
         song(studio, 0, SongStatus.PROCESSING,
-                "The song's row after revision 2 was uploaded and then revision 1 turned out to be invalid");
+                "Revision 2 was uploaded, and then revision 1 turned out to be invalid.");
     }
 
     /** One worker misses the source; another finds it a moment later. The studio sees FAILED written over READY. */
@@ -467,7 +458,7 @@ final class Packaging {
         answered(noise);
         answered(late);
         song(studio, studio.song("s").readyRevision(), SongStatus.FAILED,
-                "The song's row after an invalid revision 2 and then the job of revision 1");
+                "Revision 2 was invalid, and then the job of revision 1 arrived.");
     }
 
     @Test

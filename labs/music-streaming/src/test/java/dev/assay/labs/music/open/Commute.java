@@ -17,7 +17,7 @@ final class Commute {
             Arrays.stream(KBPS).mapToLong(kbps -> kbps * 1_000L * STEP_SECONDS).toArray());
     private static final Plot BUFFER = Plot.curves("Buffered audio, in seconds", "time in seconds")
             .summarizedBy(
-                    "at the lowest after 50 s",
+                    "seconds left at the lowest point after the collapse",
                     (seconds, buffered) -> IntStream.range(0, seconds.length)
                             .filter(i -> seconds[i] >= 2 * STEP_SECONDS)
                             .mapToDouble(i -> buffered[i])

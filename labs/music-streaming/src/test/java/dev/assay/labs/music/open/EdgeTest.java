@@ -12,6 +12,7 @@ import dev.assay.labs.music.EdgeResponse;
 import dev.assay.labs.music.MusicSolution;
 import dev.assay.labs.music.SegmentCache;
 import dev.assay.labs.music.testbed.CacheRules;
+import dev.assay.labs.music.testbed.Crowd;
 import dev.assay.labs.music.testbed.EdgeSite;
 import dev.assay.labs.music.testbed.ScriptedOrigin;
 import dev.assay.labs.music.testbed.Signatures;
@@ -51,6 +52,19 @@ final class EdgeTest {
                 "get() after an entry was replaced by one that exceeds the capacity",
                 Optional.empty(),
                 cache.get("/hls/a"));
+    }
+
+    @Test
+    @Check(id = "P28", title = "A crawler does not displace the popular entries")
+    void crawler(MusicSolution solution) {
+        int[] asked = Crowd.changing(7, 40_000);
+        long percent = 100L * Crowd.hits(solution.cache(Crowd.CAPACITY), asked, Crowd.paths()) / Crowd.bestHits(asked);
+        Require.that(
+                "crawler",
+                percent >= 53,
+                "The cache had too few hits while tastes changed and a crawler ran.",
+                "While tastes changed and a crawler ran, the cache had " + percent + " % of the hits of a cache that"
+                        + " knows the future. This test needs 53 %, and full points need 58 %.");
     }
 
     @Test

@@ -4,12 +4,14 @@ import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.Work;
 import dev.assay.labs.music.Add;
 import dev.assay.labs.music.CatalogSearch;
 import dev.assay.labs.music.CountedPlay;
 import dev.assay.labs.music.MusicSolution;
 import dev.assay.labs.music.PlayCounter;
 import dev.assay.labs.music.PlayEvent;
+import dev.assay.labs.music.PlaylistService;
 import dev.assay.labs.music.Session;
 import dev.assay.labs.music.Song;
 import dev.assay.labs.music.testbed.Alphabet;
@@ -100,5 +102,45 @@ final class LibraryTest {
                 "accept() for the end of a play that has already counted",
                 Optional.empty(),
                 plays.accept(new PlayEvent.Ended("p", 4, 22_000)));
+    }
+
+    @Test
+    @Check(id = "P29", title = "A playlist remembers its last fifty edits, oldest first")
+    void recentOps(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            World world = new World(World.Setup.quiet(schedule, solution.getClass().getPackageName()));
+            PlaylistSite site = new PlaylistSite(solution, world, 1, () -> 0); // checks every revision
+            Client client = new Client(world, 10, 200);
+            for (int i = 0; i <= PlaylistService.MOST_RECENT_OPS; i++) {
+                String op = "op" + i;
+                var edit = site.edit(client, new int[] {0}, new Session(), op, List.of(new Add("i" + i, "s", null)));
+                world.runToRest();
+                site.judge(Map.of(op, edit));
+            }
+        });
+    }
+
+    @Test
+    @Check(id = "P30", title = "A common word does not slow down the search for a rare one")
+    void rareWord(MusicSolution solution) {
+        for (String query : List.of("love beyo", "beyonce love")) {
+            Work few = searchAmong(solution, 60, query);
+            Work many = searchAmong(solution, 600, query);
+            Require.that(
+                    "cost",
+                    !few.isCounted() || many.stepsPerStepOf(few) <= 3,
+                    "Among ten times as many songs, a search for a rare word cost more than three times as much.",
+                    "A search for '" + query + "' finds one song. It took " + few.steps() + " instructions among 60"
+                            + " love songs, and " + many.steps() + " among 600. It may take three times as many.");
+        }
+    }
+
+    private static Work searchAmong(MusicSolution solution, int songs, String query) {
+        CatalogSearch search = solution.search(new Alphabet());
+        for (int i = 0; i < songs; i++) {
+            search.upsert(new Song("s" + i, "Love", i == 0 ? "Beyonce" : "Trio", i));
+        }
+        search.search(query, 10, 0); // an index may tidy up when it searches
+        return Work.of(() -> search.search(query, 10, 0));
     }
 }

@@ -140,8 +140,8 @@ final class MusicStreamingTest {
     @Check(
             id = "P5",
             title = "Listening quality on eight kinds of networks",
-            hint = "A large segment takes too long on a collapsed network. Choose it only with enough buffer, and let"
-                    + " abandon return true when it would arrive after the buffer has run out.",
+            hint = "A large segment takes too long on a collapsed network. How much buffer does choose"
+                    + " need to risk one, and how can abandon tell that a fetch is too slow?",
             hintFor = "collapse")
     void adapts(MusicSolution solution) {
         Commute.measure(solution, OFFER);
@@ -213,7 +213,9 @@ final class MusicStreamingTest {
     }
 
     @Test
-    @Check(id = "P8", title = "Three songs in a playlist, and one moves")
+    @Check(id = "P8", title = "Three songs in a playlist, and one moves",
+            hint = "Apply the edits in order, and make one revision for each call whose opId is not in recentOps.",
+            hintFor = "playlist")
     void edits(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = world(solution, schedule);

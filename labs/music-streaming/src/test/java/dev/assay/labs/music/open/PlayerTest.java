@@ -24,6 +24,9 @@ final class PlayerTest {
     @Check(id = "P16", title = "Five fetches fail in a row, and later a segment is missing")
     void failures(MusicSolution solution) {
         Device.Weather weather = (number, rendition, segment) -> {
+            if (number < 2) {
+                Require.equal("choice", "When choose returns 2, the rendition before a second failure", 2, rendition);
+            }
             if (number < 5) {
                 return Optional.of(new Device.Trouble(FetchError.TIMEOUT, 100));
             }
@@ -37,11 +40,8 @@ final class PlayerTest {
             return segment == 2 ? Optional.of(new Device.Trouble(FetchError.NOT_FOUND, 100)) : Optional.empty();
         };
         Device device = device(solution, new FixedAbr(2, false), 4, weather).listen(MAX_MS);
-        Require.equal(
-                "fail",
-                "The reason passed to fail when no rendition of segment 2 exists",
-                Optional.of("segment 2 unavailable"),
-                device.failure());
+        Require.that(
+                "fail", device.failure().isPresent(), "No rendition of segment 2 exists, but the player did not call fail.");
     }
 
     @Test
@@ -82,6 +82,39 @@ final class PlayerTest {
                 "The number of segments appended after an early seek to the start of segment 1 of 10",
                 9,
                 device.appended());
+    }
+
+    @Test
+    @Check(id = "P26", title = "The policy is asked after 500 ms, and hears of the fetch that it abandons")
+    void informsThePolicy(MusicSolution solution) {
+        List<Long> askedAtMs = new ArrayList<>();
+        List<Long> downloads = new ArrayList<>();
+        Abr recorder = new Abr() {
+            @Override
+            public void onDownload(long bytes, long elapsedMs) {
+                downloads.add(bytes);
+            }
+
+            @Override
+            public int choose(long bufferedMs, int lastRendition) {
+                return 2;
+            }
+
+            @Override
+            public boolean abandon(int rendition, long bytesDone, long bytesTotal, long elapsedMs, long bufferedMs) {
+                askedAtMs.add(elapsedMs);
+                return rendition > 0;
+            }
+        };
+        device(solution, recorder, 1, Device.Weather.FAIR).listen(MAX_MS);
+        Require.that(
+                "abandon",
+                !askedAtMs.isEmpty() && Math.abs(askedAtMs.getFirst() - 500) <= 150,
+                "abandon was not first asked 500 ms after a fetch began.",
+                "The player must first ask abandon 500 ms after a fetch began. The values of elapsedMs were "
+                        + askedAtMs + ".");
+        Require.equal(
+                "abandon", "The number of onDownload calls for an abandoned fetch and its replacement", 2, downloads.size());
     }
 
     private static Device device(MusicSolution solution, Abr abr, int segments, Device.Weather weather) {

@@ -1,5 +1,6 @@
 package dev.assay.labs.music.stress;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.kit.port.OutcomeUnknown;
 import dev.assay.kit.port.Unavailable;
@@ -118,19 +119,21 @@ final class EdgeTraffic implements Origin, SegmentCache {
                         null);
         Situation.USED_COOKIE_EXPIRES.reachedIf(hasExpired && covers && accepted.equals(cookie));
         Situation.REFUSED_DURING_FETCH.reachedIf(inFlight.containsKey(path));
+        EdgeResponse forbidden = new EdgeResponse(403, null, CacheStatus.NONE);
         Require.matches(
                 "cookie",
                 "get() did not return 403 with NONE and no body for an invalid cookie.",
                 "At " + world.nowMillis() + " ms, the answer for " + path + " with the cookie " + cookie,
-                new EdgeResponse(403, null, CacheStatus.NONE),
-                world.await(edge.get(path, cookie), 60_000));
+                forbidden,
+                EdgeSite.tolerated(forbidden, world.await(edge.get(path, cookie), 60_000)));
         String escape = accepted.resource().replace("*", "../other/a.ts");
+        EdgeResponse malformed = new EdgeResponse(400, null, CacheStatus.NONE);
         Require.matches(
                 "cookie",
                 "get() did not return 400 with NONE and no body for an invalid path.",
                 "The answer for " + escape,
-                new EdgeResponse(400, null, CacheStatus.NONE),
-                world.await(edge.get(escape, accepted), 60_000));
+                malformed,
+                EdgeSite.tolerated(malformed, world.await(edge.get(escape, accepted), 60_000)));
     }
 
     private void request(RandomStream random, String path, int length, boolean fails) {
@@ -181,7 +184,10 @@ final class EdgeTraffic implements Origin, SegmentCache {
         long beganMs = world.nowMillis();
         requests.add(request);
         request.whenEnded(() -> world.after(0, () -> {
-            if (!expected.equals(request.result())) {
+            Record actual = expected instanceof EdgeResponse response
+                    ? EdgeSite.tolerated(response, (EdgeResponse) request.result())
+                    : EdgeSite.tolerated((OriginResponse) expected, (OriginResponse) request.result());
+            if (!expected.equals(actual)) {
                 throw Violation.of(
                                 "edge",
                                 "get() or fetch() did not answer as EdgeServer specifies for the entry's age and the origin's answer.",
@@ -236,12 +242,13 @@ final class EdgeTraffic implements Origin, SegmentCache {
                         due.remove(path),
                         "The edge fetched a path that was fresh or already being fetched, or for a request that it had to refuse.");
         Fetch fetch = inFlight.get(path);
+        boolean omitsEtag = ifNoneMatch.isEmpty() && !Conventions.areEnforced(); // C7 charges for that cost
         Require.about(path)
                 .matches(
                         "etag",
                         "A fetch must have the etag of the edge's own expired body, and otherwise none.",
                         "The etag in the fetch of " + path,
-                        fetch.etag(),
+                        omitsEtag ? Optional.empty() : fetch.etag(),
                         ifNoneMatch);
         world.mention(() -> "the edge fetches " + path + " from the origin, until " + fetch.endMs() + " ms");
         neighbour.time().sleep(fetch.endMs() - world.nowMillis());
@@ -254,6 +261,7 @@ final class EdgeTraffic implements Origin, SegmentCache {
         return switch (fetch.answer().status()) {
             case 0 -> throw new Unavailable("fetch");
             case 1 -> throw new OutcomeUnknown("fetch");
+            case 304 -> omitsEtag ? new OriginResponse(200, fetch.result().body(), fetch.answer().maxAgeMs()) : fetch.answer();
             default -> fetch.answer();
         };
     }

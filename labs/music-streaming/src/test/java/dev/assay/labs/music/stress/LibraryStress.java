@@ -215,9 +215,8 @@ final class LibraryStress {
     @Check(
             id = "X3",
             title = "A cache keeps to its capacity, stays fast, and resists a crawler",
-            hint = "Do not evict a popular entry for one that was requested only once. But do evict entries that are"
-                    + " no longer popular.",
-            hintFor = "crawler")
+            hint = "Do not scan the entries, neither to find one to evict nor to compute usedBytes.",
+            hintFor = "cost")
     void cache(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");
@@ -446,7 +445,7 @@ final class LibraryStress {
                 "cost",
                 !small.isCounted() || large.stepsPerStepOf(small) <= 3,
                 "With many more entries, an operation cost more than three times as much.",
-                what + " took " + small.steps() + " steps, and " + large.steps() + " with many more entries.");
+                what + " took " + small.steps() + " instructions, and " + large.steps() + " with many more entries.");
     }
 
     @Test

@@ -28,7 +28,7 @@ final class PlayerStress {
     void player(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PlayerWatch watch = new PlayerWatch(solution, schedule.stream("network"));
-            Device device = watch.device();
+            Device device = watch.device().strict();
             if (schedule.choose(4, "late answers") == 0) {
                 device.withoutLateAnswers();
             }
@@ -41,7 +41,7 @@ final class PlayerStress {
                     long segmentMs = watch.config().segmentMs();
                     long boundary = segmentMs * random.nextInt(device.segments() + 1);
                     long position = random.chance(50)
-                            ? segmentMs << Integer.SIZE
+                            ? 3_600_000
                             : Math.max(0, boundary + Draw.oneOf(random, -1L, 0L, segmentMs / 2));
                     device.later(atMs, () -> device.seek(position));
                 } else if (kind == 2) {

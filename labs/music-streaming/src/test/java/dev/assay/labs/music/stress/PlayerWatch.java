@@ -130,10 +130,12 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
 
     /** A player may remember NOT_FOUND across seeks, or forget it. */
     private boolean followsChoice(int rendition, int segment) {
+        boolean isFirstOrRetry = lastRendition < 0 || failures > 0;
+        boolean mayUseLowest = isAfterSeek || (isFirstOrRetry && !device.isStrict());
         return rendition == choice
                 || !reportedMissing.isEmpty()
                 || device.wasNotFound(choice, segment)
-                || (isAfterSeek && device.mayBeLowest(rendition, segment));
+                || (mayUseLowest && device.mayBeLowest(rendition, segment));
     }
 
     private int lowest() {
@@ -162,7 +164,7 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
                 "The player did not pass choose the rendition of the last appended segment, or -1 if"
                         + " there is none.",
                 "The lastRendition given to choose",
-                lastRendition,
+                isAfterSeek && last == -1 ? -1 : lastRendition,
                 last);
         if (choice < 0) {
             choice = random.nextInt(config.kbps().size());
@@ -193,7 +195,9 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
             return false;
         }
         device.note("abandon returns true");
-        downloads.add(new Download(bytesDone, elapsedMs));
+        if (device.isStrict()) {
+            downloads.add(new Download(bytesDone, elapsedMs));
+        }
         current = null;
         hasAbandoned = true;
         owesReplacement = true;
@@ -202,9 +206,11 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
 
     private void requireAskedInTime(boolean isAskedNow) {
         long since = device.nowMs() - askedMs;
+        boolean isLate = since > (device.isStrict() ? 500 + TOLERANCE_MS : 2_000);
+        boolean isEarly = isAskedNow && since < (device.isStrict() ? 500 - TOLERANCE_MS : 100);
         if (mayBeAbandoned()
                 && !device.mayBeLowest(current.rendition(), current.segment())
-                && (since > 500 + TOLERANCE_MS || (isAskedNow && since < 500 - TOLERANCE_MS))) {
+                && (isLate || isEarly)) {
             throw Violation.of(
                     "abandon",
                     "abandon was not asked every 500 ms, counted from the beginning of the fetch.",

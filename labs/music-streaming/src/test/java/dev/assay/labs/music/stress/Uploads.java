@@ -131,7 +131,9 @@ final class Uploads {
         if (isAcknowledged && row.latestRevision() == job.revision() && row.status() != due) {
             throw Violation.of(
                             "song",
-                            "handle() had acknowledged the job of the latest revision, but the song did not have its final status.",
+                            due == SongStatus.READY
+                                    ? "handle() acknowledged the latest revision, whose source is good, but the song was not READY."
+                                    : "handle() acknowledged the latest revision, whose source is bad or missing, but the song was not FAILED.",
                             "handle() has acknowledged " + job + ", so the song must be " + due + ", but its row is "
                                     + row + ".")
                     .about(job.songId());

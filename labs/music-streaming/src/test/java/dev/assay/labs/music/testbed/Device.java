@@ -1,5 +1,6 @@
 package dev.assay.labs.music.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.music.AbrConfig;
 import dev.assay.labs.music.FetchError;
 import dev.assay.labs.music.Player;
@@ -29,6 +30,8 @@ public final class Device implements PlayerContext {
     private static final long LEAST_WAIT_MS = 500;
     private static final long FIFTH_WAIT_MS = 4_000;
     private static final long MOST_WAIT_MS = 8_000;
+    private static final long TOLERATED_WAIT_MS = 30_000;
+    private static final long TOLERATED_IDLE_MS = 4_000;
     /** With a timer that ticks, waits that have stopped growing differ by up to this much. */
     private static final long TICK_MS = 150;
 
@@ -100,6 +103,7 @@ public final class Device implements PlayerContext {
 
     private Fetch inFlight;
     private boolean answersAfterCancel = true;
+    private boolean isStrict = Conventions.areEnforced();
     private int next;
     private long offsetMs;
     private long bufferedMs;
@@ -138,6 +142,17 @@ public final class Device implements PlayerContext {
     public Device withoutLateAnswers() {
         answersAfterCancel = false;
         return this;
+    }
+
+    /** Enforces the player's conventions even in a graded run. Only one of the cheapest tests should do so. */
+    public Device strict() {
+        isStrict = true;
+        return this;
+    }
+
+    /** Whether a small breach of the player's conventions fails the test. */
+    public boolean isStrict() {
+        return isStrict;
     }
 
     /** Is told the number of each event before the player hears of it. */
@@ -301,7 +316,7 @@ public final class Device implements PlayerContext {
 
     /** Whether the player does what it could do. */
     private void look() {
-        boolean isBackingOff = failedAtMs >= 0 && now <= failedAtMs + MOST_WAIT_MS;
+        boolean isBackingOff = failedAtMs >= 0 && now <= failedAtMs + maxWaitMs();
         // Who waits until a whole segment has room, though the last is shorter, does not stand idle.
         boolean isFree = inFlight == null && !hasFailed && next < segments && !isBackingOff && bufferedMs
                 + config.segmentMs() <= config.maxBufferMs();
@@ -309,13 +324,21 @@ public final class Device implements PlayerContext {
             freeSinceMs = -1;
         } else if (freeSinceMs < 0) {
             freeSinceMs = now;
-        } else if (now - freeSinceMs > MOST_IDLE_MS) {
+        } else if (now - freeSinceMs > (isStrict ? MOST_IDLE_MS : TOLERATED_IDLE_MS)) {
             throw Violation.of("progress",
                     "The player did not fetch for more than a second although the buffer had room and no fetch was in"
                             + " flight.",
                     "The player must fetch segment " + next + ", since no fetch is in flight and only " + bufferedMs
                             + " ms are buffered. It has not called fetch for more than a second.");
         }
+    }
+
+    private long maxWaitMs() {
+        return isStrict ? MOST_WAIT_MS : TOLERATED_WAIT_MS;
+    }
+
+    private long maxBufferedMs() {
+        return config.maxBufferMs() + (isStrict ? 0 : config.segmentMs());
     }
 
     private void endRow() {
@@ -367,7 +390,7 @@ public final class Device implements PlayerContext {
                     "The player fetched a segment after it had called fail.",
                     "After fail() segment " + segment + " is fetched.");
         }
-        if (bufferedMs + segmentMs(segment) > config.maxBufferMs()) {
+        if (bufferedMs + segmentMs(segment) > maxBufferedMs()) {
             throw Violation.of("buffer",
                     "The player fetched a segment for which the buffer had no room.",
                     "The player fetched segment " + segment + " (" + segmentMs(segment) + " ms) with " + bufferedMs
@@ -398,7 +421,7 @@ public final class Device implements PlayerContext {
         if (failuresInRow == 0) {
             return;
         }
-        if (failuresInRow >= 2 && !mayBeLowest(rendition, segment)) {
+        if (failuresInRow >= (isStrict ? 2 : 4) && !mayBeLowest(rendition, segment)) {
             throw Violation.of("lowest",
                     "After two failures in a row, the player did not fetch the lowest rendition that exists.",
                     "After " + failuresInRow + " failures in a row, the player must fetch rendition "
@@ -410,9 +433,14 @@ public final class Device implements PlayerContext {
         long wait = now - failedAtMs;
         long before = lastWaitMs >= FIFTH_WAIT_MS ? lastWaitMs - TICK_MS : lastWaitMs;
         long least = Math.max(before, failuresInRow >= 5 ? FIFTH_WAIT_MS : LEAST_WAIT_MS);
-        if (wait < least || wait > MOST_WAIT_MS) {
+        boolean isTooShort = wait < (isStrict ? least : least / 5);
+        if (isTooShort || wait > maxWaitMs()) {
             throw Violation.of("retry",
-                    "The wait after a failed fetch was too short, too long, or shorter than the wait before.",
+                    !isTooShort
+                            ? "After a failed fetch, the player waited for more than 8 s."
+                            : failuresInRow > 20
+                                    ? "After many failures in a row, the player's wait became too short."
+                                    : "After a failed fetch, the player retried too soon.",
                     "After failure " + failuresInRow + " in a row the player retries after "
                     + wait + " ms; it must be "
                     + least + " to " + MOST_WAIT_MS + " ms.");
@@ -539,7 +567,7 @@ public final class Device implements PlayerContext {
         offsetMs = 0;
         next++;
         appended++;
-        if (bufferedMs > config.maxBufferMs()) {
+        if (bufferedMs > maxBufferedMs()) {
             throw Violation.of("buffer",
                     "The buffer held more than maxBufferMs.",
                     bufferedMs + " ms are buffered; the buffer holds " + config.maxBufferMs()
@@ -567,19 +595,13 @@ public final class Device implements PlayerContext {
 
     @Override
     public void fail(String reason) {
-        String due = "segment " + next + " unavailable";
         if (everMissing.getOrDefault(next, Set.of()).size() < renditions()) {
             throw Violation.of("fail",
                     "The player gave the track up although a rendition of the segment might still exist.",
                     "The player called fail(\"" + reason + "\") before every rendition of segment " + next
                             + " had failed with NOT_FOUND.");
         }
-        if (!due.equals(reason)) {
-            throw Violation.of("fail",
-                    "The player called fail with the wrong reason, or with a reason in the wrong format.",
-                    "The reason passed to fail must be \"" + due + "\", but is \"" + reason + "\".");
-        }
         hasFailed = true;
-        failure = reason;
+        failure = String.valueOf(reason);
     }
 }

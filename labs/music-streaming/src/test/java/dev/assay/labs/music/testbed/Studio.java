@@ -221,7 +221,8 @@ public final class Studio {
             throw Violation.of("master",
                     "The masterUri of a song was not the master playlist of its ready revision.",
                     "The masterUri of revision " + row.readyRevision() + " must be " + folder + "master.m3u8, but is "
-                    + row.masterUri() + ".").about(song);
+                    + row.masterUri() + ".").about(song)
+                            .withHint("Set masterUri together with readyRevision, to hls/<songId>/r<revision>/master.m3u8. Keep both when you write FAILED.");
         }
         String sound = blobs.bytes("uploads/" + song + "/" + row.readyRevision())
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse(NOISE);
