@@ -52,7 +52,8 @@ final class UnelectedSender<M> implements Monitor<M> {
                             "deposed",
                             "A server sent a leader's message without the votes of a majority in that term.",
                             details)
-                    .withHint(hint(from));
+                    .withHint(hint(from))
+                    .about("S" + from);
         }
     }
 
