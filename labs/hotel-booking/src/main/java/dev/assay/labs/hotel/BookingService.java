@@ -15,7 +15,7 @@ import java.util.OptionalInt;
  * include the night and are held, being paid for or confirmed. No commit raises {@code reserved} of a night above its
  * {@link Stays#capacity}. Statuses change only as {@link Status} allows.
  *
- * <p><b>At rest</b> (two minutes after the last fault, and ten seconds after the last hold's end): every confirmed
+ * <p><b>At rest,</b> once faults have stopped and {@link #tick} has caught up: every confirmed
  * reservation has paid {@code totalCents}, once. All others have paid nothing in the end, except those that were
  * canceled too late for a refund. No authorization is open, no payment is in progress, no hold has outlived its end,
  * and the provider is no longer called.
@@ -27,10 +27,13 @@ import java.util.OptionalInt;
  * <p><b>Failures.</b> A {@link PortException} may propagate; the client then retries with the same arguments. A
  * {@link TxAborted} must not propagate: the service itself retries a transaction that lost a race.
  *
- * <p><b>Call limits,</b> without concurrent requests or faults: a {@link #hold} of n nights may make 3n + 8 calls to
- * the store. {@link #pay} may make 24 calls to the store and two to the payment provider. When nothing is due,
- * {@link #tick} may make 3 calls that read at most 10 rows, however many reservations there are. When so many guests
- * compete for a night that it sells out, no hold may make more than {@code 10 * (capacity + 2)} calls to the store.
+ * <p>Limits: When nothing is due, {@link #tick} reads at most 10 rows, however many reservations there are. In a rush
+ * for one night, a hold makes at most {@code 10 * (capacity + 2)} store calls.
+ *
+ * <p>Conventions: Holds expire at most 10 s after their end. A payment is at rest at most 120 s after the last fault.
+ * Without contention or faults, a {@link #hold} of n nights makes at most 3n + 8 store calls, an idle {@link #tick} 3,
+ * and {@link #pay} 24, plus two provider calls (none once the payment has finished). A reply gives the specified
+ * reason why a request was refused or a reservation has ended.
  */
 public interface BookingService extends Service {
     /**
@@ -97,9 +100,9 @@ public interface BookingService extends Service {
     int roll(LocalDate today);
 
     /**
-     * Called about every two seconds. Holds must be expired and their rooms released at most 10 s after their end, even
-     * while the provider refuses every call. Only provider calls that time out or are slow may delay that. A payment
-     * that was interrupted by a crash or a fault is resumed, and is at rest at most 120 s after the last fault.
+     * Called about every two seconds. Expires all holds that have ended and releases their rooms, even while the
+     * provider refuses every call. Only provider calls that time out or are slow may delay that. A payment that was
+     * interrupted by a crash or a fault is resumed until it is at rest.
      */
     @Override
     void tick();

@@ -3,24 +3,24 @@ package dev.assay.labs.hotel;
 /**
  * Capacity questions of the handout. They are about a hotel chain with 5,000 hotels, 20 room types each, 1,000,000
  * rooms in all, 70 % of them taken every night, 3 nights a stay on average, one room a booking, two years (730 nights)
- * on sale. An answer within the stated tolerance is right.
+ * on sale.
  */
 public interface Estimates {
-    /** Bookings per day, assuming that arrivals equal departures. Within 4 %. */
+    /** Bookings per day, assuming that arrivals equal departures. */
     double bookingsPerDay();
 
-    /** Bookings per second, averaged over the day. Within 10 %. */
+    /** Bookings per second, averaged over the day. */
     double bookingsPerSecond();
 
-    /** How many rows the inventory has. Within 1 %. */
+    /** How many rows the inventory has. */
     double inventoryRows();
 
-    /** How many inventory rows the bookings of one day change. Within 5 %. */
+    /** How many inventory rows the bookings of one day change. */
     double nightRowsChangedPerDay();
 
     /**
      * Suppose that availability is precomputed for every possible stay of 1 to 30 nights within the two years. How many
-     * entries one room type needs. Within 1 %.
+     * entries one room type needs.
      */
     double readyStaysPerRoomType();
 
@@ -35,13 +35,13 @@ public interface Estimates {
 
     /**
      * 110 bookings were taken for 100 rooms; each guest independently fails to show up with a probability of 12 %. The
-     * probability that at least one guest finds no room. Within 0.01.
+     * probability that at least one guest finds no room.
      */
     double probabilityOfAWalk();
 
     /**
      * 60 % of holds are never paid, so there are 2.5 holds per booking. An abandoned hold blocks its room for 15
-     * minutes. How many rooms are blocked by abandoned holds at any one time, on average. Within 10 %.
+     * minutes. How many rooms are blocked by abandoned holds at any one time, on average.
      */
     double roomsBlockedByAbandonedHolds();
 }

@@ -2,7 +2,12 @@ package dev.assay.labs.hotel;
 
 import java.time.LocalDate;
 
-/** The answer to {@link BookingService#hold}. */
+/**
+ * The answer to {@link BookingService#hold}. If a valid request can be refused for several reasons, any of them is
+ * correct.
+ *
+ * <p>Conventions: {@link SoldOut} names the first night without enough rooms.
+ */
 public sealed interface HoldReply {
     /**
      * The rooms are held. While they are held, a repeated request gets the same reply. A hold is not renewed. If it has
@@ -15,10 +20,9 @@ public sealed interface HoldReply {
     record Held(long totalCents, long expiresAt) implements HoldReply {}
 
     /**
-     * Nothing is held. If one night of the stay is sold out and another is not on sale, both this reply and
-     * {@link Code#NOT_ON_SALE} are correct.
+     * Nothing is held.
      *
-     * @param night the first night without enough rooms
+     * @param night a night without enough rooms
      */
     record SoldOut(LocalDate night) implements HoldReply {}
 
@@ -36,7 +40,7 @@ public sealed interface HoldReply {
      */
     record Rejected(Code code) implements HoldReply {}
 
-    /** Why a request is rejected. If several reasons apply, the first one is reported. */
+    /** Why a request is rejected. */
     enum Code {
         /** Not a valid {@link HoldRequest}. */
         INVALID,

@@ -9,7 +9,9 @@ import java.util.Optional;
  * used to sell rooms. One thread uses it at a time. The stream may contain duplicates, restart from the beginning, and
  * reorder the changes of a night: the largest version counts.
  *
- * <p><b>Costs.</b> The cost of a change or an offer may grow at most logarithmically with the total number of nights.
+ * <p>The cost of a change or an offer may grow at most logarithmically with the total number of nights.
+ *
+ * <p>Conventions: {@link #hotelsWith} lists the ids in ascending order.
  */
 public interface SearchView {
     /**
@@ -30,7 +32,7 @@ public interface SearchView {
      * The hotels in which a single room type has at least this many rooms left on every night of a stay.
      *
      * @param rooms at least 1
-     * @return their ids, ascending, each once
+     * @return their ids, each once
      * @throws IllegalArgumentException if a date is null, check-in is not before check-out, or rooms is less than 1
      */
     List<Long> hotelsWith(LocalDate checkIn, LocalDate checkOut, int rooms);

@@ -1,6 +1,7 @@
 package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -285,8 +286,8 @@ final class Cancellations {
     void deadline(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long after : new long[] {-1_000, 0, 1, 1_000}) {
-                deadline(solution, schedule, after, true, "visa");
-                deadline(solution, schedule, after, false, "visa");
+                schedule.trial().runCase(() -> deadline(solution, schedule, after, true, "visa"));
+                schedule.trial().runCase(() -> deadline(solution, schedule, after, false, "visa"));
             }
             deadline(solution, schedule, 1_000, false, CardBank.REFUSED);
         });
@@ -363,6 +364,10 @@ final class Cancellations {
         Payments.held(hotel, "r2");
         hotel.tick(true);
         hotel.runFor(70_000);
+        if (hotel.reservation("r2").status() == Status.PENDING_HOLD && !Conventions.areEnforced()) {
+            capturesUntil[0] += 10_000; // a late sweep must not outlast the outage
+            hotel.awaitLateSweep();
+        }
         Status other = hotel.reservation("r2").status();
         if (isCaptured) {
             Require.matches(

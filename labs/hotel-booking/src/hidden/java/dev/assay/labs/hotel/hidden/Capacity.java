@@ -8,14 +8,14 @@ import dev.assay.labs.hotel.HotelSolution;
 import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
-/** Capacity questions, within their stated tolerances. */
+/** The capacity questions. */
 @Part(id = "Q", title = "Capacity estimates")
 final class Capacity {
     private static void within(double expected, double tolerance, double answer, String method) {
         Require.that(
                 "estimate",
                 Math.abs(answer - expected) <= tolerance,
-                FixedText.of(method, " is outside the tolerance that Estimates states for it."),
+                FixedText.of(method, " is not close enough to the correct answer."),
                 method + " is " + answer + ", which is outside its tolerance.");
     }
 

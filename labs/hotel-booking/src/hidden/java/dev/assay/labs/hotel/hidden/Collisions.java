@@ -216,7 +216,7 @@ final class Collisions {
                 night.reserved() == reservations,
                 "After an adjust that ran concurrently with a hold, the night's reserved count did not match its"
                         + " reservations.",
-                "A maintenance change erased a reservation: " + night.reserved() + " rooms are reserved, and"
+                "After adjust(), " + night.reserved() + " rooms are reserved, and"
                         + " reservations have " + reservations + ".");
         int above = answer.orElseThrow(
                 () -> Violation.of("adjust", "adjust returned an empty result for a night that is on sale."));

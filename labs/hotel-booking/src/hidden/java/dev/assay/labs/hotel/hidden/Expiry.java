@@ -76,6 +76,7 @@ final class Expiry {
                     hotel.answer(hotel.pay(0, "r2", "visa")));
             for (int i = 0; i < 2; i++) {
                 hotel.runFor(Math.max(0, ends.get(i) + 10_000 - hotel.now()));
+                hotel.awaitLateSweep();
                 Require.that(
                         "expiry",
                         hotel.reservation("r" + i).status() == Status.EXPIRED,
@@ -137,6 +138,7 @@ final class Expiry {
         hotel.runFor(1_000);
         hotel.requireCheapTicks();
         hotel.runFor(HOLD_MILLIS + 10_000 - 25_000);
+        hotel.awaitLateSweep();
         int reserved = hotel.night(FIRST).reserved();
         Require.that(
                 "expiry",
@@ -157,6 +159,9 @@ final class Expiry {
             held(hotel, 0, "r" + i, 1, 1);
         }
         hotel.tick(true).runFor(HOLD_MILLIS + 10_000);
+        if (hotel.night(FIRST).reserved() == holds) {
+            hotel.awaitLateSweep(); // a sweep may begin late, but it must then clear the backlog
+        }
         int reserved = hotel.night(FIRST).reserved();
         Require.that(
                 "expiry",

@@ -154,6 +154,9 @@ final class Holds {
             id = "B4",
             title = "Every request is sent twice, and one database call in twenty fails",
             points = 3,
+            hint = "A copy of a request can commit between two of your reads, so read the nights before the reservation, or"
+                    + " lock its id first. Compare the whole request, and reply from the stored status.",
+            hintFor = "hold",
             schedules = 50)
     void twice(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -214,12 +217,13 @@ final class Holds {
                     new HoldRequest("r0", first.guest(), 1, 2, first.checkIn(), first.checkOut(), 1),
                     new HoldRequest("r0", first.guest(), 1, 1, first.checkIn().minusDays(1), first.checkOut(), 1));
             HoldRequest other = others.get(random.nextInt(others.size()));
-            Require.matches(
+            // The other request may also be sold out or not on sale, and any reason that applies is correct.
+            HoldReply refusal = hotel.answer(hotel.hold(0, other));
+            Require.that(
                     "hold",
-                    "hold() did not return Rejected(ID_REUSED) for a different request with a known reservation id.",
-                    "The answer to a different request that reuses a reservation id",
-                    new HoldReply.Rejected(Code.ID_REUSED),
-                    hotel.answer(hotel.hold(0, other)));
+                    refusal instanceof HoldReply.Rejected || refusal instanceof HoldReply.SoldOut,
+                    "hold() did not refuse a different request with a known reservation id.",
+                    "hold() must refuse a different request that reuses a reservation id, but returned " + refusal + ".");
             hotel.answer(hotel.cancel(0, "r0"));
             Require.matches(
                     "hold",

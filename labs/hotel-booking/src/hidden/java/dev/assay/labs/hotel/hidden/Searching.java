@@ -17,6 +17,7 @@ import dev.assay.labs.hotel.Schema;
 import dev.assay.labs.hotel.SearchView;
 import dev.assay.labs.hotel.testbed.CardBank;
 import dev.assay.labs.hotel.testbed.Hotel;
+import dev.assay.labs.hotel.testbed.Replies;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.service.SimulatedStore.Change;
 import dev.assay.simulator.service.World;
@@ -108,7 +109,7 @@ final class Searching {
                             + " with enough rooms on every night, each once and in ascending order.",
                     when + ", the hotels with " + rooms + " rooms from " + checkIn + " to " + checkOut,
                     List.copyOf(hotels),
-                    view.hotelsWith(checkIn, checkOut, rooms));
+                    Replies.ofSearch(view.hotelsWith(checkIn, checkOut, rooms)));
         }
     }
 
@@ -191,7 +192,7 @@ final class Searching {
                         "version",
                         offer.isPresent() && offer.get().totalCents() == newest.rateCents(),
                         "After changes had arrived out of order, the view did not show the highest version of a night.",
-                        "An older version of " + change.night() + " replaced a newer one: version " + newest.version()
+                        "For " + change.night() + ", version " + newest.version()
                                 + " is the newest, at " + Hotel.dollars(newest.rateCents()) + "; the offer is "
                                 + offer.map(one -> Hotel.dollars(one.totalCents())).orElse("none") + ".");
             }

@@ -2,6 +2,7 @@ package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -94,7 +95,7 @@ final class SingleHolds {
             }
             Require.that(
                     "cost",
-                    calls <= 3 * nights + 8,
+                    Hotel.isWithinBudget(calls, 3L * nights + 8),
                     "A hold of n nights made more than 3n + 8 store calls, without contention or faults.",
                     "A hold of " + nights + " nights took " + calls + " calls of the store; at most "
                             + (3 * nights + 8) + " are allowed.");
@@ -111,13 +112,18 @@ final class SingleHolds {
                     "The answer to a guest whose first night has just enough rooms and whose second night has too few",
                     new HoldReply.SoldOut(FIRST.plusDays(1)),
                     hotel.answer(hotel.hold(1, Hotel.stay("r2", FIRST, 3, 6 - rooms))));
-            Require.matches(
-                    "hold",
-                    "When every night of the stay had too few rooms, hold() did not return SoldOut with the first"
-                            + " night.",
-                    "The answer to a guest who wants more rooms than any night of the stay has",
-                    new HoldReply.SoldOut(FIRST),
-                    hotel.answer(hotel.hold(1, Hotel.stay("r3", FIRST, 3, 7))));
+            HoldReply tooMany = hotel.answer(hotel.hold(1, Hotel.stay("r3", FIRST, 3, 7)));
+            boolean namesLaterNight = FIRST.plusDays(1).datesUntil(FIRST.plusDays(3))
+                    .anyMatch(night -> new HoldReply.SoldOut(night).equals(tooMany));
+            if (!namesLaterNight || Conventions.areEnforced()) {
+                Require.matches(
+                        "hold",
+                        "When every night of the stay had too few rooms, hold() did not return SoldOut with the first"
+                                + " night.",
+                        "The answer to a guest who wants more rooms than any night of the stay has",
+                        new HoldReply.SoldOut(FIRST),
+                        tooMany);
+            }
             Require.matches(
                     "status",
                     "status() did not return an empty result for an unknown reservation id.",
@@ -145,14 +151,17 @@ final class SingleHolds {
         int calls = hotel.server(0).instance().calls() - before;
         Require.that(
                 "cost",
-                calls <= 3 + 8,
+                Hotel.isWithinBudget(calls, 3 + 8),
                 "A hold of n nights made more than 3n + 8 store calls when overdue holds had all the rooms.",
                 "A hold of 1 night made " + calls + " store calls when overdue holds had all the rooms; at most 11 are"
                         + " allowed.");
     }
 
     @Test
-    @Check(id = "B9", title = "Invalid requests, and requests at the limits of the contract", points = 1)
+    @Check(id = "B9", title = "Invalid requests, and requests at the limits of the contract", points = 1,
+            hint = "Accept every request that HoldRequest allows, including its limits. Read all nights of a long stay, and"
+                    + " take holdMillis and maxNights from config().",
+            hintFor = "hold")
     void refusals(HotelSolution solution) {
         Schedule schedule = Schedule.of(5);
         HotelConfig config = new HotelConfig(0, 45_000, 86_400_000, 25, 12);

@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -126,6 +127,16 @@ final class HotelBookingTest {
                 throw violation.during(Fault.kinds(List.of(crash)), crash.inWords(write));
             }
         }
+    }
+
+    /** Stops the ticks, runs a request, and requires that it keeps to its budget of calls to a port. */
+    private static void requireCalls(Hotel hotel, String what, String port, int budget, Supplier<Request<?>> request) {
+        hotel.tick(false).runFor(2_500);
+        int before = hotel.world().calls().size();
+        hotel.answer(request.get());
+        long calls = hotel.world().calls().stream().skip(before).filter(call -> call.port().equals(port)).count();
+        Require.that("cost", calls <= budget, "A request made more calls than the contract allows.",
+                what + " may make " + budget + " calls to the port " + port + ", but made " + calls + ".");
     }
 
     private static boolean isWrite(PortCall call) {
@@ -220,6 +231,9 @@ final class HotelBookingTest {
                     "The number of rooms reserved on the day of check-out",
                     0,
                     hotel.night(FIRST.plusDays(3)).reserved());
+            if (schedule.includes("calls")) {
+                requireCalls(hotel, "A hold of three nights", "store", 17, () -> hotel.hold(0, Hotel.stay("r2", FIRST, 3, 1)));
+            }
         });
     }
 
@@ -288,6 +302,13 @@ final class HotelBookingTest {
                     new HoldReply.Already(Status.CONFIRMED),
                     hotel.answer(hotel.hold(1, Hotel.stay("r1", FIRST, 2, 1))));
             hotel.settle();
+            if (schedule.includes("calls")) {
+                held(hotel, "r4");
+                requireCalls(hotel, "A payment", "store", 24, () -> hotel.pay(0, "r4", "visa"));
+                requireCalls(hotel, "A repeated pay() for a finished payment", "psp", 0, () -> hotel.pay(1, "r4", "visa"));
+                held(hotel, "r5");
+                requireCalls(hotel, "A payment", "psp", 2, () -> hotel.pay(0, "r5", "visa"));
+            }
         });
     }
 
@@ -342,6 +363,12 @@ final class HotelBookingTest {
                 "The list of hotels with a room for one night",
                 List.of(1L, 2L),
                 view.hotelsWith(FIRST, FIRST.plusDays(1), 1));
+        view.apply(new NightChanged(16, 1, FIRST, 10, 0, 8_000, 1));
+        view.apply(new NightChanged(5, 1, FIRST, 10, 0, 8_000, 1));
+        Require.equal("search", "After changes to the hotels 16 and 5, the list of hotels with a room", List.of(1L, 2L, 5L, 16L),
+                view.hotelsWith(FIRST, FIRST.plusDays(1), 1));
+        Require.refused("apply(null)", IllegalArgumentException.class, () -> view.apply(null));
+        Require.refused("hotelsWith() for 0 rooms", IllegalArgumentException.class, () -> view.hotelsWith(FIRST, FIRST.plusDays(1), 0));
     }
 
     @Test
@@ -387,6 +414,10 @@ final class HotelBookingTest {
             Require.equal("hold", "hold's reply for a stay whose last night is not on sale",
                     new HoldReply.Rejected(HoldReply.Code.NOT_ON_SALE),
                     hotel.answer(hotel.hold(0, Hotel.stay("r5", FIRST.plusDays(4), 2, 1))));
+            if (schedule.includes("several full nights")) {
+                Require.equal("sold out", "hold's reply when all three nights have too few rooms",
+                        new HoldReply.SoldOut(FIRST), hotel.answer(hotel.hold(0, Hotel.stay("r6", FIRST, 3, 6))));
+            }
         });
     }
 
@@ -532,6 +563,12 @@ final class HotelBookingTest {
             Require.equal("pay", "The status after a refused capture", Status.CANCELED,
                     hotel.reservation("r1").status());
             hotel.requireRest();
+            if (schedule.includes("repeated")) {
+                Require.equal("pay", "The reply to a repeated pay after a refused capture", PayReply.CANCELED,
+                        hotel.answer(hotel.pay(1, "r1", "visa")));
+                Require.equal("cancel", "cancel's reply after a refused capture", new CancelReply.Canceled(0),
+                        hotel.answer(hotel.cancel(1, "r1")));
+            }
         });
     }
 
@@ -547,6 +584,9 @@ final class HotelBookingTest {
                     hotel.answer(hotel.pay(0, "r1", "visa")));
             Require.equal("pay", "The status after a late payment", Status.EXPIRED, hotel.reservation("r1").status());
             Require.equal("pay", "The number of payments for an expired hold", 0, hotel.psp().payments().size());
+            if (schedule.includes("repeated")) {
+                Require.equal("pay", "pay's reply for an expired hold", PayReply.EXPIRED, hotel.answer(hotel.pay(1, "r1", "visa")));
+            }
         });
     }
 
@@ -675,6 +715,38 @@ final class HotelBookingTest {
                 hotel.answer("pay", hotel.insist(0, server -> desk.pay(server, "r1", "visa")));
                 desk.settle();
             }
+        });
+    }
+
+    @Test
+    @Check(id = "P27", title = "The daily job reads more than one page of room types")
+    void manyRoomTypes(HotelSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Hotel hotel = open(solution, schedule, new HotelConfig(0, 10_000, DAY_MILLIS, 30, 1), Faults.none());
+            for (int type = 0; type < 120; type++) {
+                hotel.store().seed(Schema.ROOM_TYPES, Schema.roomTypeId(2, type), new RoomTypeRow(9, 7_000));
+            }
+            Require.equal("roll", "With 120 room types and a window of one night, the result of roll", 120,
+                    hotel.answer(hotel.server(0).request("roll", service -> service.roll(Hotel.TODAY))));
+            hotel.answer(hotel.server(0).request("roll null", service -> {
+                Require.refused("roll(null)", IllegalArgumentException.class, () -> service.roll(null));
+                return true;
+            }));
+        });
+    }
+
+    @Test
+    @Check(id = "P28", title = "A delayed capture reaches the provider just before the void")
+    void captureBeforeVoid(HotelSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Faults lateCapture = once("capture", new Fault.LateEffect(12_000));
+            Faults slowVoid = once("cancel", new Fault.Pause(13_000));
+            Hotel hotel = withHold(solution, schedule, call -> (call.operation().startsWith("capture") ? lateCapture : slowVoid).at(call));
+            hotel.pay(0, "r1", "visa");
+            hotel.runFor(1_000);
+            hotel.cancel(1, "r1");
+            hotel.runFor(15_000);
+            hotel.settle(); // checks that a canceled reservation has been refunded
         });
     }
 }

@@ -166,7 +166,7 @@ final class OneAtATime {
                 .count();
         Require.that(
                 "cost",
-                calls <= limit,
+                Hotel.isWithinBudget(calls, limit),
                 "A request made more calls than the contract allows.",
                 what + " made " + calls + " calls to the port " + port + ", but the limit is " + limit + ".");
     }

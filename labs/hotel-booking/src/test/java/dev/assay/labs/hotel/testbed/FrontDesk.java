@@ -1,5 +1,6 @@
 package dev.assay.labs.hotel.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.kit.port.PspCreate;
 import dev.assay.kit.port.Row;
@@ -124,8 +125,9 @@ public final class FrontDesk {
                                         + " stored. " + history(id, from)
                                         + (rooms.isEmpty() ? "" : " Rooms left in that time: " + rooms + "."))
                         .about(reply instanceof HoldReply.SoldOut ? null : id)
-                        .withHint("A new request is answered from the rooms that are left, and a repeated one from its"
-                                + " stored reservation, whatever state that is in by then.");
+                        .withHint("Answer a new request from the nights in the store, never from memory. Answer a repeated"
+                                + " one from its stored reservation, after comparing the whole request, also when a commit"
+                                + " has timed out.");
             }
         });
     }
@@ -134,22 +136,25 @@ public final class FrontDesk {
         ReservationRow first = reservations.at(request.reservationId(), from);
         Stream<ReservationRow> own = reservations.since(request.reservationId(), from).stream()
                 .filter(row -> row.request().equals(request));
-        return switch (reply) {
+        boolean isRepeat = first != null && first.request().equals(request);
+        boolean lacksNight = dates(request).stream().anyMatch(date -> nights.at(nightId(request, date), from) == null);
+        boolean isRefusal = reply instanceof HoldReply.SoldOut || reply instanceof HoldReply.Rejected;
+        boolean isExact = switch (reply) {
             case HoldReply.Held held ->
                 own.anyMatch(row -> row.status() == Status.PENDING_HOLD
                         && held.equals(new HoldReply.Held(row.totalCents(), row.expiresAt())));
             case HoldReply.Already already ->
                 already.status() != Status.PENDING_HOLD && own.anyMatch(row -> mayBeReportedAs(row, already.status()));
-            case HoldReply.SoldOut soldOut -> first == null && wasSoldOut(request, soldOut.night(), from);
+            case HoldReply.SoldOut soldOut -> !isRepeat && wasSoldOut(request, soldOut.night(), from);
             case HoldReply.Rejected rejected
             when rejected.code() == HoldReply.Code.ID_REUSED ->
                 causes.hasNamesake(request)
-                        && (first == null || !first.request().equals(request));
+                        && !isRepeat;
             case HoldReply.Rejected rejected ->
-                rejected.code() == HoldReply.Code.NOT_ON_SALE
-                        && first == null
-                        && dates(request).stream().anyMatch(date -> nights.at(nightId(request, date), from) == null);
+                rejected.code() == HoldReply.Code.NOT_ON_SALE && !isRepeat && lacksNight;
         };
+        boolean hasOnlyWrongReason = isRefusal && !isRepeat && lacksNight;
+        return isExact || (hasOnlyWrongReason && !Conventions.areEnforced());
     }
 
     /** Whether the night was full before the request's own reservation existed, and no earlier night stayed full. */
@@ -162,7 +167,7 @@ public final class FrontDesk {
                 .map(date -> nightId(request, date))
                 .allMatch(id -> nights.at(id, from) == null
                         || nights.since(id, from).stream().anyMatch(row -> left(row) >= request.rooms()));
-        return isFirst
+        return (isFirst || !Conventions.areEnforced())
                 && IntStream.rangeClosed(from, nights.commit()).anyMatch(commit -> {
                     NightRow row = nights.at(nightId(request, night), commit);
                     ReservationRow own = reservations.at(request.reservationId(), commit);

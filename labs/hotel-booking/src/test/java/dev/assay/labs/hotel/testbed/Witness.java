@@ -32,6 +32,7 @@ public final class Witness {
     private final LongSupplier clock;
     private final Map<String, Integer> owed = new HashMap<>();
     private final Map<String, Long> canceledAt = new TreeMap<>();
+    private final Map<String, ReservationRow> reservations = new HashMap<>();
     private Violation first;
 
     Witness(SimulatedStore store, int overbookBp, LongSupplier clock) {
@@ -46,6 +47,11 @@ public final class Witness {
         if (first != null) {
             throw first;
         }
+    }
+
+    /** A committed reservation, or null. Unlike a read of the store, this does not appear in traces. */
+    ReservationRow reservation(String id) {
+        return reservations.get(id);
     }
 
     /** When a confirmed reservation was canceled, in milliseconds since 1970; null if it was not. */
@@ -86,6 +92,7 @@ public final class Witness {
                 ReservationRow before = change.before() == null ? null : (ReservationRow) change.before().value();
                 ReservationRow after = change.after() == null ? null : (ReservationRow) change.after().value();
                 transition(change.id(), before, after);
+                reservations.put(change.id(), after);
                 owe(before, -1, touched);
                 owe(after, 1, touched);
                 why.add(change.id() + (after == null ? "" : " (" + after.status() + ")"));
