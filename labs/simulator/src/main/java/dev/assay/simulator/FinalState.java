@@ -18,7 +18,7 @@ public record FinalState(List<Recording.Field> rows, int omitted) {
     }
 
     /**
-     * Picks at most {@code maxRows} rows: first those that the failure message names, then those that the failed check
+     * Picks at most {@code maxRows} rows: first those that contain the subject, then those that the failed check
      * has read, then those that were written last. If rows are named after the declared subject, only those count.
      */
     public static FinalState of(Recording recording, Violation violation, int maxRows) {
@@ -31,14 +31,13 @@ public record FinalState(List<Recording.Field> rows, int omitted) {
                 all.add(new Recording.Field(recording.name(node), state));
             }
         }
-        Subjects subjects = Subjects.of(violation);
         List<Recording.Field> declared = all.stream()
                 .filter(row -> violation.subject().occursIn(row.name()))
                 .toList();
         List<Recording.Field> kept = (declared.isEmpty() ? all : declared)
                 .stream()
                         .sorted(Comparator.comparing((Recording.Field row) ->
-                                        !subjects.occurIn(row.name()) && !subjects.occurIn(row.value()))
+                                        !violation.subject().occursIn(row.value()))
                                 .thenComparing(row -> !recording.rowsAskedFor().contains(row.name())))
                         .limit(maxRows)
                         .sorted(Comparator.comparing(Recording.Field::name))

@@ -554,9 +554,6 @@ public final class TraceEntries {
         for (Event event : trace.events()) {
             List<String> parts = new ArrayList<>();
             recording.settings.filter(_ -> lines.isEmpty()).ifPresent(settings -> parts.add("settings: " + settings));
-            event.activities(Activity.Kind.SET_TIMER).stream()
-                    .filter(one -> !shown(event).contains(one))
-                    .forEach(one -> parts.add(line(one)));
             requests.methods(event.id()).stream()
                     .limit(2)
                     .forEach(call -> text.inner(

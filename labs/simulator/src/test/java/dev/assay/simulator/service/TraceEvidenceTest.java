@@ -154,9 +154,10 @@ class TraceEvidenceTest {
     }
 
     @Test
-    void theFinalStateKeepsTheNamedRowAndCountsTheOthers() {
+    void theFinalStateKeepsTheCheckedRowAndCountsTheOthers() {
         request("early", () -> store.insert(COUNTS, "r1", new Count(7)));
         writeRows("other");
+        assertEquals(new Count(7), store.committed(COUNTS, "r1").value());
         assertEquals(
                 new FinalState(
                         List.of(
