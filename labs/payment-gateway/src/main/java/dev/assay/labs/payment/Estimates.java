@@ -2,18 +2,18 @@ package dev.assay.labs.payment;
 
 /** Capacity questions. You may return plain numbers or compute them. */
 public interface Estimates {
-    /** 1,000,000 payments a day: how many a second, on average? Within 15 %. */
+    /** 1,000,000 payments a day: how many a second, on average? */
     double paymentsPerSecond();
 
     /**
      * At a peak of 10 times that average, with calls of the provider that take 300 ms on average: how many calls are in
-     * flight at a time? Within 10 %.
+     * flight at a time?
      */
     double callsInFlightAtPeak();
 
     /**
      * 1,000,000 checkouts a day with 1.3 orders each, 3 legs an order, 120 bytes a leg: by how many gigabytes (10^9
-     * bytes) does the journal grow in a year of 365 days? Within 10 %.
+     * bytes) does the journal grow in a year of 365 days?
      */
     double journalGigabytesPerYear();
 

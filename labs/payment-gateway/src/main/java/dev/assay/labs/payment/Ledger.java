@@ -3,7 +3,13 @@ package dev.assay.labs.payment;
 import java.util.List;
 import java.util.Map;
 
-/** Double entry, in memory. Entries are only ever added. One thread at a time. */
+/**
+ * Double entry, in memory. Entries are only ever added, and a caller cannot change the ledger through a collection that
+ * it returns. One thread uses it at a time.
+ *
+ * <p>Conventions: Returned maps and lists, including lists of legs, are unmodifiable. {@link #trialBalance} leaves out
+ * balances of 0.
+ */
 public interface Ledger {
     /**
      * Books an entry. A valid entry has an id that is not blank and at least two legs that sum to 0 in each currency.
@@ -32,14 +38,12 @@ public interface Ledger {
     long balance(String account, String currency);
 
     /**
-     * All accounts with a balance other than 0 in a currency; the result is unmodifiable. Null is an
-     * {@link IllegalArgumentException}.
+     * The balances of all accounts in a currency. Null is an {@link IllegalArgumentException}.
      */
     Map<String, Long> trialBalance(String currency);
 
     /**
-     * All entries in the order of posting. The list and the entries' lists of legs are unmodifiable, and do not change
-     * when more entries are posted.
+     * All entries in the order of posting. The list does not change when more entries are posted.
      */
     List<JournalEntry> entries();
 }

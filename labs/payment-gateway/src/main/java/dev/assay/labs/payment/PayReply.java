@@ -2,14 +2,18 @@ package dev.assay.labs.payment;
 
 import java.util.List;
 
-/** The answer to a payment request. */
+/**
+ * The answer to a payment request.
+ *
+ * <p>Conventions: The orders are listed in the order of the request.
+ */
 public sealed interface PayReply {
     /**
      * The checkout is stored, and the service will process it to completion.
      *
      * @param checkoutId the id from the request
      * @param done whether all its orders are SUCCESS
-     * @param orders all its orders as they are stored now, in the order of the request
+     * @param orders all its orders as they are stored now
      */
     record Accepted(String checkoutId, boolean done, List<OrderView> orders) implements PayReply {}
 

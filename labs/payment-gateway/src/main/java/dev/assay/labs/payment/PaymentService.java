@@ -10,27 +10,28 @@ import dev.assay.kit.port.Service;
  *
  * <p><b>An order's money.</b> A SUCCESS order of amount a with fee {@code f = fee(a, feeBps)} has exactly one
  * {@link Schema#JOURNAL} row, with the id {@code "pay:" + orderId}. It debits {@code buyer:<buyer>} by a, credits
- * {@code seller:<seller>} with a - f, and credits {@code platform:fees} with f. A leg whose amount is 0 is left out.
- * The seller's {@link Schema#WALLET} grows by a - f in the same transaction. No other order has such a row. If nothing
- * fails, the row exists at most 10 s after the order became SUCCESS.
+ * {@code seller:<seller>} with a - f, and credits {@code platform:fees} with f.
+ * The seller's {@link Schema#WALLET} grows by a - f in the same transaction. No other order has such a row.
  *
  * <p><b>Tick</b> is called every second on each instance. It runs the retries that are due, gives up orders that have
  * used all their attempts, and posts outstanding entries. An attempt calls the provider's {@code create}, possibly
- * after a {@code find}. With w = {@code min(cap, base * 2^(n-1))}, attempt n + 1 of an order starts no earlier than
- * w / 2 after attempt n started, and no later than w + 2 s after it ended (plus the lease if the process crashed).
- * After a crash, it may also start earlier, as soon as the lease has expired. An order gets maxAttempts attempts, and
- * {@code create} is never called more often for it. After the last attempt it is NEEDS_REVIEW, and at least one
- * {@link DeadLetter} is on {@link Schema#DLQ}. The waits are measured only between instances whose clocks agree, so you
- * may compare a stored time with your own clock without allowing for skew.
+ * after a {@code find}. The wait after attempt n is w = {@code min(cap, base * 2^(n-1))}. After a crash, the next
+ * attempt may start as soon as the lease has expired. An order gets maxAttempts attempts. After the last attempt it is
+ * NEEDS_REVIEW, and at least one {@link DeadLetter} is on {@link Schema#DLQ}. The waits need not allow for clock skew.
  *
  * <p><b>Idempotency keys.</b> The provider forgets a key after {@link PaymentConfig#pspKeyTtlMillis}, and an outage can
  * last longer than that. Even then, no order may be charged twice and no payout transferred twice: call {@code find} or
  * {@code findTransfer} before a late retry. Orders and payouts share the provider's keys, and an order may have the
  * same name as a payout, so their keys must differ.
  *
- * <p>Every stored order is SUCCESS, FAILED, PENDING or NEEDS_REVIEW at most 5 min after the last fault, even if no
- * client ever comes back. A tick with nothing due costs at most 4 port calls and reads at most 10 rows, however many
- * orders and payouts there are.
+ * <p>Limits: Every stored order is SUCCESS, FAILED, PENDING or NEEDS_REVIEW at most 5 min after the last fault, even if
+ * no client ever comes back. Attempt n + 1 starts no earlier than w / 2 after attempt n started.
+ *
+ * <p>Conventions: The next attempt starts no later than w + 2 s after the last one ended, plus the lease after a crash.
+ * Without faults, a sale is booked within 10 s, and {@link #pay} takes at most 24 database statements and 3 provider
+ * calls per order. A repeated call for n finished orders takes at most 5 + 3n statements and no call to the provider. A
+ * tick with nothing due costs at most 4 port calls and reads at most 10 rows, however many orders and payouts there
+ * are. A leg whose amount is 0 is left out. A refusal of a valid request gives the specified reason.
  */
 public interface PaymentService extends Service {
     /**
@@ -52,9 +53,7 @@ public interface PaymentService extends Service {
      *   <li>The answer shows the orders as they are stored at the end.
      * </ol>
      *
-     * <p>Without faults, one order takes at most 24 database statements and 3 calls to the provider. A repeated call
-     * for n finished orders takes at most 5 + 3n statements and no call to the provider. SUCCESS and FAILED are never
-     * seen to change.
+     * <p>SUCCESS and FAILED are never seen to change.
      */
     PayReply pay(PaymentRequest request);
 

@@ -27,8 +27,7 @@ public interface Reconciler {
      * </ol>
      *
      * <p>The charge's gross is that of its CHARGE line, regardless of refunds. An item that has both an order and a
-     * charge reports the difference of their amounts. A DUPLICATE_CHARGE, UNKNOWN_REFERENCE or BAD_LINE has a
-     * difference of 0.
+     * charge reports the difference of their amounts.
      *
      * @param cutoff the file is complete up to this time, milliseconds
      * @throws IllegalArgumentException if an argument or an element is null, or two of our orders have one name

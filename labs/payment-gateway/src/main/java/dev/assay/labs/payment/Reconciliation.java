@@ -6,8 +6,10 @@ import java.util.Map;
 /**
  * The result of a reconciliation.
  *
- * @param items sorted by reference, then by payment (items without a payment last), then by finding, in the order of
- *     {@link Finding}
+ * <p>Conventions: The items are sorted by reference, then by payment (items without a payment last), then in the order
+ * of {@link Finding}. A DUPLICATE_CHARGE, UNKNOWN_REFERENCE or BAD_LINE has a difference of 0.
+ *
+ * @param items the findings
  * @param netByCurrency the sum of net over all good lines by currency, refunds counting negative; currencies without a
  *     good line left out
  */

@@ -14,7 +14,7 @@ final class Capacity {
         if (!(Math.abs(answer - expected) <= expected * tolerance)) {
             throw Violation.of(
                     "estimate",
-                    FixedText.of(method, " is outside the tolerance that Estimates states for it."),
+                    FixedText.of(method, " is not close enough to the correct answer."),
                     method + " is " + answer + ", which is off by more than " + Math.round(tolerance * 100)
                             + " %.");
         }

@@ -251,7 +251,7 @@ final class Events {
                     Orders.Spot spot = new Orders.Spot("a", first + k);
                     Shop.Plan plan = Orders.plan(solution, schedule).instances(2).eventsTo(1);
                     plan.trouble().whenever(spot.hit(), new Fault.Pause(4_000));
-                    spot.in("one instance handled an event while another was paused before", () -> {
+                    spot.runCase(schedule, "one instance handled an event while another was paused before", () -> {
                         Shop shop = plan.open();
                         shop.payAt(0, request);
                         shop.runFor(10_000);
@@ -306,11 +306,12 @@ final class Events {
             title = "Events settle orders under random settings, requests and faults",
             points = 1,
             schedules = 0,
-            needs = "P4",
             keeps = "the only test of this part with random settings")
     @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
     @AlsoRuns(stress = "Gateway#faults", schedules = 12, submitted = "service")
-    void randomSettings() {}
+    void randomSettings(PaymentSolution solution) {
+        Orders.requireSales(solution);
+    }
 
     @Test
     @Check(

@@ -1,6 +1,5 @@
 package dev.assay.labs.payment.hidden;
 
-import static dev.assay.labs.payment.testbed.LedgerChecks.cannotChange;
 import static dev.assay.labs.payment.testbed.LedgerChecks.entries;
 import static dev.assay.labs.payment.testbed.LedgerChecks.refused;
 import static dev.assay.labs.payment.testbed.LedgerChecks.trial;
@@ -23,6 +22,7 @@ import dev.assay.labs.payment.Leg;
 import dev.assay.labs.payment.MoneyCodec;
 import dev.assay.labs.payment.PaymentSolution;
 import dev.assay.labs.payment.Posted;
+import dev.assay.labs.payment.testbed.LedgerChecks;
 import dev.assay.labs.payment.testbed.Refusal;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
@@ -337,9 +337,7 @@ final class MoneyAndBooks {
                     "The balance of an unknown account",
                     0L,
                     ledger.balance("nobody", "USD"));
-            cannotChange("entries()", () -> ledger.entries().clear());
-            cannotChange("the legs of entries()", () -> ledger.entries().getFirst().legs().clear());
-            cannotChange("trialBalance()", () -> ledger.trialBalance("USD").put("x", 1L));
+            LedgerChecks.requireProtected(ledger);
             Require.matches(
                     "ledger",
                     "After refused calls and attempts to change returned lists, entries() did not have just the"

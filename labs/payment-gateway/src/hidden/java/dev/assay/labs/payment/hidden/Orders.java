@@ -3,9 +3,11 @@ package dev.assay.labs.payment.hidden;
 import dev.assay.exam.Submission;
 import dev.assay.labs.payment.MoneyCodec;
 import dev.assay.labs.payment.OrderSpec;
+import dev.assay.labs.payment.OrderStatus;
 import dev.assay.labs.payment.PaymentConfig;
 import dev.assay.labs.payment.PaymentRequest;
 import dev.assay.labs.payment.PaymentSolution;
+import dev.assay.labs.payment.testbed.Cards;
 import dev.assay.labs.payment.testbed.Shop;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
@@ -77,6 +79,17 @@ final class Orders {
         return new PaymentRequest(name, "b" + random.nextInt(4), card, specs);
     }
 
+    /** Requires that plain sales work. A shared workload would charge a failure of these to another part. */
+    static void requireSales(PaymentSolution solution) {
+        Schedule schedule = Schedule.of(1);
+        Shop shop = plan(solution, schedule).events(new Webhooks.Manner(600_000, 600_000, 1)).open();
+        shop.pay(checkout("c1", Cards.GOOD, 3, schedule.stream("checkout")));
+        shop.pay(single("c2", Cards.DECLINED, "s1", "5.00"));
+        shop.settle(60_000);
+        shop.audit().requireStatus("oc1_2", OrderStatus.SUCCESS);
+        shop.audit().requireStatus("oc2_0", OrderStatus.FAILED);
+    }
+
     /** One order of a known amount. */
     static PaymentRequest single(String name, String card, String seller, String amount) {
         return new PaymentRequest(name, "b1", card, List.of(new OrderSpec("o" + name + "_0", seller, amount, "USD")));
@@ -120,6 +133,11 @@ final class Orders {
                 call = isIt ? one : call;
                 return isIt;
             };
+        }
+
+        /** Like {@link #in}, for one case of a sweep. */
+        void runCase(Schedule schedule, String what, Runnable run) {
+            schedule.trial().runCase(() -> in(what, run));
         }
 
         /** Runs it; what fails says what had happened. */

@@ -2,6 +2,7 @@ package dev.assay.labs.payment.hidden;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -281,7 +282,7 @@ final class Posting {
         List<Long> times = transferTimes(shop);
         Require.that(
                 "backoff",
-                times.size() >= 49,
+                !Conventions.fallsBelow(times.size(), 49, 29),
                 "While the provider refused every transfer, a payout was retried less often than the configured waits"
                         + " require.",
                 "The provider refused every transfer for 300 s, and was asked " + times.size() + " times. With"
@@ -357,7 +358,7 @@ final class Posting {
                     Orders.Spot spot = new Orders.Spot("a", first + k);
                     Shop.Plan plan = Orders.plan(solution, schedule);
                     plan.trouble().whenever(spot.hit(), crash);
-                    spot.in(Orders.inWords(crash), () -> {
+                    spot.runCase(schedule, Orders.inWords(crash), () -> {
                         Shop shop = plan.open();
                         shop.fund("s0", usd(1_000));
                         var answer = shop.payout("p1", "s0", bank, usd(400));
@@ -405,7 +406,7 @@ final class Posting {
             shop.world().runFor(3_000);
             int before = shop.server(0).instance().calls();
             int is = k;
-            spot.in(what, () -> {
+            spot.runCase(schedule, what, () -> {
                 Request<?> running = one.apply(shop);
                 shop.world().runUntil(() -> running.state() != Request.State.RUNNING, 60_000);
                 if (is >= 0) {
@@ -434,7 +435,7 @@ final class Posting {
             Shop shop = plan.open();
             shop.fund("s0", usd(1_000));
             int before = shop.server(0).instance().calls();
-            spot.in("an instance paused for longer than its lease before", () -> {
+            spot.runCase(schedule, "an instance paused for longer than its lease before", () -> {
                 Request<PayoutStatus> running = shop.payoutAt(0, "p1", "s0", bank, usd(700));
                 shop.server(1).tickEvery(1_000);
                 shop.world().runUntil(() -> running.state() != Request.State.RUNNING, 60_000);

@@ -2,6 +2,7 @@ package dev.assay.labs.payment.hidden;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -71,13 +72,13 @@ final class Retrying {
         shop.pay(Orders.single("c2", card, "s1", "7.00"));
         shop.runFor(5 * MINUTE);
         shop.audit().requireStatus("oc2_0", OrderStatus.NEEDS_REVIEW);
-        Require.matches(
+        int attempts = shop.audit().creates("oc2_0");
+        Require.that(
                 "tries",
+                !Conventions.exceeds(Math.abs(attempts - 6), 0, 1),
                 "While the provider did not respond, the service did not call create exactly maxAttempts times for an"
                         + " order.",
-                "The number of create calls for an order that got no answer",
-                6,
-                shop.audit().creates("oc2_0"));
+                "With maxAttempts = 6, create was called " + attempts + " times for an order that got no answer.");
         shop.runFor(3 * MINUTE);
         shop.audit().requireStatus("oc2_0", OrderStatus.NEEDS_REVIEW);
         List<DeadLetter> letters = shop.log().entries(Schema.DLQ, 0).stream().map(LogEntry::value).toList();
@@ -93,7 +94,7 @@ final class Retrying {
                     "There is a dead letter of order " + letter.orderId() + ", which was not given up.");
             Require.that(
                     "letters",
-                    letter.attempts() == 6 && letter.lastError() != null,
+                    (letter.attempts() == 6 && letter.lastError() != null) || !Conventions.areEnforced(),
                     "A dead letter had the wrong number of attempts, or a null lastError.",
                     "After 6 attempts, the dead letter must have attempts = 6 and a lastError, but it is " + letter
                             + ".");
@@ -105,7 +106,7 @@ final class Retrying {
                 "tries",
                 "The service called create again for an order that it had given up after maxAttempts attempts.",
                 "The total number of create calls for an order that had been given up",
-                6,
+                attempts,
                 shop.audit().creates("oc2_0"));
     }
 
@@ -124,7 +125,7 @@ final class Retrying {
             backoff(solution, schedule, new Fault.Refused(), 0, "was refused");
             backoff(solution, schedule, new Fault.LostRequest(), SimulatedPsp.TIMEOUT_MILLIS, "got no answer for 10 s");
             backoff(solution, schedule, new Fault.CrashBefore(), AGREED.leaseMillis() + RESTART_MILLIS,
-                    "ended with the process");
+                    "ended in a crash");
             manyTries(solution, schedule);
             takenOver(solution, schedule);
         });
@@ -135,7 +136,7 @@ final class Retrying {
         plan.trouble().whenever(call -> call.operation().startsWith("create"), new Fault.Refused());
         Shop shop = plan.open();
         shop.pay(Orders.single("c1", Cards.GOOD, "s1", "5.00"));
-        shop.world().runFor(6 * MINUTE); // 65 waits of 5 s at most
+        shop.world().runFor((Conventions.areEnforced() ? 6 : 9) * MINUTE); // enough for 65 of the longest waits
         requireWaits(shop, 0, "was refused");
     }
 
@@ -159,9 +160,10 @@ final class Retrying {
                 calls = Math.min(20, shop.server(0).instance().calls() - before);
             }
             shop.server(0).tickEvery(1_000);
-            spot.in("an instance paused for longer than its lease before", () -> {
+            spot.runCase(schedule, "an instance paused for longer than its lease before", () -> {
                 shop.settle(5 * MINUTE);
-                shop.audit().creates(0, 1);
+                Require.about("oc1_0").that("D", shop.audit().creates("oc1_0") <= 1,
+                        "With maxAttempts = 1, create was called more than once for one order.");
             });
         }
     }
@@ -264,7 +266,7 @@ final class Retrying {
             }
             shop.world().runFor(30_000);
             shop.settle(5 * MINUTE);
-            shop.requireCheapTick();
+            shop.requireCheapTick(4, 10);
         });
     }
 

@@ -7,6 +7,7 @@ import dev.assay.exam.Returned;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.Money;
 import dev.assay.kit.port.PspPayment;
+import dev.assay.labs.payment.DeadLetter;
 import dev.assay.labs.payment.Estimates;
 import dev.assay.labs.payment.Finding;
 import dev.assay.labs.payment.JournalEntry;
@@ -23,6 +24,7 @@ import dev.assay.labs.payment.PaymentSolution;
 import dev.assay.labs.payment.PayoutStatus;
 import dev.assay.labs.payment.Posted;
 import dev.assay.labs.payment.Reconciliation;
+import dev.assay.labs.payment.Schema;
 import dev.assay.labs.payment.SettlementLine;
 import dev.assay.labs.payment.WebhookEvent;
 import dev.assay.labs.payment.WebhookReply;
@@ -87,7 +89,7 @@ final class PaymentTest {
             hintFor = "parse")
     void amounts(PaymentSolution solution) {
         MoneyCodec money = solution.money();
-        new TreeMap<>(Map.of("12.34", 1_234L, "1.2", 120L, "0.05", 5L, "7", 700L)).forEach((text, minor) ->
+        new TreeMap<>(Map.of("12.34", 1_234L, "1.2", 120L, "0.05", 5L, "0.29", 29L, "7", 700L)).forEach((text, minor) ->
                 Require.equal(
                         "parse",
                         "The result of parse()",
@@ -162,7 +164,32 @@ final class PaymentTest {
             shop.settle(60_000);
             shop.audit().requireStatus("c1_1", OrderStatus.SUCCESS);
             Require.equal("charges", "The number of payments at the provider", 2, shop.psp().payments().size());
+            if (schedule.includes("conventions")) {
+                requireCheapAndPrompt(plan(solution, schedule).withoutTicks().events(NO_EVENTS).open());
+            }
         });
+    }
+
+    private static void requireCheapAndPrompt(Shop shop) {
+        payWithin(shop, "pay() for one order", 24, 3);
+        shop.server(0).tickEvery(1_000);
+        shop.runFor(11_000);
+        Require.about("c1_0").that("deadline", shop.ledger().committed(Schema.JOURNAL, "pay:c1_0") != null,
+                "Without faults, an order with a good card had no journal entry 11 s after pay().");
+        shop.server(0).tickEvery(0);
+        shop.runFor(2_000);
+        payWithin(shop, "A repeated pay() for one finished order", 8, 0);
+    }
+
+    private static void payWithin(Shop shop, String what, int maxStatements, int maxProviderCalls) {
+        int before = shop.world().calls().size();
+        shop.world().await(shop.payAt(0, checkout("c1", Cards.GOOD, 1)), 60_000);
+        long provider = shop.world().calls().stream().skip(before).filter(call -> call.port().equals("psp")).count();
+        long statements = shop.world().calls().size() - provider - before;
+        Require.that("cost", statements <= maxStatements && provider <= maxProviderCalls,
+                "pay made more calls than the contract allows.",
+                what + " may make " + maxStatements + " database calls and " + maxProviderCalls
+                        + " provider calls, but made " + statements + " and " + provider + ".");
     }
 
     @Test
@@ -199,9 +226,11 @@ final class PaymentTest {
                 Shop.Plan plan = crashPlan(solution, schedule);
                 plan.trouble().whenever(call -> call.number() == write.number(), crash);
                 try {
-                    Shop shop = plan.open();
-                    shop.pay(checkout("c1", Cards.GOOD, 1));
-                    shop.settle(300_000);
+                    schedule.trial().runCase(() -> {
+                        Shop shop = plan.open();
+                        shop.pay(checkout("c1", Cards.GOOD, 1));
+                        shop.settle(300_000);
+                    });
                 } catch (Violation violation) {
                     throw violation.during(Fault.kinds(List.of(crash)), crash.inWords(write));
                 }
@@ -376,6 +405,11 @@ final class PaymentTest {
         ledger.post(reversal);
         Require.equal("ledger", "trialBalance() after the reversal", Map.of(), LedgerChecks.trial(ledger, "USD"));
         Require.equal("ledger", "The result of entries()", List.of(sale, reversal), LedgerChecks.entries(ledger));
+        LedgerChecks.refused(ledger, "another entry with a known id", IllegalStateException.class, new JournalEntry("e1", reversal.legs(), 3));
+        Leg largest = new Leg("buyer:b", Long.MAX_VALUE, "USD");
+        LedgerChecks.refused(ledger, "an entry whose sum overflows", IllegalArgumentException.class, new JournalEntry("e3", List.of(largest, largest), 3));
+        Refusal.of("reversal() of an unknown entry", () -> ledger.reversal("unknown", "e3", 3));
+        LedgerChecks.requireProtected(ledger);
     }
 
     @Test
@@ -499,6 +533,12 @@ final class PaymentTest {
             Require.equal("tries", "With maxAttempts = 4, the number of create calls", 4, shop.audit().creates("c1_0"));
             shop.audit().requireStatus("c1_0", OrderStatus.NEEDS_REVIEW);
             shop.requireCheapTick();
+            if (schedule.includes("letter")) {
+                DeadLetter letter = shop.log().entries(Schema.DLQ, 0).getFirst().value();
+                Require.that("letters", letter.attempts() == 4 && letter.lastError() != null,
+                        "A dead letter had the wrong number of attempts, or a null lastError.",
+                        "After 4 attempts, the dead letter must have attempts = 4 and a lastError, but it is " + letter + ".");
+            }
         });
     }
 
@@ -551,6 +591,78 @@ final class PaymentTest {
             shop.runFor(3_000);
             shop.settle(300_000);
         });
+    }
+
+    @Test
+    @Check(id = "P26", title = "An event arrives while pay is recording the provider's response")
+    void eventDuringResponse(PaymentSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Shop.Plan plan = plan(solution, schedule).instances(2).eventsTo(1);
+            Shop shop = plan.open();
+            // Instance a pauses before its second call after create, which usually follows its read of the order.
+            int[] calls = {0};
+            plan.trouble().whenever(
+                    call -> call.instance().equals("a") && !shop.psp().payments().isEmpty() && ++calls[0] == 2,
+                    new Fault.Pause(4_000));
+            shop.runFor(300);
+            shop.payAt(0, checkout("c1", Cards.SLOW, 1));
+            shop.runFor(10_000);
+            shop.settle(60_000);
+            shop.audit().requireStatus("c1_0", OrderStatus.SUCCESS);
+        });
+    }
+
+    @Test
+    @Check(id = "P27", title = "Two payouts race for a wallet that covers only one")
+    void rivalPayouts(PaymentSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Shop shop = plan(solution, schedule).instances(2).open();
+            shop.fund("s1", new Money(1_600, "USD"));
+            shop.payout("p1", "s1", "bank", TEN);
+            shop.payout("p2", "s1", "bank", TEN);
+            shop.settle(60_000);
+            Require.equal("payouts", "After two payouts of 10.00 from a wallet with 16.00, the number of transfers", 1,
+                    shop.psp().transfers().size());
+        });
+    }
+
+    @Test
+    @Check(id = "P28", title = "A payout is retried with backoff, and finished payouts leave no work")
+    void payoutBackoff(PaymentSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Shop.Plan plan = plan(solution, schedule);
+            plan.trouble().whenever(call -> call.operation().startsWith("transfer") && plan.now() < 12_000, new Fault.Refused());
+            Shop shop = plan.open();
+            shop.fund("s1", TEN);
+            shop.payout("p0", "s1", "bank", new Money(100, "USD"));
+            shop.settle(60_000);
+            Backoff.require(shop.psp().asked().stream().map(SimulatedPsp.Asked::atMillis).toList(), shop.config(), 0, "was refused");
+            for (int i = 1; i <= 3; i++) {
+                shop.payout("p" + i, "s1", Cards.NO_ACCOUNT, new Money(100, "USD"));
+            }
+            shop.runFor(shop.config().leaseMillis());
+            shop.settle(60_000);
+            shop.requireCheapTick();
+        });
+    }
+
+    @Test
+    @Check(id = "P29", title = "A refunded charge and a bad line count as no charge")
+    void refundsAndBadLines(PaymentSolution solution) {
+        Money fee = new Money(30, "USD");
+        Reconciliation found = solution.reconciler().reconcile(
+                List.of(charge("o1", OrderStatus.FAILED), charge("o2", OrderStatus.SUCCESS)),
+                List.of(
+                        line("l1", "pay_1", "o1"),
+                        new SettlementLine("l2", "pay_1", "o1", SettlementLine.Type.REFUND, TEN, fee, TEN.minus(fee), 20),
+                        new SettlementLine("l3", "pay_2", "o2", SettlementLine.Type.CHARGE, TEN, fee, TEN, 10)),
+                100);
+        Require.equal(
+                "findings",
+                "With o1 FAILED and fully refunded, and a wrong net in the only line of o2, the list of items",
+                List.of(new Reconciliation.Item("o2", "pay_2", Finding.BAD_LINE, 0),
+                        new Reconciliation.Item("o2", "", Finding.MISSING_AT_PSP, 0)),
+                found == null ? null : found.items());
     }
 
     /** The gateway crashes while it waits for the provider's response, and restarts 25 hours later. */

@@ -166,12 +166,7 @@ final class Libraries {
                 LedgerChecks.refused(ledger, "another entry with a known id", IllegalStateException.class, other);
                 requireBooks(ledger, posted);
             }
-            LedgerChecks.cannotChange("entries()", () -> ledger.entries().clear());
-            LedgerChecks.cannotChange(
-                    "the legs of entries()",
-                    () -> ledger.entries().getFirst().legs().clear());
-            LedgerChecks.cannotChange(
-                    "trialBalance()", () -> ledger.trialBalance("USD").put("x", 1L));
+            LedgerChecks.requireProtected(ledger);
         });
     }
 

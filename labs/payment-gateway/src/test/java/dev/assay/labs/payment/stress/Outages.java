@@ -139,16 +139,21 @@ final class Outages {
     @GradedIn(part = "E", others = true)
     void backlog(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
+            boolean isShrinkable = schedule.isRevised("shrinkable backlog");
             RandomStream random = schedule.stream("backlog");
             // Long ids differ only at their ends, so a key that is cut short is no longer unique.
+            int longLength = !isShrinkable || schedule.includes("long ids") ? 61 : 1;
             List<String> ids = IntStream.range(0, Draw.oneOf(random, 40, 40, 60, 110))
-                    .mapToObj(i -> (i % 10 < 8 ? "item" : "x".repeat(61)) + i)
+                    .mapToObj(i -> (i % 10 < 8 ? "item" : "x".repeat(longLength)) + i)
                     .sorted()
                     .toList();
             WorkloadPart.run(
                     "D",
                     () -> workOff(solution, schedule, history -> {
                         for (int i = 0; i < ids.size(); i += 10) {
+                            if (isShrinkable && !schedule.includes("cart", i)) {
+                                continue;
+                            }
                             history.pay(
                                     0,
                                     Inputs.sale(
@@ -160,6 +165,9 @@ final class Outages {
             workOff(solution, schedule, history -> {
                 history.shop().fund("s0", new Money(1_000, "USD"));
                 for (int i = 0; i < 30; i++) {
+                    if (isShrinkable && !schedule.includes("payout", i)) {
+                        continue;
+                    }
                     history.payout(
                             0,
                             new History.Payout(
@@ -184,11 +192,13 @@ final class Outages {
     }
 
     private static void workOff(PaymentSolution solution, Schedule schedule, Consumer<History> send) {
+        schedule.trial().runCase(() -> {
         Trouble trouble = new Trouble(schedule);
         World world = new World(Shop.setup(solution, schedule, trouble));
         trouble.whenever(call -> call.port().equals("psp") && world.nowMillis() < 10_000, new Fault.Refused());
         History history = new History(solution, schedule, world, MAX_ATTEMPTS);
         send.accept(history);
         history.finish(false, 0);
+        });
     }
 }

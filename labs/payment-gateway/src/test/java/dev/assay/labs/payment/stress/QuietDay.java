@@ -1,5 +1,6 @@
 package dev.assay.labs.payment.stress;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.exam.WorkloadPart;
 import dev.assay.kit.port.Money;
@@ -16,6 +17,7 @@ import dev.assay.labs.payment.PayoutStatus;
 import dev.assay.labs.payment.Schema;
 import dev.assay.labs.payment.WalletRow;
 import dev.assay.labs.payment.testbed.Cards;
+import dev.assay.labs.payment.testbed.Refusal;
 import dev.assay.labs.payment.testbed.Shop;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
@@ -136,25 +138,26 @@ final class QuietDay {
                         Draw.oneOf(random, 1, 1, 1, 1, 2, 3, 20),
                         Draw.from(random, Inputs.CARDS)));
             case 3 -> repeat(known);
-            case 4 ->
+            case 4 -> {
+                PayReply reply = answer(shop.payAt(0, Inputs.namesake(random, known)));
                 Require.about(known.checkoutId())
-                        .matches(
+                        .that(
                                 "name",
+                                Refusal.isRejected(reply, PayReply.Code.KEY_REUSED),
                                 "pay() did not return Rejected with KEY_REUSED for a different request with a known checkout"
                                         + " id.",
-                                "The answer to another request with a known checkout id",
-                                new PayReply.Rejected(PayReply.Code.KEY_REUSED),
-                                answer(shop.payAt(0, Inputs.namesake(random, known))));
+                                "Another request with a known checkout id must get KEY_REUSED, but got " + reply + ".");
+            }
             case 5 -> {
                 PaymentRequest rival = Inputs.rival(schedule, random, number, known);
+                PayReply reply = answer(shop.payAt(0, rival));
                 Require.about(rival.checkoutId(), known.checkoutId())
-                        .matches(
+                        .that(
                                 "order",
+                                Refusal.isRejected(reply, PayReply.Code.ORDER_EXISTS),
                                 "pay() did not return Rejected with ORDER_EXISTS for a checkout that contains another"
                                         + " checkout's order.",
-                                "The answer to a checkout with another checkout's order",
-                                new PayReply.Rejected(PayReply.Code.ORDER_EXISTS),
-                                answer(shop.payAt(0, rival)));
+                                "A checkout with another checkout's order must get ORDER_EXISTS, but got " + reply + ".");
                 List<OrderSpec> own = rival.orders().stream()
                         .filter(order -> !known.orders().contains(order))
                         .toList();
@@ -187,7 +190,7 @@ final class QuietDay {
                 .allMatch(order -> shop.ledger().committed(Schema.JOURNAL, "pay:" + order.orderId()) != null);
         Require.that(
                 "deadline",
-                outcome != OrderStatus.SUCCESS || waitUntil(isBooked, 10),
+                outcome != OrderStatus.SUCCESS || waitUntil(isBooked, Conventions.areEnforced() ? 10 : 30),
                 "Without faults, a SUCCESS order had no journal entry after ten seconds.");
     }
 
@@ -222,12 +225,12 @@ final class QuietDay {
                 + request.orders().size() + " orders made ";
         Require.that(
                 "cost",
-                provider <= maxProviderCalls,
+                !Conventions.exceeds(provider, maxProviderCalls, maxProviderCalls + 3L * request.orders().size()),
                 "pay made more provider calls than the contract allows.",
                 what + provider + " provider calls; " + maxProviderCalls + " are allowed.");
         Require.that(
                 "cost",
-                calls.size() - provider <= maxStatements,
+                !Conventions.exceeds(calls.size() - provider, maxStatements, 3L * maxStatements),
                 "pay made more database calls than the contract allows.",
                 what + (calls.size() - provider) + " database calls; " + maxStatements + " are allowed.");
     }
@@ -277,7 +280,7 @@ final class QuietDay {
                                     "The status of " + what,
                                     outcome(request),
                                     view.status()));
-            if (request.cardToken().equals(Cards.DECLINED)) {
+            if (request.cardToken().equals(Cards.DECLINED) && Conventions.areEnforced()) {
                 Require.about(order.orderId())
                         .matches(
                                 "reason",

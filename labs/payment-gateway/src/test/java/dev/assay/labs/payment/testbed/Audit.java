@@ -1,5 +1,6 @@
 package dev.assay.labs.payment.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.kit.port.Money;
@@ -28,6 +29,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -161,6 +163,9 @@ public final class Audit {
                 List<String> names = request.orders().stream().map(OrderSpec::orderId).toList();
                 List<OrderView> views = Returned.list("The list of orders in the answer to pay(" + request.checkoutId()
                         + ")", OrderView.class, reply.orders());
+                if (!Conventions.areEnforced()) {
+                    views = views.stream().sorted(Comparator.comparingInt(view -> names.indexOf(view.orderId()))).toList();
+                }
                 if (!request.checkoutId().equals(reply.checkoutId()) || !views.stream().map(OrderView::orderId).toList()
                         .equals(names)) {
                     throw Violation.of(
@@ -192,11 +197,11 @@ public final class Audit {
 
     /** Rejected is who has used the name of something else, and nobody else. */
     private void rejected(PaymentRequest request, PayReply.Code code) {
-        boolean isOther = code == PayReply.Code.KEY_REUSED && asked.stream().map(Asked::request)
+        boolean isOther = Refusal.countsAs(code, PayReply.Code.KEY_REUSED) && asked.stream().map(Asked::request)
                 .anyMatch(other -> other.checkoutId().equals(request.checkoutId()) && !other.equals(request));
         Set<String> names = new HashSet<>();
         request.orders().forEach(spec -> names.add(spec.orderId()));
-        boolean isTaken = code == PayReply.Code.ORDER_EXISTS && asked.stream().map(Asked::request)
+        boolean isTaken = Refusal.countsAs(code, PayReply.Code.ORDER_EXISTS) && asked.stream().map(Asked::request)
                 .anyMatch(other -> !other.checkoutId().equals(request.checkoutId()) && other.orders().stream()
                         .anyMatch(spec -> names.contains(spec.orderId())));
         if (!isOther && !isTaken) {
@@ -209,7 +214,14 @@ public final class Audit {
         }
     }
 
-    private static void seen(Order order, OrderView view, Request<?> answered) {
+    /** A graded test reads a null text as empty, and ignores the redirect URL of an order that is not PENDING. */
+    private static OrderView tolerated(OrderView view) {
+        String url = view.status() == OrderStatus.PENDING ? Objects.toString(view.redirectUrl(), "") : "";
+        return new OrderView(view.orderId(), view.status(), Objects.toString(view.reason(), ""), url);
+    }
+
+    private static void seen(Order order, OrderView reported, Request<?> answered) {
+        OrderView view = Conventions.areEnforced() ? reported : tolerated(reported);
         String name = order.spec.orderId();
         if (!name.equals(view.orderId())) {
             throw Violation.of(
@@ -320,6 +332,10 @@ public final class Audit {
         return complaint(orders.get(orderId));
     }
 
+    boolean hasPayout(String payoutId) {
+        return books.has("payout:" + payoutId);
+    }
+
     Money amount(String orderId) {
         return amount(orders.get(orderId).spec);
     }
@@ -335,7 +351,8 @@ public final class Audit {
                 .about(order);
         return attempts.hasKeyExpired()
                 ? twice.inPart("D").withHint("The provider forgets a key after pspKeyTtlMillis. If an order's first"
-                        + " attempt is nearly that old, call find, and call create only if that returns null.")
+                        + " attempt is nearly that old (leave a margin, because clocks differ), call find. Call create only"
+                        + " if find returns null, not if it throws or returns an open payment.")
                 : twice.withHint("Use the same idempotency key for every attempt of an order, on every instance.");
     }
 
@@ -539,7 +556,8 @@ public final class Audit {
                     "I5", "A SUCCESS order has no journal entry.", "Order " + name + " is SUCCESS, but Schema.JOURNAL"
                             + " has no entry pay:" + name + ".").about(name).inPart("E")
                     .withHint("Write the outbox row in the transaction that makes the order SUCCESS. In relay, post"
-                            + " the entry first and delete the row afterwards.");
+                            + " the entry first and delete the row afterwards. Scan the outbox from its start in every"
+                            + " tick: a remembered position skips rows that commit later with a smaller id.");
         }
         if (status != OrderStatus.SUCCESS && isBooked) {
             return Violation.of(
@@ -640,14 +658,14 @@ public final class Audit {
     }
 
     /**
-     * Nobody may be asked more often than was agreed on, and nobody may be given up before; where only the provider
-     * makes trouble. A try can end with a question whether there is a payment, if that gets no answer.
+     * Requires that no order had more than {@code most} attempts, or was given up after fewer than {@code least}. A
+     * lookup may count as an attempt. A graded test accepts one attempt more or less.
      */
     public void creates(int least, int most) {
         Map<String, Integer> counts = new TreeMap<>();
         orders.keySet().forEach(name -> counts.put(name, creates(name)));
         counts.forEach((name, count) -> {
-            if (count > most) {
+            if (Conventions.exceeds(count, most, most + 1L)) {
                 throw Violation.of(
                         "D",
                         "The provider was asked to create a payment for one order more often than allowed.",
@@ -656,7 +674,7 @@ public final class Audit {
             }
             OrderView last = orders.get(name).last;
             boolean isReviewed = last != null && last.status() == OrderStatus.NEEDS_REVIEW && captured(name).isEmpty();
-            if (isReviewed && count < least && count + finds(name) < least) {
+            if (isReviewed && count < least && Conventions.fallsBelow((long) count + finds(name), least, least - 1L)) {
                 throw Violation.of(
                         "D",
                         "An order was given up before it had been tried maxAttempts times.",

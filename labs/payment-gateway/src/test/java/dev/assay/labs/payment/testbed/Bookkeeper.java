@@ -1,5 +1,6 @@
 package dev.assay.labs.payment.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.kit.port.Money;
 import dev.assay.kit.port.Row;
 import dev.assay.labs.payment.JournalEntry;
@@ -68,7 +69,8 @@ final class Bookkeeper {
                         "I2",
                         "A commit made a wallet negative.",
                         "The wallet " + wallet + " must never be negative, but a commit set it to "
-                                + text(wallet, holds) + ".").about(wallet).found(holds);
+                                + text(wallet, holds) + ".").about(wallet).found(holds)
+                        .withHint("In payout, lock the wallet and check its balance in the transaction that debits it.");
             }
             if (holds != owed.getOrDefault(wallet, 0L)) {
                 throw Violation.of(
@@ -103,7 +105,8 @@ final class Bookkeeper {
                             + ".").about(reference(change.id()));
         }
         long now = clock.getAsLong();
-        if (entry.postedAt() < openedAt - SKEW_MILLIS || entry.postedAt() > now + SKEW_MILLIS) {
+        boolean hasWrongTime = entry.postedAt() < openedAt - SKEW_MILLIS || entry.postedAt() > now + SKEW_MILLIS;
+        if (hasWrongTime && Conventions.areEnforced()) {
             throw Violation.of(
                     "I1",
                     "A journal entry's postedAt is not the time at which it was made.",
@@ -113,7 +116,7 @@ final class Bookkeeper {
         }
         Map<String, Long> sums = new TreeMap<>();
         for (Leg leg : entry.legs()) {
-            if (leg.minor() == 0) {
+            if (leg.minor() == 0 && Conventions.areEnforced()) {
                 throw Violation.of(
                         "I1",
                         "A journal entry has a leg of zero.",
@@ -225,7 +228,7 @@ final class Bookkeeper {
     }
 
     private static List<Leg> sorted(List<Leg> legs) {
-        return legs.stream().sorted(Comparator.comparing(Leg::account).thenComparing(Leg::minor)
+        return legs.stream().filter(leg -> leg.minor() != 0).sorted(Comparator.comparing(Leg::account).thenComparing(Leg::minor)
                 .thenComparing(Leg::currency)).toList();
     }
 }

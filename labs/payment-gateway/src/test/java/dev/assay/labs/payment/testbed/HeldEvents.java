@@ -1,5 +1,6 @@
 package dev.assay.labs.payment.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.kit.port.Money;
 import dev.assay.kit.port.PspPayment;
 import dev.assay.labs.payment.OrderStatus;
@@ -72,7 +73,7 @@ final class HeldEvents {
 
     /** The first event that has not had the right effect; null if there is none. */
     Violation complaint() {
-        if (forged.stream().anyMatch(one -> one.isAnswered() && one.result() != WebhookReply.BAD_SIGNATURE)) {
+        if (forged.stream().anyMatch(one -> one.isAnswered() && !isRefusal(one.result()))) {
             throw Violation.of(
                     "webhook",
                     "webhook() did not return BAD_SIGNATURE for an event with a wrong, incomplete or expired signature.");
@@ -104,5 +105,9 @@ final class HeldEvents {
             }
         }
         return null;
+    }
+
+    private static boolean isRefusal(WebhookReply reply) {
+        return reply == WebhookReply.BAD_SIGNATURE || (reply == WebhookReply.RETRY && !Conventions.areEnforced());
     }
 }

@@ -35,6 +35,7 @@ public final class History {
     private final Buyers buyers;
     private final Sellers sellers;
     private final HeldEvents events;
+    private final boolean pollsSparingly;
     private final Map<Integer, Request<?>> ticks = new HashMap<>();
 
     /** The arguments of a payout. */
@@ -42,6 +43,7 @@ public final class History {
 
     /** Opens a shop in a new world. The clock of instance 0 is 2 s ahead, and that of instance 1 is 2 s behind. */
     public History(PaymentSolution solution, Schedule schedule, World world, int maxAttempts) {
+        pollsSparingly = schedule.isRevised("fewer polls while waiting");
         Cards bank = new Cards(schedule, 1, 40);
         shop = new Shop.Plan(solution, solution.money(), schedule)
                 .config(new PaymentConfig(
@@ -145,7 +147,9 @@ public final class History {
         Situation.BACKLOG.reachedIf(unfinished() > 30);
         for (int round = 0; round < MAX_ROUNDS && unfinished() > 0; round++) {
             runRound(round);
-            shop.audit().look();
+            if (!pollsSparingly || round < 30 || round % 10 == 9) {
+                shop.audit().look();
+            }
         }
         for (String id : buyers.orderIds()) {
             if (isUnfinished(id)) {
@@ -170,6 +174,12 @@ public final class History {
                 shop.world().runFor(ROUND_MILLIS); // a slow bank must not decide during the read-back
             }
             shop.audit().requestedOnce();
+            // Polling every final order in each round of a long wait would make the run too large for a trace.
+            boolean isLongWait = pollsSparingly && round >= 6 && round < MAX_ROUNDS;
+            if (isLongWait && round % 10 != 0 && shop.audit().complaint() != null) {
+                cleanRounds = 0;
+                continue;
+            }
             Violation found = shop.audit().recheck();
             if (found == null && hasEvents) {
                 found = events.complaint();

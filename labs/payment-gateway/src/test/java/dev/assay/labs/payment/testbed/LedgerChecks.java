@@ -1,5 +1,7 @@
 package dev.assay.labs.payment.testbed;
 
+import dev.assay.exam.Conventions;
+import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.labs.payment.JournalEntry;
 import dev.assay.labs.payment.Ledger;
@@ -19,10 +21,12 @@ public final class LedgerChecks {
         return Returned.list("entries()", JournalEntry.class, ledger.entries());
     }
 
-    /** A sorted copy of a trial balance. */
+    /** A sorted copy of a trial balance. A graded test ignores balances of 0. */
     public static Map<String, Long> trial(Ledger ledger, String currency) {
-        return new TreeMap<>(Returned.map(
+        Map<String, Long> balances = new TreeMap<>(Returned.map(
                 "trialBalance(" + currency + ")", String.class, Long.class, ledger.trialBalance(currency)));
+        balances.values().removeIf(balance -> balance == 0 && !Conventions.areEnforced());
+        return balances;
     }
 
     /** Requires that an entry, described by the fixed text {@code what}, is refused and changes nothing. */
@@ -32,7 +36,7 @@ public final class LedgerChecks {
         try {
             ledger.post(entry);
         } catch (RuntimeException thrown) {
-            if (type.isInstance(thrown)) {
+            if (type.isInstance(thrown) || Refusal.isTolerated(thrown)) {
                 if (!before.equals(entries(ledger)) || !balances.equals(trial(ledger, "USD"))) {
                     throw Violation.of(
                             "ledger",
@@ -59,16 +63,35 @@ public final class LedgerChecks {
                 FixedText.of("post() must reject ", what, " with ", FixedText.nameOf(type), ", but accepted it."));
     }
 
-    /** Requires that a change to a collection, described by the fixed text {@code what}, is refused. */
+    /** Requires that a change to a collection, described by the fixed text {@code what}, is refused. This is a convention. */
     public static void cannotChange(String what, Runnable change) {
         try {
             change.run();
         } catch (UnsupportedOperationException expected) {
             return;
         }
+        if (!Conventions.areEnforced()) {
+            return;
+        }
         throw Violation.of(
                 "ledger",
                 FixedText.of("A caller can modify ", what, ". It must be unmodifiable."),
                 "The result of " + what + " must be unmodifiable, but the caller could change it.");
+    }
+
+    /** Requires that a caller cannot change a ledger, which must have an entry, through the collections that it returns. */
+    public static void requireProtected(Ledger ledger) {
+        requireProtected(ledger, "entries()", () -> ledger.entries().clear());
+        requireProtected(ledger, "the legs of entries()", () -> ledger.entries().getFirst().legs().clear());
+        requireProtected(ledger, "trialBalance()", () -> ledger.trialBalance("USD").put("x", 1L));
+    }
+
+    private static void requireProtected(Ledger ledger, String what, Runnable change) {
+        String before = entries(ledger) + " " + trial(ledger, "USD");
+        cannotChange(what, change);
+        Require.that(
+                "ledger",
+                before.equals(entries(ledger) + " " + trial(ledger, "USD")),
+                FixedText.of("A caller changed the ledger by modifying ", what, "."));
     }
 }

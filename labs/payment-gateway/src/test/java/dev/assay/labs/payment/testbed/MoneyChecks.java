@@ -45,8 +45,11 @@ public final class MoneyChecks {
         Money read;
         try {
             read = money.parse(text, currency);
-        } catch (IllegalArgumentException expected) {
-            return;
+        } catch (RuntimeException thrown) {
+            if (thrown instanceof IllegalArgumentException || Refusal.isTolerated(thrown)) {
+                return;
+            }
+            throw thrown;
         }
         throw Violation.of(
                 "parse",

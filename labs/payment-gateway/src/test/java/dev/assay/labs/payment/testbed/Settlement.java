@@ -1,5 +1,6 @@
 package dev.assay.labs.payment.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.kit.port.Money;
@@ -58,13 +59,20 @@ public final class Settlement {
         items.add(new Item(reference, payment, finding, difference));
     }
 
-    private List<Item> sorted() {
+    private static List<Item> sorted(List<Item> items) {
         List<Item> sorted = new ArrayList<>(items);
-        sorted.sort(Comparator.comparing(Item::reference)
-                .thenComparingInt(item -> item.paymentId().isEmpty() ? 1 : 0)
-                .thenComparing(Item::paymentId)
-                .thenComparing(Item::finding));
+        sorted.sort(Comparator.comparing((Item item) -> String.valueOf(item.reference()))
+                .thenComparing(item -> "".equals(item.paymentId()))
+                .thenComparing(item -> String.valueOf(item.paymentId()))
+                .thenComparing(Item::finding, Comparator.nullsLast(Comparator.naturalOrder())));
         return sorted;
+    }
+
+    private static Item withoutUnusedDifference(Item item) {
+        boolean isUnused = item.finding() == Finding.DUPLICATE_CHARGE
+                || item.finding() == Finding.UNKNOWN_REFERENCE
+                || item.finding() == Finding.BAD_LINE;
+        return isUnused ? new Item(item.reference(), item.paymentId(), item.finding(), 0) : item;
     }
 
     private static Finding withCharge(OrderStatus status) {
@@ -291,9 +299,12 @@ public final class Settlement {
     public void check(PaymentSolution solution) {
         Reconciliation found = solution.reconciler()
                 .reconcile(Collections.unmodifiableList(ours), Collections.unmodifiableList(lines), CUTOFF);
-        List<Item> expected = sorted();
+        List<Item> expected = sorted(this.items);
         Require.that("API", found != null, "reconcile returned null.");
         List<Item> items = Returned.list("The list of items", Item.class, found.items());
+        if (!Conventions.areEnforced()) {
+            items = sorted(items.stream().map(Settlement::withoutUnusedDifference).toList());
+        }
         for (int i = 0; i < Math.max(expected.size(), items.size()); i++) {
             String wanted = i < expected.size() ? text(expected.get(i)) : "no further item";
             String got = i < items.size() ? text(items.get(i)) : "no further item";
@@ -301,8 +312,7 @@ public final class Settlement {
                 throw Violation.of(
                         "findings",
                         i >= expected.size()
-                                ? "reconcile reported an item that the rules do not produce, or its items"
-                                        + " were not in the required order."
+                                ? "reconcile reported more items than the rules produce."
                                 : FixedText.of(
                                         "The items of a reconciliation differed from those that the rules"
                                                 + " produce. The first difference was where a ",
