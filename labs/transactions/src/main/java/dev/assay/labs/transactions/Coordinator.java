@@ -14,21 +14,19 @@ import java.util.Map;
  * first {@code execute} and its first answer. A transaction takes effect exactly once, however many coordinators
  * execute it. One that is never answered takes effect completely or not at all.
  *
- * <p><b>Progress.</b> A coordinator never gives up, and clients never see an abort. The limits below apply while no
- * call fails and no shard moves. The keys of a transaction are those in {@link Transaction#keys}.
+ * <p><b>Progress.</b> A coordinator never gives up, and clients never see an abort. A coordinator that has crashed
+ * or is paused delays others only briefly, so wait just a second or two for a lock before you do something about its
+ * holder. A transaction whose keys no other transaction has used needs only the directory and the groups that own these
+ * keys. Transactions on other keys do not delay it, even in the same shard.
  *
- * <ul>
- *   <li>A transaction whose keys no other transaction has used needs only the directory and the groups that own these
- *       keys.
- *   <li>If every earlier transaction on its keys has been answered without faults, a transaction takes at most 200 ms
- *       for each key, plus 200 ms. Transactions on other keys do not delay it, even in the same shard.
- *   <li>Each coordinator that has crashed or is paused delays a transaction by at most 5 s for each key. So wait only a
- *       second or two for a lock before you do something about its holder.
- *   <li>After an outage has ended, a transaction that runs alone needs at most 5 s more for each key.
- *   <li>However many transactions compete, at least one running {@code execute} ends every 60 s.
- * </ul>
+ * <p>Limits: These times apply while no call fails and no shard moves. Times per key count {@link Transaction#keys},
+ * and assume calls of 10 ms. If every earlier transaction on its keys has been answered without faults, a transaction
+ * takes at most 200 ms for each key, plus 200 ms. However many transactions compete, at least one running
+ * {@code execute} ends every 60 s.
  *
- * <p>The limits of 200 ms and 5 s are tested with calls that take 10 ms.
+ * <p>Conventions: Under the same conditions, each coordinator that has crashed or is paused delays a transaction by at
+ * most 5 s for each key. After an outage has ended, a transaction that runs alone needs at most 5 s more for each key.
+ * An answer has only the keys that the transaction reads.
  */
 public interface Coordinator {
     /**
@@ -37,7 +35,7 @@ public interface Coordinator {
      * <p>If the client has meanwhile got its answer from another coordinator, this method must still end. Whatever it
      * then returns or throws is ignored.
      *
-     * @return the values that the transaction read, for exactly the keys in {@link Transaction#reads}. These are the
+     * @return the values that the transaction read, for all keys in {@link Transaction#reads}. These are the
      *     values before its own writes. A key that was never written has the value "".
      */
     Map<String, String> execute(Transaction transaction);

@@ -16,8 +16,10 @@ import java.util.Optional;
  * therefore get requests for a shard that it does not own.
  *
  * <p><b>Memory.</b> A group keeps a bounded amount of state for each key, and for each client in each shard. It keeps
- * nothing for each transaction, and nothing for each aborted attempt. If the same clients use the same keys, the groups
- * may need at most twice as much memory after 300 transactions as after 30.
+ * nothing for each transaction, and nothing for each aborted attempt.
+ *
+ * <p>Limits: If the same clients use the same keys, the groups may need at most twice as much memory after 300
+ * transactions as after 30.
  */
 public interface Group extends StateMachine<Record, Record> {
     /**

@@ -26,7 +26,11 @@ final class CrashChecks {
             id = "D1",
             title = "A coordinator crashes at each call in turn, and its client never retries",
             points = 8,
-            keeps = "It tries every crash with every kind of conflict; F1 meets a few by chance.")
+            keeps = "It tries every crash with every kind of conflict; F1 meets a few by chance.",
+            hint = "Record the decision before any shard writes, and never change it. A transaction that finds"
+                    + " any of its keys locked, even a read of one shard, must get the holder's decision and apply"
+                    + " it.",
+            hintFor = "serializable")
     void abandonedTransaction(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES);
@@ -51,7 +55,10 @@ final class CrashChecks {
             id = "D2",
             title = "A coordinator crashes at each call in turn, and its client retries",
             points = 8,
-            keeps = "It tests a retry after a crash without any other fault.")
+            keeps = "It tests a retry after a crash without any other fault.",
+            hint = "A retry of a committed transaction must not run it again. It returns the recorded reads, and"
+                    + " delivers the writes to every shard before it answers.",
+            hintFor = "serializable")
     void retriedTransaction(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES);
@@ -73,7 +80,10 @@ final class CrashChecks {
             id = "D3",
             title = "A paused coordinator is overtaken, its replacement crashes, and it resumes",
             points = 4,
-            keeps = "It is the only test in which a replacement crashes before the first coordinator resumes.")
+            keeps = "It is the only test in which a replacement crashes before the first coordinator resumes.",
+            hint = "A decision belongs to one attempt. A shard must not accept a commit for an attempt that a"
+                    + " later one has replaced.",
+            hintFor = "serializable")
     @AlsoRuns(stress = "TransactionsStress#troubledRecovery", schedules = 1)
     void crashedReplacement(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -32,7 +32,11 @@ final class IsolationChecks {
     @Check(
             id = "B1",
             title = "A coordinator pauses at each call in turn, while another client uses its keys",
-            points = 10)
+            points = 10,
+            hint = "Every key that is read or written stays locked until the decision, and each reader holds its"
+                    + " own lock. A coordinator that has lost a lock must follow the recorded abort, and read all"
+                    + " keys again in a new attempt.",
+            hintFor = "serializable")
     void pausedVictim(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES, Trouble.PAUSES);
@@ -49,7 +53,10 @@ final class IsolationChecks {
             id = "B2",
             title = "A paused coordinator resumes after its client has retried and moved on",
             points = 5,
-            keeps = "It replaces a coordinator at every call; F1 does so by chance.")
+            keeps = "It replaces a coordinator at every call; F1 does so by chance.",
+            hint = "A shard must refuse a number below the client's latest one, even if that later transaction"
+                    + " was aborted. The old coordinator must not take over the later transaction's attempt.",
+            hintFor = "serializable")
     void supersededVictim(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES);
@@ -91,10 +98,10 @@ final class IsolationChecks {
             for (int callMillis : List.of(10, 20, 40)) {
                 Deployment deployment =
                         Deployment.of(solution).withLatency(Latency.millis(callMillis / 2, callMillis / 2));
-                TransactionSystem.run(schedule, deployment, system -> {
+                schedule.trial().runCase(() -> TransactionSystem.run(schedule, deployment, system -> {
                     competeForTwoKeys(system);
                     retryEarly(system, callMillis);
-                });
+                }));
             }
         });
     }
@@ -132,7 +139,11 @@ final class IsolationChecks {
             id = "B4",
             title = "Two competing coordinators pause at each pair of calls",
             points = 3,
-            keeps = "It is the only test that pauses a coordinator while it cleans up after another one.")
+            keeps = "It is the only test that pauses a coordinator while it cleans up after another one.",
+            hint = "The holder of a lock can commit between any two calls of a coordinator that cleans up."
+                    + " Propose the abort first, and then release the lock according to the decision that the shard"
+                    + " returns.",
+            hintFor = "serializable")
     @AlsoRuns(stress = "TransactionsStress#repeatedAborts", schedules = 1)
     @AlsoRuns(stress = "TransactionsStress#overtakenInStates", schedules = 1)
     void bothPaused(TransactionsSolution solution, Schedules schedules) {

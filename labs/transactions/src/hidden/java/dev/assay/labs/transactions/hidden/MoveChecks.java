@@ -39,7 +39,11 @@ final class MoveChecks {
             id = "E1",
             title = "Shards move at each call of a transaction in turn",
             points = 6,
-            keeps = "It tests moves without snapshots, and without groups that are switched off.")
+            keeps = "It tests moves without snapshots, and without groups that are switched off.",
+            hint = "release must hand over the shard's values, locks, decisions and finished attempts, and adopt"
+                    + " must use exactly that state. The old owner refuses every request for the shard, including"
+                    + " those that write and unlock.",
+            hintFor = "serializable")
     @AlsoRuns(stress = "TransactionsStress#partialMoves", schedules = 1)
     void movesAtEveryCall(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

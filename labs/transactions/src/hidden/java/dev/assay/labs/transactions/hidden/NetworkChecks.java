@@ -26,7 +26,11 @@ final class NetworkChecks {
             id = "C1",
             title = "Each call in turn is lost, refused, late or unanswered",
             points = 8,
-            keeps = "It is the only test that tries every network fault at every call.")
+            keeps = "It is the only test that tries every network fault at every call.",
+            hint = "After OutcomeUnknown the request may or may not have been executed. Repeat every request"
+                    + " until it is answered, including the decision and the writes. A repetition gets the same"
+                    + " answer and has no further effect.",
+            hintFor = "serializable")
     void oneFailedCall(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Sweeps sweeps = new Sweeps(schedule, Trouble.FAILED_CALLS);
@@ -47,7 +51,10 @@ final class NetworkChecks {
             id = "C2",
             title = "The requests of a finished transaction are executed again",
             points = 4,
-            keeps = "It tests duplicates without needing a solution that survives pauses and crashes.")
+            keeps = "It tests duplicates without needing a solution that survives pauses and crashes.",
+            hint = "A shard must remember each client's latest finished attempt. Requests of that attempt and of"
+                    + " all earlier ones must not lock or write anything.",
+            hintFor = "serializable")
     void oldRequests(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Sweeps sweeps = new Sweeps(schedule);
@@ -63,7 +70,10 @@ final class NetworkChecks {
             id = "C3",
             title = "Old requests are executed again in the middle of a later transaction",
             points = 4,
-            keeps = "It repeats old requests at every call; F1 does so by chance.")
+            keeps = "It repeats old requests at every call; F1 does so by chance.",
+            hint = "An old request must not use or release the locks of its client's later work. Compare the"
+                    + " transaction's number and the attempt, not only the client.",
+            hintFor = "serializable")
     void oldRequestsMeetNewLocks(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Sweeps sweeps = new Sweeps(schedule, Trouble.CRASHES, Trouble.PAUSES);

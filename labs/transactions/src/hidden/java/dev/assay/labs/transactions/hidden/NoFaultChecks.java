@@ -23,7 +23,11 @@ final class NoFaultChecks {
             title = "Programs of all kinds run one at a time, on one to six groups",
             points = 8,
             schedules = 12,
-            keeps = "It gives points for correct results without concurrency, faults or time limits.")
+            keeps = "It gives points for correct results without concurrency, faults or time limits.",
+            hint = "A coordinator serves several clients, and two of them can send the same number and program."
+                    + " Identify a transaction by client and number. Numbers are longs with gaps, and the empty"
+                    + " string is an ordinary value.",
+            hintFor = "serializable")
     void serialPrograms(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("workload");

@@ -17,6 +17,7 @@ import dev.assay.labs.transactions.TransactionsSolution;
 import dev.assay.labs.transactions.testbed.CallSweep;
 import dev.assay.labs.transactions.testbed.Deployment;
 import dev.assay.labs.transactions.testbed.Execution;
+import dev.assay.labs.transactions.testbed.ProgressLimits;
 import dev.assay.labs.transactions.testbed.TransactionClient;
 import dev.assay.labs.transactions.testbed.TransactionSystem;
 import dev.assay.simulator.service.Fault;
@@ -277,6 +278,12 @@ final class TransactionsTest {
                 system.client("teller").run(update("next", "g"));
             });
         }
+        schedules.forEach(schedule -> {
+            if (schedule.includes("outage")) {
+                TransactionSystem.run(schedule, Deployment.of(solution), system ->
+                        ProgressLimits.requireRecoveryFromOutage(system, update("red", "a"), new Fault.Refused(), 1));
+            }
+        });
     }
 
     @Test

@@ -40,7 +40,14 @@ final class TransactionsStress {
     private static final List<String> KEYS = List.of("a", "b", "c", "d", "g");
 
     @Test
-    @Check(id = "X1", title = "Random transactions run one at a time", schedules = 4)
+    @Check(
+            id = "X1",
+            title = "Random transactions run one at a time",
+            schedules = 4,
+            hint = "A coordinator serves several clients, and two of them can send the same number and program."
+                    + " Identify a transaction by client and number. Numbers are longs with gaps, and the empty"
+                    + " string is an ordinary value.",
+            hintFor = "serializable")
     void serial(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("workload");
@@ -124,7 +131,10 @@ final class TransactionsStress {
     @Check(
             id = "X6",
             title = "A shard moves while a rival waits for the locks of a crashed coordinator",
-            schedules = 40)
+            schedules = 40,
+            hint = "A group that has lost a shard knows nothing about its decisions. When you ask about the"
+                    + " holder of a lock, follow the shard to its new owner instead of assuming an abort.",
+            hintFor = "serializable")
     void moveDuringRecovery(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
             RandomStream random = schedule.stream("steps");
@@ -148,7 +158,10 @@ final class TransactionsStress {
     @Check(
             id = "X7",
             title = "A slow coordinator is overtaken twice, and then old requests arrive again",
-            schedules = 60)
+            schedules = 60,
+            hint = "A repeated request of an earlier attempt must not change the decision of a later one, or"
+                    + " lower what a shard remembers as finished.",
+            hintFor = "serializable")
     void overtakenTwice(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
             RandomStream random = schedule.stream("steps");
@@ -168,7 +181,12 @@ final class TransactionsStress {
     }
 
     @Test
-    @Check(id = "X8", title = "All shards move while a coordinator pauses, and a rival writes its keys", schedules = 30)
+    @Check(
+            id = "X8",
+            title = "All shards move while a coordinator pauses, and a rival writes its keys",
+            schedules = 30,
+            hint = "All locks move with their shard, including those of transactions that only read it.",
+            hintFor = "serializable")
     void moveDuringPause(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
             RandomStream random = schedule.stream("steps");
@@ -187,13 +205,23 @@ final class TransactionsStress {
     }
 
     @Test
-    @Check(id = "X9", title = "An outage begins at each call in turn, and then the client moves on")
+    @Check(
+            id = "X9",
+            title = "An outage begins at each call in turn, and then the client moves on",
+            hint = "Retry every request without a limit, including those that write and unlock. Unavailable says"
+                    + " nothing about an earlier try that timed out.",
+            hintFor = "serializable")
     void outages(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new LastingFaults(schedule, solution, Trouble.FAILED_CALLS).outages());
     }
 
     @Test
-    @Check(id = "X10", title = "The recovery from a crash meets an outage, or another crash")
+    @Check(
+            id = "X10",
+            title = "The recovery from a crash meets an outage, or another crash",
+            hint = "Release a lock only according to the recorded decision of that very attempt. Neither a"
+                    + " silent group nor the abort of an earlier attempt tells you that decision.",
+            hintFor = "serializable")
     void troubledRecovery(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             LastingFaults faults = new LastingFaults(schedule, solution, Trouble.CRASHES, Trouble.PAUSES);
@@ -221,7 +249,12 @@ final class TransactionsStress {
     }
 
     @Test
-    @Check(id = "X13", title = "Many clients and many keys meet crashes and moves")
+    @Check(
+            id = "X13",
+            title = "Many clients and many keys meet crashes and moves",
+            hint = "A shard must keep each client's latest decision, however many other clients follow."
+                    + " Requests, moves and snapshots must carry all keys and values, including empty ones.",
+            hintFor = "serializable")
     void large(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             LargeWorkloads.manyKeys(schedule, solution);
@@ -237,31 +270,57 @@ final class TransactionsStress {
     }
 
     @Test
-    @Check(id = "X15", title = "A paused coordinator is overtaken, in several starting states")
+    @Check(
+            id = "X15",
+            title = "A paused coordinator is overtaken, in several starting states",
+            hint = "Record every holder of a shared lock. Compare a holder's client, number and attempt"
+                    + " separately, because joined strings can be equal for different clients.",
+            hintFor = "serializable")
     void overtakenInStates(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new StateSweeps(schedule, solution).overtake());
     }
 
     @Test
-    @Check(id = "X16", title = "Shards move and replicas are replaced during a pause, in every starting state")
+    @Check(
+            id = "X16",
+            title = "Shards move and replicas are replaced during a pause, in every starting state",
+            hint = "release and snapshot must keep every holder of every lock, all decisions, and each client's"
+                    + " latest finished attempt.",
+            hintFor = "serializable")
     void handedOverInEveryState(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new StateSweeps(schedule, solution).handOver());
     }
 
     @Test
-    @Check(id = "X17", title = "Several readers and writers stall on the same keys under random faults", schedules = 40)
+    @Check(
+            id = "X17",
+            title = "Several readers and writers stall on the same keys under random faults",
+            schedules = 40,
+            hint = "Ending an attempt releases only its own locks, also if the request is repeated. Several"
+                    + " readers can hold one key, and names can share a prefix or a hash code.",
+            hintFor = "serializable")
     void overlaps(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> OverlapWorkload.run(schedule, solution));
     }
 
     @Test
-    @Check(id = "X18", title = "Some shards of a transaction leave their common group at each call in turn")
+    @Check(
+            id = "X18",
+            title = "Some shards of a transaction leave their common group at each call in turn",
+            hint = "If one request covers several shards, the group must check that it owns each of them, and"
+                    + " the coordinator must resend the rest.",
+            hintFor = "serializable")
     void partialMoves(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> PartialMoves.run(schedule, solution));
     }
 
     @Test
-    @Check(id = "X19", title = "A later attempt meets the requests and the rival of an earlier one")
+    @Check(
+            id = "X19",
+            title = "A later attempt meets the requests and the rival of an earlier one",
+            hint = "Locks and remembered decisions belong to one client, number and attempt. Nothing about an"
+                    + " earlier attempt may replace or release a lock of a later one.",
+            hintFor = "serializable")
     void laterAttempts(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             LaterAttempts attempts = new LaterAttempts(schedule, solution);
@@ -271,7 +330,12 @@ final class TransactionsStress {
     }
 
     @Test
-    @Check(id = "X20", title = "A transaction on unused keys is independent of earlier trouble")
+    @Check(
+            id = "X20",
+            title = "A transaction on unused keys is independent of earlier trouble",
+            hint = "A coordinator starts each transaction afresh. It must not carry over a backoff, or requests"
+                    + " to the groups of an earlier transaction.",
+            hintFor = "slow")
     void independentInEveryState(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> ProgressLimits.requireIndependenceInEveryState(schedule, solution));
     }

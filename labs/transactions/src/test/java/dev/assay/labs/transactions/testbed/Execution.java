@@ -1,5 +1,6 @@
 package dev.assay.labs.transactions.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.transactions.Transaction;
 import dev.assay.simulator.CallOutcome;
 import dev.assay.simulator.Violation;
@@ -17,6 +18,8 @@ import java.util.function.Predicate;
 public final class Execution {
     private static final long UNCONTENDED_MILLIS_PER_KEY = 200;
     private static final long RECOVERY_MILLIS_PER_KEY = 5_000;
+    /** Where a time limit is a convention, graded tests allow this multiple of it. */
+    private static final int TOLERATED_FACTOR = 2;
     /** Longer than a call takes, and shorter than its timeout. */
     private static final long SETTLE_MILLIS = 50;
 
@@ -108,8 +111,18 @@ public final class Execution {
 
     /** Requires that it ends within the contract's limit for a transaction that has nothing to wait for. */
     public Execution awaitUncontended() {
+        return awaitUncontended(1);
+    }
+
+    /** The same for a graded test whose subject is not speed. */
+    void awaitRoughlyUncontended() {
+        awaitUncontended(TOLERATED_FACTOR);
+    }
+
+    private Execution awaitUncontended(int toleratedFactor) {
         return awaitWithin(
                 uncontendedMillis(),
+                toleratedFactor,
                 "slow",
                 "A transaction that had nothing to wait for took more than 200 ms for each key plus 200 ms.");
     }
@@ -118,6 +131,7 @@ public final class Execution {
     public Execution awaitDespiteStalls() {
         return awaitWithin(
                 RECOVERY_MILLIS_PER_KEY * keyCount * Math.max(1, stalls()),
+                TOLERATED_FACTOR,
                 "blocked",
                 "A transaction was blocked for more than 5 s for each key, although all groups were reachable and no"
                         + " other coordinator was active.");
@@ -127,6 +141,7 @@ public final class Execution {
     void awaitWithOwnGroups() {
         awaitWithin(
                 TransactionSystem.PROGRESS_MILLIS,
+                1,
                 "slow",
                 "A transaction on unused keys did not end while only the directory and its own groups were reachable.");
     }
@@ -144,7 +159,7 @@ public final class Execution {
             return;
         }
         long limitMillis = uncontendedMillis() + RECOVERY_MILLIS_PER_KEY * keyCount * (1 + stalls());
-        if (pauseMillis > limitMillis) {
+        if (Conventions.exceeds(pauseMillis, limitMillis, TOLERATED_FACTOR * limitMillis)) {
             throw Violation.of(
                             "blocked",
                             "After a failed call, a coordinator that ran alone waited more than 5 s for each key before its next call.",
@@ -171,8 +186,13 @@ public final class Execution {
         return fault instanceof Fault.Pause || fault instanceof Fault.CrashBefore || fault instanceof Fault.CrashAfter;
     }
 
-    private Execution awaitWithin(long limitMillis, String rule, String statement) {
-        if (!system.world().runUntilPure(this::hasEnded, limitMillis)) {
+    private Execution awaitWithin(long limitMillis, int toleratedFactor, String rule, String statement) {
+        long toleratedEndMillis = system.world().nowMillis() + toleratedFactor * limitMillis;
+        boolean isInTime = system.world().runUntilPure(this::hasEnded, limitMillis);
+        if (!isInTime && toleratedFactor > 1 && !Conventions.areEnforced()) {
+            system.world().runUntilPure(this::hasEnded, toleratedEndMillis - system.world().nowMillis());
+        }
+        if (!hasEnded()) {
             throw Violation.of(
                     rule,
                     statement,

@@ -83,8 +83,8 @@ public final class ProgressLimits {
                     for (int round = 0; round < rounds; round++) {
                         state.reach(system, "teller", used);
                     }
-                    system.client("teller").begin(update("red", "g")).awaitUncontended();
-                    system.client("rival").begin(update("blue", "h")).awaitUncontended();
+                    system.client("teller").begin(update("red", "g")).awaitRoughlyUncontended();
+                    system.client("rival").begin(update("blue", "h")).awaitRoughlyUncontended();
                 }));
     }
 

@@ -1,5 +1,6 @@
 package dev.assay.labs.transactions.testbed;
 
+import dev.assay.labs.transactions.Program;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class SerialWorkload {
     private SerialWorkload() {}
 
     /**
-     * Runs 30 transactions of three clients, which share coordinators.
+     * Runs 30 transactions of three clients, which share coordinators. Then two new clients send equal requests.
      *
      * @param await lets time pass until an execution has ended
      */
@@ -46,6 +47,12 @@ public final class SerialWorkload {
                 client.useCoordinatorOf(system.client(Draw.from(random, CLIENTS)));
             }
             await.accept(client.begin(Programs.random(random, keys, "v" + i)));
+        }
+        if (system.schedule().includes("equal requests")) {
+            Program transfer = new Program.Transfer(keys.getFirst(), keys.getLast(), 10);
+            await.accept(system.client("twin1").begin(transfer));
+            system.client("twin2").useCoordinatorOf(system.client("twin1"));
+            await.accept(system.client("twin2").begin(transfer));
         }
     }
 }
