@@ -4,11 +4,7 @@ import dev.assay.kit.Entry;
 import java.util.List;
 import java.util.function.ToIntFunction;
 
-/**
- * The entry point through which the tests reach a solution. Every method returns a new object. No argument is {@code
- * null}, except where a test
- * says so.
- */
+/** The entry point through which the tests reach a solution. Every method returns a new object. */
 @Entry("adclick.Solution")
 public interface AdClickSolution extends Aggregators {
     /** Rolled-up counts in a table, which may already contain counts. */

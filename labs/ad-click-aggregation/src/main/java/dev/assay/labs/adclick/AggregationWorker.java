@@ -1,24 +1,27 @@
 package dev.assay.labs.adclick;
 
 /**
- * Consumes a partition of the raw log and commits an aggregator's results, each result once, whatever goes wrong.
+ * Consumes a partition of the raw log in batches and commits an aggregator's results, each result once, whatever goes
+ * wrong.
  * <ul>
  *   <li>Partition p of the results holds exactly the results of the records before the committed offset, each once.
  *   <li>When a commit's outcome is unknown, {@code committed} reports whether it took effect.
- *   <li>A worker that gets {@link dev.assay.kit.port.Fenced} stops: it makes at most 5 more port calls, and none of
- *       them writes.
+ *   <li>A worker that gets {@link dev.assay.kit.port.Fenced} stops, and writes nothing more.
  *   <li>The owner of the largest epoch never stops because of an older owner. A
  *       {@link dev.assay.kit.port.VersionConflict} of a checkpoint means that another worker has saved one, not that
  *       the other worker is the owner. A newer checkpoint (of a larger offset) is not replaced by an older one.
- *   <li>Without faults it saves a checkpoint at least every 1,000 records, and at most
- *       {@code records / 100 + virtual seconds / 10} checkpoints in total. After a restart it rereads at most 1,000
- *       records and one batch. It cannot reread the whole log, because old entries are not kept.
- *   <li>The log may drop every record that a start from the newest checkpoint does not need. If a read throws
+ *   <li>A worker resumes from a checkpoint. It cannot reread the whole log, because old entries are not kept: the log
+ *       may drop every record that a start from the newest checkpoint does not need. If a read throws
  *       {@link dev.assay.kit.port.OffsetOutOfRange}, an older owner has saved a newer checkpoint in the meantime;
  *       continue from that checkpoint.
- *   <li>Without faults a row is committed within 30,000 ms after its last record could be read.
- *   <li>With a backlog it makes at most one port call for every two records: it reads and commits batches.
  * </ul>
+ *
+ * <p>Limits: Without faults it saves a checkpoint at least every 1,000 records. After a restart it rereads at most
+ * 1,000 records and one batch. Without faults a row is committed within 30,000 ms after its last record could be read.
+ * With a backlog it makes at most one port call for every two records.
+ *
+ * <p>Conventions: It saves at most {@code records / 100 + virtual seconds / 10} checkpoints in total. After it is
+ * fenced, it makes at most 5 port calls.
  */
 public interface AggregationWorker {
     /**

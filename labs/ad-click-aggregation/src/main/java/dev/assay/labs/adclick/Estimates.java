@@ -1,6 +1,6 @@
 package dev.assay.labs.adclick;
 
-/** Back-of-the-envelope capacity estimates. Answers must be within 1 %. Arguments are positive. */
+/** Back-of-the-envelope capacity estimates. Arguments are positive, and results are not rounded. */
 public interface Estimates {
     /** The average number of clicks per second. A day has 86,400 seconds. */
     double averageQps(double clicksPerDay);

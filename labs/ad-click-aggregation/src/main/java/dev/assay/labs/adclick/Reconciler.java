@@ -4,7 +4,11 @@ import dev.assay.kit.port.LogEntry;
 import java.util.List;
 import java.util.Map;
 
-/** Counts the whole raw log again, later, and compares. */
+/**
+ * Recounts the whole raw log later, and compares the result with the served counts.
+ *
+ * <p>Conventions: Corrections are sorted by window, then ad, then filter.
+ */
 public interface Reconciler {
     /**
      * Finds the wrong counts among the windows that are entirely within [from, to). In the true counts, rejected
@@ -14,7 +18,7 @@ public interface Reconciler {
      *
      * @param rawLog the entries of all partitions, in any order
      * @param served the counts that were served, summed over all partitions; a missing key means 0
-     * @return ascending by window, ad, filter; only the counts that differ
+     * @return one correction for each count that differs
      * @throws IllegalArgumentException if something is {@code null}, or {@code fromMs > toMs}
      */
     List<Correction> reconcile(

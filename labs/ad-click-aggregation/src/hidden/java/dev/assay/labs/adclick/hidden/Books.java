@@ -16,6 +16,7 @@ import dev.assay.labs.adclick.LogEvent;
 import dev.assay.labs.adclick.Reconciler;
 import dev.assay.labs.adclick.RowKey;
 import dev.assay.labs.adclick.testbed.Oracle;
+import dev.assay.labs.adclick.testbed.Orderings;
 import dev.assay.simulator.RandomStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -88,7 +89,7 @@ final class Books {
             title = "Every wrong count is reported, and no correct one",
             points = 1,
             schedules = 8,
-            hint = "Reconciler.reconcile says which click counts, which windows are in the range, and how to sort. A"
+            hint = "The Javadoc of Reconciler says which click counts, which windows are in the range, and how to sort. A"
                     + " served key without clicks needs a correction too.",
             hintFor = "corrections")
     void corrections(AdClickSolution solution, Schedules schedules) {
@@ -199,14 +200,15 @@ final class Books {
             {0, Long.MAX_VALUE / 2}
         };
         for (long[] range : ranges) {
+            List<Correction> expected = corrections(PLAIN, truth, served, range[0], range[1]);
             Require.matches(
                     "corrections",
                     "With duplicates across partitions and a range that begins or ends near a window's"
                             + " edge, reconcile() did not return exactly the corrections of that range. Each"
                             + " impression counts once, with its earliest valid click.",
                     "The corrections in [" + range[0] + ", " + range[1] + ")",
-                    corrections(PLAIN, truth, served, range[0], range[1]),
-                    solution.reconciler().reconcile(PLAIN, log, served, range[0], range[1]));
+                    expected,
+                    Orderings.corrections(expected, solution.reconciler().reconcile(PLAIN, log, served, range[0], range[1])));
         }
         Reconciler reconciler = solution.reconciler();
         refused("A null configuration", () -> reconciler.reconcile(null, log, served, 0, 1));
@@ -225,12 +227,13 @@ final class Books {
                 entry(0, 3, 0, click(null, HOUR)),
                 entry(0, 4, 0, new Click("no ad", 0, null, HOUR, "u-1", null, "DE")),
                 entry(0, 5, 0, new Click("blank ad", 0, " ", HOUR, "u-1", null, "DE")));
+        List<Correction> expected = List.of(new Correction(key(0), 0, 1), new Correction(key(HOUR + 180_000), 0, 1));
         Require.matches(
                 "corrections",
                 "For clicks that are just valid or just rejected, reconcile() did not count exactly the valid ones.",
                 "The list of corrections for clicks that are just valid or just rejected",
-                List.of(new Correction(key(0), 0, 1), new Correction(key(HOUR + 180_000), 0, 1)),
-                solution.reconciler().reconcile(PLAIN, log, Map.of(), 0, 2 * HOUR));
+                expected,
+                Orderings.corrections(expected, solution.reconciler().reconcile(PLAIN, log, Map.of(), 0, 2 * HOUR)));
     }
 
     private static final AdConfig PLAIN = new AdConfig(60_000, 5_000, 55_000, 200_000, 600_000, List.of());

@@ -2,6 +2,7 @@ package dev.assay.labs.adclick.hidden;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
@@ -181,11 +182,12 @@ final class Recovery {
 
     /** Waits until so much is committed. Until then the log forgets, if it is to, what no recovery may need. */
     private static void committed(Site site, int committed, Old old) {
+        int kept = Conventions.areEnforced() ? 1_000 : Owner.TOLERATED_REPLAY;
         site.await("the first " + committed + " records", Scene.LONG_ENOUGH, () -> {
             long position = site.results().position(site.resultTopic(), 0);
             int batch = site.owners().stream().mapToInt(Owner::largestBatch).max().orElse(0);
             if (old == Old.FORGOTTEN) {
-                site.clicks().forget(site.clickTopic(), 0, Math.max(0, position - 1_000 - batch));
+                site.clicks().forget(site.clickTopic(), 0, Math.max(0, position - kept - batch));
             }
             return position >= committed;
         });

@@ -15,12 +15,14 @@ import dev.assay.labs.adclick.RowKey;
 import dev.assay.labs.adclick.Tier;
 import dev.assay.labs.adclick.TopN;
 import dev.assay.labs.adclick.testbed.Compared;
+import dev.assay.labs.adclick.testbed.Orderings;
 import dev.assay.simulator.RandomStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -71,12 +73,12 @@ final class TopLists {
                     watermarks[progress.partition()] = progress.watermarkMs();
                 }
                 long slowest = Arrays.stream(watermarks).min().getAsLong();
-                List<TopN> expected = new ArrayList<>();
+                Map<TopN, Map<String, Long>> expected = new LinkedHashMap<>();
                 while (!truth.isEmpty() && truth.firstKey() + 50_000 <= slowest) {
                     var window = truth.pollFirstEntry();
                     window.getValue()
                             .forEach((filter, counts) ->
-                                    expected.add(new TopN(window.getKey(), filter, top(counts, n))));
+                                    expected.put(new TopN(window.getKey(), filter, top(counts, n)), counts));
                 }
                 Require.matches(
                         "top",
@@ -85,8 +87,8 @@ final class TopLists {
                                 + " FINAL rows.",
                         "The result of accept() for " + Compared.describe(next) + " of the partition "
                                 + next.partition(),
-                        expected,
-                        reducer.accept(next));
+                        List.copyOf(expected.keySet()),
+                        Orderings.topLists(expected, reducer.accept(next)));
             }
             Require.that("windows", truth.isEmpty(), "A complete window was never reported.");
         });

@@ -5,12 +5,9 @@ import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
-import dev.assay.exam.Submission;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.labs.adclick.AdClickSolution;
-import dev.assay.labs.adclick.Assignment;
 import dev.assay.labs.adclick.LogEvent;
-import dev.assay.labs.adclick.WorkerPorts;
 import dev.assay.labs.adclick.testbed.Owner;
 import dev.assay.labs.adclick.testbed.Site;
 import dev.assay.simulator.Schedule;
@@ -244,7 +241,6 @@ final class Workers {
                     "For a backlog of " + scene.log().size() + " records, run() may make " + most + " port calls, but"
                             + " it made " + calls + ".");
             fresh(solution, schedule);
-            refusals(solution, schedule);
         });
     }
 
@@ -281,37 +277,6 @@ final class Workers {
     private static boolean hasRows(Scene scene, Site site, int last) {
         int due = scene.due().subList(0, Math.max(0, last + 1)).stream().mapToInt(List::size).sum();
         return site.results().entries(site.resultTopic(), 0).size() >= due;
-    }
-
-    private static void refusals(AdClickSolution solution, Schedule schedule) {
-        World world = new World(Scene.setup(solution, schedule));
-        Site site = Scene.of(solution, schedule, 1).site(world);
-        refused(world, "An epoch of 0", ports(site, world), solution, new Assignment(0, 0));
-        refused(world, "A partition that is not there", ports(site, world), solution, new Assignment(1, 1));
-        refused(world, "A null assignment", ports(site, world), solution, null);
-    }
-
-    private static WorkerPorts ports(Site site, World world) {
-        return new WorkerPorts(
-                site.clicks(),
-                site.clickTopic(),
-                site.results(),
-                site.resultTopic(),
-                site.checkpoints(),
-                world.instance("any").time());
-    }
-
-    private static void refused(
-            World world, String what, WorkerPorts ports, AdClickSolution solution, Assignment assignment) {
-        world.instance("any").begin("run", () -> {
-            Require.refused(
-                    what,
-                    IllegalArgumentException.class,
-                    () -> solution.worker(ports, Traffic.SHORT, Submission.reference(AdClickSolution.class))
-                            .run(assignment));
-            return null;
-        });
-        world.runFor(10_000);
     }
 
     @Test

@@ -201,21 +201,23 @@ final class Writers {
                 .orElse(20);
         for (int k = 0; k <= last; k++) {
             for (Fault fault : faults) {
-                if (!setup.schedule().trial().entersWorld()) {
-                    continue;
-                }
                 int index = k;
-                Faults one = call -> call.instance().equals(instance) && call.index() == index ? fault : Faults.NONE;
-                World world = new World(setup.withFaults(one));
-                try {
-                    scenario.run(world);
-                } catch (Violation violation) {
-                    throw world.calls().stream()
-                            .filter(call -> call.instance().equals(instance) && call.index() == index)
-                            .findFirst()
-                            .map(call -> violation.during(Fault.kinds(List.of(fault)), fault.inWords(call)))
-                            .orElse(violation);
-                }
+                setup.schedule().trial().runCase(() -> {
+                    if (!setup.schedule().trial().entersWorld()) {
+                        return;
+                    }
+                    Faults one = call -> call.instance().equals(instance) && call.index() == index ? fault : Faults.NONE;
+                    World world = new World(setup.withFaults(one));
+                    try {
+                        scenario.run(world);
+                    } catch (Violation violation) {
+                        throw world.calls().stream()
+                                .filter(call -> call.instance().equals(instance) && call.index() == index)
+                                .findFirst()
+                                .map(call -> violation.during(Fault.kinds(List.of(fault)), fault.inWords(call)))
+                                .orElse(violation);
+                    }
+                });
             }
         }
     }

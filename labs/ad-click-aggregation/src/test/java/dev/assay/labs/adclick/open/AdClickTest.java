@@ -33,6 +33,7 @@ import dev.assay.labs.adclick.TopN;
 import dev.assay.labs.adclick.Verdict;
 import dev.assay.labs.adclick.testbed.Entrance;
 import dev.assay.labs.adclick.testbed.MemoryTable;
+import dev.assay.labs.adclick.testbed.NaiveCube;
 import dev.assay.labs.adclick.testbed.RunningTotals;
 import dev.assay.labs.adclick.testbed.Site;
 import dev.assay.simulator.FixedText;
@@ -44,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The first examples of each step. The hidden tests check the same rules with other inputs and more faults. */
@@ -223,6 +225,45 @@ final class AdClickTest {
                 cube.top(NOON, NOON + 120_000, 2, 0));
     }
 
+    @Test
+    @Check(id = "P29", title = "The top ad of a range wins no single minute, and finding it takes few calls")
+    void overallWinner(AdClickSolution solution) {
+        MemoryTable table = new MemoryTable();
+        ClickCube cube = solution.cube(table);
+        cube.set("a", NOON, 0, 5);
+        Require.that("reads", table.gets() <= 3 && table.puts() <= 3, "set() made more than three gets or three puts.");
+        cube.set("b", NOON, 0, 4);
+        cube.set("c", NOON + 60_000, 0, 5);
+        cube.set("b", NOON + 60_000, 0, 4);
+        Require.equal(
+                "top",
+                "With a = 5 and b = 4 in one minute, and c = 5 and b = 4 in the next, the result of top() for n = 1",
+                List.of(new AdCount("b", 8)),
+                cube.top(NOON, NOON + 120_000, 1, 0));
+        NaiveCube.requireFewReads(table, cube, NOON - 60_000, NOON + 3_600_000);
+    }
+
+    @Test
+    @Check(id = "P30", title = "The top ad of a window wins no single partition, and ties go to the smaller id")
+    void spreadWinner(AdClickSolution solution) {
+        Reducer reducer = solution.reducer(AdConfig.standard(List.of()), 2, 1);
+        List<TopN> reported = new ArrayList<>();
+        for (int partition = 0; partition < 2; partition++) {
+            String local = partition == 0 ? "a" : "c";
+            Stream.<Result>of(
+                            new Row(partition, new RowKey(local, NOON, 16), Tier.FINAL, 5),
+                            new Row(partition, new RowKey(local, NOON, 1), Tier.FINAL, 5),
+                            new Row(partition, new RowKey("b", NOON, 1), Tier.FINAL, 4),
+                            new Progress(partition, NOON + 115_000))
+                    .forEach(result -> reported.addAll(reducer.accept(result)));
+        }
+        Require.equal(
+                "top",
+                "One partition has a = 5 and the other c = 5. For filter 1, both also have b = 4. The reducer's result",
+                List.of(new TopN(NOON, 1, List.of(new AdCount("b", 8))), new TopN(NOON, 16, List.of(new AdCount("a", 5)))),
+                reported);
+    }
+
     private static List<LogEntry<LogEvent>> sample() {
         List<LogEntry<LogEvent>> log = new ArrayList<>();
         for (int offset = 0; offset < 300; offset++) {
@@ -339,9 +380,7 @@ final class AdClickTest {
                     answer(entrance, entrance.handle(0, entrance.click("imp-1", "ad-1"))));
             Require.equal("log", "After one valid click, the number of clicks that handle() logged", 1L,
                     entrance.logged("imp-1"));
-            Require.equal("answer", "The response of handle() to a click on an unknown ad", new ClickResponse(404,
-                    null, false),
-                    answer(entrance, entrance.handle(0, entrance.click("imp-2", "ad-77"))));
+            Entrance.requireNotFound(answer(entrance, entrance.handle(0, entrance.click("imp-2", "ad-77"))));
             Require.equal("log", "After one valid click and one on an unknown ad, the number of clicks that handle()"
                     + " logged", 1, entrance.all().size());
         });

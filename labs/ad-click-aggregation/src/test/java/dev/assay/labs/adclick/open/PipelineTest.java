@@ -91,6 +91,10 @@ final class PipelineTest {
                     "After two clicks a day apart, the number of times that handle() logged their impression",
                     1L,
                     entrance.logged("imp-1"));
+            if (schedule.includes("oldest token")) {
+                String oldest = entrance.token("imp-1", "ad-1", entrance.now() - DAY_MS);
+                tracks(entrance, "token", "to a token that is exactly 24 hours old", oldest, true);
+            }
         });
     }
 
@@ -108,6 +112,10 @@ final class PipelineTest {
                     new Entrance(solution, world(solution, schedule, call -> faults[0].at(call)), 1, 4, click -> 2);
             String token = entrance.token("imp-1", "ad-1", entrance.now());
             tracks(entrance, "tracked", "while the log is down", token, false);
+            long attempts = entrance.world().calls().stream().filter(call -> call.operation().startsWith("append")).count();
+            if (schedule.includes("attempts")) {
+                Require.that("tries", attempts <= 3, "handle() made more than three attempts to append a click.");
+            }
             tracks(entrance, "tracked", "to the browser's retry while the log is still down", token, false);
             int[] appends = new int[1];
             faults[0] = call -> call.port().equals("cache") || appends[0]++ == 0 ? new Fault.Refused() : Faults.NONE;
@@ -147,7 +155,7 @@ final class PipelineTest {
             id = "P27",
             title = "Reconciliation counts the first valid click of an impression",
             hint = "Skip rejected clicks, and count the click with the smallest (timestamp, partition, offset). A"
-                    + " served key that has no clicks needs a correction too.",
+                    + " served key that has no clicks needs a correction too. Sort by window, ad and filter.",
             hintFor = "corrections")
     void reconcile(AdClickSolution solution) {
         List<LogEntry<LogEvent>> log = List.of(
@@ -156,11 +164,12 @@ final class PipelineTest {
                 new LogEntry<>(0, 0, null, new Click("a", 0, "ad-1", -1, null, null, null), 70_000));
         RowKey first = new RowKey("ad-1", 0, 0);
         RowKey second = new RowKey("ad-1", 60_000, 0);
+        RowKey otherAd = new RowKey("ad-2", 0, 0);
         Require.equal(
                 "corrections",
                 "The result of reconcile() for three clicks on one impression",
-                List.of(new Correction(first, 0, 1), new Correction(second, 1, 0)),
-                solution.reconciler().reconcile(AdConfig.standard(List.of()), log, Map.of(second, 1L), 0, 120_000));
+                List.of(new Correction(first, 0, 1), new Correction(otherAd, 1, 0), new Correction(second, 1, 0)),
+                solution.reconciler().reconcile(AdConfig.standard(List.of()), log, Map.of(second, 1L, otherAd, 1L), 0, 120_000));
     }
 
     @Test

@@ -7,10 +7,13 @@ import dev.assay.exam.Schedules;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.labs.adclick.AdClickSolution;
 import dev.assay.labs.adclick.AdConfig;
+import dev.assay.labs.adclick.AggregationWorker;
+import dev.assay.labs.adclick.Assignment;
 import dev.assay.labs.adclick.Click;
 import dev.assay.labs.adclick.ClickAggregator;
 import dev.assay.labs.adclick.LogEvent;
 import dev.assay.labs.adclick.Result;
+import dev.assay.labs.adclick.WorkerPorts;
 import dev.assay.labs.adclick.testbed.Ledger;
 import dev.assay.labs.adclick.testbed.Owner;
 import dev.assay.labs.adclick.testbed.RunningTotals;
@@ -19,9 +22,11 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -169,6 +174,29 @@ final class WorkerTest {
             input.append(5);
             input.site.runFor(2_000);
             input.site.requireFencedEnd(20_000);
+        });
+    }
+
+    @Test
+    @Check(id = "P31", title = "A worker saves few checkpoints, and refuses an invalid assignment")
+    void conventions(AdClickSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Input input = new Input(solution, schedule, Faults.none());
+            Site site = input.site;
+            Owner owner = site.own(0, "worker");
+            input.append(600);
+            site.requireFewCheckpoints(owner);
+
+            Instance misused = site.world().instance("misused");
+            WorkerPorts ports = new WorkerPorts(
+                    site.clicks(), site.clickTopic(), site.results(), site.resultTopic(), site.checkpoints(), misused.time());
+            for (Assignment invalid : Arrays.asList(null, new Assignment(0, 0), new Assignment(1, 1))) {
+                AggregationWorker worker = solution.worker(ports, CONFIG, RunningTotals.unlessWritten(solution));
+                site.world().await(misused.begin("run", () -> {
+                    Require.refused("An invalid assignment", "run(" + invalid + ")", IllegalArgumentException.class, () -> worker.run(invalid));
+                    return null;
+                }), 10_000);
+            }
         });
     }
 }

@@ -1,6 +1,7 @@
 package dev.assay.labs.adclick.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -21,6 +22,7 @@ import dev.assay.labs.adclick.RowKey;
 import dev.assay.labs.adclick.Verdict;
 import dev.assay.labs.adclick.testbed.Compared;
 import dev.assay.labs.adclick.testbed.Oracle;
+import dev.assay.labs.adclick.testbed.Orderings;
 import dev.assay.labs.adclick.testbed.Situation;
 import dev.assay.labs.adclick.testbed.StateSize;
 import dev.assay.simulator.Draw;
@@ -100,7 +102,7 @@ final class Aggregation {
                 if (i > 0 && oracle.verdict(i - 1) != Verdict.REJECTED && random.chance(200)) {
                     requireRecordsChecked(aggregator, log.get(i - 1));
                 }
-                Compared.effect(where, aggregator.accept(log.get(i)), oracle.verdict(i), oracle.results(i));
+                Compared.effect(where, oracle.normalized(i, aggregator.accept(log.get(i))), oracle.verdict(i), oracle.results(i));
                 Require.matches(
                         "watermark",
                         "watermarkMs() was not the largest time of the records that were not rejected,"
@@ -115,7 +117,7 @@ final class Aggregation {
                     long bound = oracle.stateBound(i);
                     Require.that(
                             "state",
-                            size <= bound,
+                            size <= bound || !Conventions.areEnforced(), // only A6 charges for the size
                             "A snapshot held more elements than the contract allows.",
                             "After " + where + " the snapshot holds " + size + " elements; " + bound + " are allowed.");
                 }
@@ -173,7 +175,7 @@ final class Aggregation {
             id = "X3",
             title = "Reconciliation of random logs",
             schedules = 6,
-            hint = "Reconciler.reconcile says which click of an impression counts, which windows are in the range, and"
+            hint = "The Javadoc of Reconciler says which click of an impression counts, which windows are in the range, and"
                     + " how the corrections are sorted.",
             hintFor = "corrections")
     @GradedIn(part = "F3", others = true)
@@ -269,7 +271,7 @@ final class Aggregation {
                     "With " + config + " and the log " + input + ", the list of corrections in [" + from + ", " + to
                             + ")",
                     expected,
-                    actual);
+                    Orderings.corrections(expected, actual));
         }
     }
 
@@ -295,7 +297,7 @@ final class Aggregation {
                 if (i == restartAt) {
                     aggregator = solution.restored(PATIENT, 0, aggregator.snapshot());
                 }
-                Effect effect = aggregator.accept(log.get(i));
+                Effect effect = oracle.normalized(i, aggregator.accept(log.get(i)));
                 if (i < restartAt) {
                     Compared.effect("record " + i, effect, oracle.verdict(i), oracle.results(i));
                 } else {
@@ -332,7 +334,7 @@ final class Aggregation {
                     "For a large log, reconcile() did not return exactly the counts that differ.",
                     "The list of corrections for " + log.size() + " records",
                     expected,
-                    solution.reconciler().reconcile(PATIENT, log, new LinkedHashMap<>(served), 0, 1_000_000));
+                    Orderings.corrections(expected, solution.reconciler().reconcile(PATIENT, log, new LinkedHashMap<>(served), 0, 1_000_000)));
         });
     }
 

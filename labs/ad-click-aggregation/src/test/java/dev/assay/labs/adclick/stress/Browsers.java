@@ -1,6 +1,7 @@
 package dev.assay.labs.adclick.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -96,8 +97,9 @@ final class Browsers {
                 for (int i = Draw.oneOf(random, 1, 1, 1, 3); i > 0; i--) {
                     Impression impression = impression(random, entrance.now(), impressions);
                     long age = entrance.now() - impression.servedAtMs();
-                    if (!hasFaults
-                            || Math.min(Math.abs(age - DAY_MILLIS), Math.abs(age + AHEAD_MILLIS)) > MARGIN_MILLIS) {
+                    long toEdge = Math.min(Math.abs(age - DAY_MILLIS), Math.abs(age + AHEAD_MILLIS));
+                    // Of the graded tests, only D2 checks the exact ends of a token's validity.
+                    if (toEdge > MARGIN_MILLIS || (!hasFaults && Conventions.areEnforced())) {
                         burst.add(attempt(random, entrance, impression, age <= DAY_MILLIS && age >= -AHEAD_MILLIS));
                     }
                 }
@@ -107,12 +109,7 @@ final class Browsers {
             }
             Request<ClickResponse> unknown = entrance.handle(0, entrance.click("unknown", "no-such-ad"));
             world.runFor(MARGIN_MILLIS);
-            Require.matches(
-                    "answer",
-                    "handle() did not return 404, untracked and without a location, for an unknown ad.",
-                    "The response of handle() for an ad that does not exist",
-                    new ClickResponse(404, null, false),
-                    unknown.result());
+            Entrance.requireNotFound(unknown.result());
             requireLogExplained(entrance, attempts);
         });
     }
@@ -287,9 +284,9 @@ final class Browsers {
                             + " fewer than two appends failed.");
             Require.that(
                     "tries",
-                    appends <= 3L * burst.size(),
+                    !Conventions.exceeds(appends, 3L * burst.size(), 10L * burst.size()),
                     "handle() made more than three attempts to append a" + " click.");
-            if (!hasFaults && copies.get(i) > 0) {
+            if (!hasFaults && copies.get(i) > 0 && Conventions.areEnforced()) { // only D3 charges for copies
                 Require.matches(
                         "appends",
                         "handle() appended another click on an impression that was already tracked.",

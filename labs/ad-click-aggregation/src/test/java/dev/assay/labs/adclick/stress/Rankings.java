@@ -3,6 +3,7 @@ package dev.assay.labs.adclick.stress;
 import static dev.assay.labs.adclick.stress.Aggregation.refused;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -23,6 +24,7 @@ import dev.assay.labs.adclick.Tier;
 import dev.assay.labs.adclick.TopN;
 import dev.assay.labs.adclick.testbed.MemoryTable;
 import dev.assay.labs.adclick.testbed.NaiveCube;
+import dev.assay.labs.adclick.testbed.Orderings;
 import dev.assay.labs.adclick.testbed.Situation;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.LastQuery;
@@ -33,7 +35,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -110,7 +114,7 @@ final class Rankings {
                 naive.set(ad, minute, filter, count);
                 Require.that(
                         "reads",
-                        table.gets() - gets <= 3 && table.puts() - puts <= 3,
+                        Math.max(table.gets() - gets, table.puts() - puts) <= 3 || !Conventions.areEnforced(),
                         "set() made more than three gets or three puts.");
                 last.repeat();
                 Situation.SHARED_TABLE.reachedIf(isBySecond && step > 3);
@@ -132,9 +136,11 @@ final class Rankings {
                                 "top() did not return the n ads with the most clicks in the range, in order.",
                                 "top(" + from + ", " + to + ", " + n + ", " + filter + ")",
                                 naive.top(from, to, n, filter),
-                                asked.top(from, to, n, filter));
+                                naive.topOf(asked, from, to, n, filter));
                     });
-                    NaiveCube.requireFewReads(table, asked, from, to);
+                    if (Conventions.areEnforced()) { // of the graded tests, only B2 charges for these reads
+                        NaiveCube.requireFewReads(table, asked, from, to);
+                    }
                 }
             }
             long start = firstDay * DAY;
@@ -152,7 +158,7 @@ final class Rankings {
                     "Among many ads, top() did not return the n ads with the most clicks in the range, in order.",
                     "The top " + length + " of 40 days",
                     naive.top(start, start + 40 * DAY, length, 2),
-                    cube.top(start, start + 40 * DAY, length, 2));
+                    naive.topOf(cube, start, start + 40 * DAY, length, 2));
             Require.matches(
                     "count",
                     "count() did not return the sum of the minutes of a long range.",
@@ -288,7 +294,7 @@ final class Rankings {
         double allowed = ofAds ? 1.5 * total / shares.length : 1.2 * total / split.ways();
         Require.that(
                 "balance",
-                Arrays.stream(shares).allMatch(share -> share <= allowed),
+                Arrays.stream(shares).allMatch(share -> share <= allowed) || !Conventions.areEnforced(), // E2 charges for this
                 "One partition got a larger share of the clicks than the contract allows.",
                 total + (ofAds ? " ads" : " impressions of " + split) + " are spread as " + Arrays.toString(shares)
                         + "; at most " + (int) allowed + " are allowed in one partition.");
@@ -338,19 +344,19 @@ final class Rankings {
                             .getOrDefault(row.key().adId(), 0L);
                     finals.set(row.key().adId(), minute, row.key().filterId(), sum + row.count());
                 }
-                List<TopN> expected = new ArrayList<>();
+                Map<TopN, Map<String, Long>> expected = new LinkedHashMap<>();
                 for (;
                         closesAt(config, reported)
                                 <= Arrays.stream(progress).min().orElseThrow();
                         reported++) {
                     for (int filter : List.of(2, 17)) {
-                        expected.add(new TopN(
-                                reported * config.windowMs(),
-                                filter,
-                                finals.top(reported * MINUTE, (reported + 1) * MINUTE, n, filter)));
+                        long minute = reported * MINUTE;
+                        expected.put(
+                                new TopN(reported * config.windowMs(), filter, finals.top(minute, minute + MINUTE, n, filter)),
+                                finals.sums(minute, minute + MINUTE, filter));
                     }
                 }
-                expected.removeIf(list -> list.top().isEmpty());
+                expected.keySet().removeIf(list -> list.top().isEmpty());
                 Situation.REDUCER_BACKLOG.reachedIf(expected.size() > 100);
                 Require.matches(
                         "top",
@@ -358,8 +364,8 @@ final class Rankings {
                                 + " have just closed, each with the top ads of its summed FINAL rows.",
                         "With windows of " + config.windowMs() + " ms and a lateness of " + config.allowedLatenessMs()
                                 + " ms, the result of accept(" + next + ")",
-                        expected,
-                        reducer.accept(next));
+                        List.copyOf(expected.keySet()),
+                        Orderings.topLists(expected, reducer.accept(next)));
             }
             refused("A reducer for 0 partitions", () -> solution.reducer(config, 0, 1));
             refused("A reducer with n = 0", () -> solution.reducer(config, 1, 0));

@@ -1,5 +1,6 @@
 package dev.assay.labs.adclick.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.kit.port.Topic;
@@ -148,7 +149,7 @@ public final class Entrance {
         long millis = (request.endedNanos() - request.beganNanos()) / 1_000_000;
         Require.that(
                 "time",
-                millis <= 2_000,
+                !Conventions.exceeds(millis, 2_000, 5_000),
                 "A redirect took longer than 2,000 ms.",
                 "handle() must respond within 2,000 ms, but took " + millis + " ms.");
         if (response.tracked()) {
@@ -158,6 +159,15 @@ public final class Entrance {
                     "handle() returned tracked = true, but the click is not in the log.");
         }
         return request;
+    }
+
+    /** Requires the response to a click on an ad that does not exist. Its location does not matter. */
+    public static void requireNotFound(ClickResponse response) {
+        Require.that(
+                "answer",
+                response != null && response.status() == 404 && !response.tracked(),
+                "handle() did not return 404 with tracked = false for an unknown ad.",
+                "handle() must return 404 with tracked = false for an unknown ad, but returned " + response + ".");
     }
 
     /** How many clicks of an impression are in the log. */

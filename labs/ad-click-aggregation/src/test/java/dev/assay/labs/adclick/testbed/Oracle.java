@@ -1,8 +1,10 @@
 package dev.assay.labs.adclick.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.labs.adclick.AdConfig;
 import dev.assay.labs.adclick.Click;
+import dev.assay.labs.adclick.Effect;
 import dev.assay.labs.adclick.Filter;
 import dev.assay.labs.adclick.LogEvent;
 import dev.assay.labs.adclick.Progress;
@@ -59,6 +61,40 @@ public final class Oracle {
     /** A record's results; a {@link Progress} is last. */
     public List<Result> results(int index) {
         return results.get(index);
+    }
+
+    /** A record's effect, in which a graded test has corrected the breaches of the aggregator's conventions. */
+    public Effect normalized(int index, Effect actual) {
+        if (actual == null) {
+            return null;
+        }
+        List<Result> due = results(index);
+        boolean hasDueResults = actual.results().size() == due.size() && new HashSet<>(actual.results()).containsAll(due);
+        if ((hasDueResults && actual.verdict() == verdict(index)) || Conventions.areEnforced()) {
+            return actual;
+        }
+        boolean isLateDuplicate = verdict(index) == Verdict.DUPLICATE && watermarks[index] >= closes((Click) log.get(index).value());
+        Verdict verdict = isLateDuplicate && actual.verdict() == Verdict.LATE ? Verdict.DUPLICATE : actual.verdict();
+
+        // A FAST row does not matter if the same record replaces it with a FINAL row.
+        Set<Result> superseded = new HashSet<>();
+        for (Result result : due) {
+            if (result instanceof Row row && row.tier() == Tier.FINAL) {
+                superseded.add(new Row(row.partition(), row.key(), Tier.FAST, row.count()));
+            }
+        }
+        List<Result> corrected = new ArrayList<>(actual.results());
+        corrected.removeAll(superseded);
+        corrected.addAll(0, due.stream().filter(superseded::contains).toList());
+
+        Progress progress = new Progress(log.getFirst().partition(), watermarks[index]);
+        boolean isFirst = index == 0 || watermarks[index - 1] == Long.MIN_VALUE;
+        if (!due.contains(progress)) {
+            corrected.remove(progress);
+        } else if (isFirst && corrected.isEmpty()) {
+            corrected.add(progress);
+        }
+        return new Effect(verdict, corrected);
     }
 
     /** How many results there are in all. */

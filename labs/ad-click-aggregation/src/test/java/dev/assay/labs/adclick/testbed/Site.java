@@ -1,5 +1,6 @@
 package dev.assay.labs.adclick.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.kit.port.Row;
@@ -280,7 +281,8 @@ public final class Site {
                         "The worker of epoch " + owner.epoch() + " must not write after a port has thrown Fenced, but"
                                 + " it did.");
             }
-            if (owner.callsSinceFenced() > MOST_CALLS_AFTER_FENCED && owner.run().state() == Request.State.RUNNING) {
+            if (owner.run().state() == Request.State.RUNNING
+                    && Conventions.exceeds(owner.callsSinceFenced(), MOST_CALLS_AFTER_FENCED, 4L * MOST_CALLS_AFTER_FENCED)) {
                 throw Violation.of(
                         "fenced",
                         "A worker made more than five port calls after it had received Fenced.",
@@ -334,7 +336,7 @@ public final class Site {
         long most = records / 100 + seconds / 10 + 1;
         Require.that(
                 "checkpoints",
-                owner.saves() <= most,
+                !Conventions.exceeds(owner.saves(), most, 2 * most),
                 "A worker saved more checkpoints than records / 100 + seconds / 10.",
                 "For " + records + " records in " + seconds + " s, run() may save " + most + " checkpoints, but it"
                         + " saved " + owner.saves() + ".");
