@@ -6,7 +6,7 @@ public interface Chunker {
      * Returns the end offset of each chunk.
      *
      * @return ascending offsets; the last is the length of the data; empty for empty data
-     * @throws NullPointerException if the array is null
+     * @throws RuntimeException if the array is null
      */
     int[] cuts(byte[] data);
 }

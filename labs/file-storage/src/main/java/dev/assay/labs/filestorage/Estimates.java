@@ -1,9 +1,6 @@
 package dev.assay.labs.filestorage;
 
-/**
- * The capacity questions of the handout. Answers must be within 1 %, unless a method says otherwise. Counts and sizes
- * are at least 1.
- */
+/** The capacity questions of the handout. Counts and sizes are at least 1, and results are not rounded. */
 public interface Estimates {
     /** The total size of all files, in bytes. */
     double totalBytes(long users, long filesPerUser, long bytesPerFile);
@@ -19,7 +16,7 @@ public interface Estimates {
 
     /**
      * The expected length of the chunk that contains a uniformly random byte, if each chunk has {@code min} bytes plus
-     * an exponentially distributed rest. Within 5 %.
+     * an exponentially distributed rest.
      *
      * @param averageRest the mean of the rest
      */
@@ -30,7 +27,7 @@ public interface Estimates {
 
     /**
      * The decimal logarithm of the probability that any two chunks have the same hash, assuming that all chunks are
-     * different. Within 0.05.
+     * different.
      */
     double log10CollisionProbability(double totalBytes, double averageChunk, int hashBits);
 }

@@ -7,11 +7,15 @@ import java.util.Set;
  * Metadata of files. Keeps no state in memory. Several instances and many concurrent requests work on the same tables.
  *
  * <p><b>Unknown outcomes.</b> A failed port call may still have taken effect, so the service checks the current state
- * and retries. On the eighth failure it lets the {@link dev.assay.kit.port.PortException} propagate. Losing a race
+ * and retries. If calls keep failing, it lets the {@link dev.assay.kit.port.PortException} propagate. Losing a race
  * against another request is not such a failure: the request continues.
  *
  * <p><b>Misuse.</b> A {@code null} where none is allowed, or a number out of range, is an
  * {@link IllegalArgumentException}.
+ *
+ * <p>Conventions: A request gives up at its eighth failure. Without concurrent writers, {@code commit} makes at most
+ * eight port calls, including the publish, plus one per chunk; {@code changes} makes at most six. A refusal reports all
+ * missing chunks, or the usage before the commit, and publishes nothing. A notification carries the new entry's seq.
  */
 public interface FileService {
     /**
@@ -33,10 +37,9 @@ public interface FileService {
      * Commits a new version of a file, or its deletion.
      *
      * <ul>
-     *   <li>The cases are checked in this order: {@link CommitResult.Denied}; then, if a request with this {@code opId}
-     *       was committed, its result; {@link CommitResult.Conflict}; {@link CommitResult.UploadExpired};
-     *       {@link CommitResult.MissingChunks}; {@link CommitResult.QuotaExceeded}. Only {@link Committed} is
-     *       remembered.
+     *   <li>A caller without write access gets {@link CommitResult.Denied}. Otherwise, if a request with this
+     *       {@code opId} was committed, its result is returned. Any other request is committed, unless another kind of
+     *       {@link CommitResult} applies; if several do, any of them is right. Only {@link Committed} is remembered.
      *   <li>The file, the namespace, the journal, the quota, the upload (which becomes DONE) and the operation change
      *       together or not at all, and only if the upload is still open at that moment.
      *       The caller must also still have write access at that moment.
@@ -44,14 +47,12 @@ public interface FileService {
      *       If the request finds that it was committed already, for example after a timeout, it need not publish.
      *   <li>A manifest with a chunk of less than 1 byte, or whose size is not the sum of its chunks' lengths, is an
      *       {@link IllegalArgumentException}. So is a manifest without an {@code uploadId}.
-     *   <li>Without concurrent writers, it makes at most eight port calls plus one per chunk.
-     *       Publishing counts as a port call.
      * </ul>
      */
     CommitResult commit(Caller who, CommitRequest request);
 
     /**
-     * Returns entries of a namespace's journal in ascending order. At most six port calls, one of them a scan.
+     * Returns entries of a namespace's journal in ascending order, which it reads with one scan.
      *
      * @param afterSeq only entries after this one, at least 0
      * @param limit the maximum number of entries, 1 to 500

@@ -23,18 +23,16 @@ public interface FileStorageSolution {
     Chunker fixedChunker(int size);
 
     /**
-     * A content-defined chunker.
+     * A content-defined chunker. Where a chunk ends depends only on its own bytes and at most 64 before them. So an
+     * edit creates one or two new chunks, after which the old cuts are found again.
      *
-     * <ul>
-     *   <li>Every chunk has {@code min} to {@code max} bytes; the last one of a file may have fewer than {@code min}.
-     *   <li>Chunks of random data have half of {@code avg} to twice {@code avg} bytes on average.
-     *   <li>Where a chunk ends depends only on its own bytes and at most 64 before them. So an edit creates one or two
-     *       new chunks, after which the old cuts are found again. With min, avg and max of 2, 8 and 64 KiB and random
-     *       data, an edit creates at most two new chunks and 24 KiB on average, and never more than 12 chunks or 128
-     *       KiB. If two files share 450,000 bytes, 85 % of those bytes are in shared chunks.
-     *   <li>It takes at most 120 instructions per byte. A rolling hash stays far below that limit. Hashing the last 64
-     *       bytes again at each byte exceeds it.
-     * </ul>
+     * <p>Limits: With min, avg and max of 2, 8 and 64 KiB and random data, an edit creates at most two new chunks and
+     * 24 KiB on average, and never more than 12 chunks or 128 KiB. If two files share 450,000 bytes, 85 % of those
+     * bytes are in shared chunks.
+     *
+     * <p>Conventions: Every chunk has {@code min} to {@code max} bytes, but a file's last may be shorter. Chunks of
+     * random data average half of {@code avg} to twice {@code avg} bytes. Chunking takes at most 120 instructions per
+     * byte.
      *
      * @param params the chunk sizes
      * @throws IllegalArgumentException if params is null

@@ -10,11 +10,14 @@ package dev.assay.labs.filestorage;
  *       stay. An older one is aborted.
  *   <li>If all activity stops, and two collections run more than {@link GcConfig#graceMs} later, no other chunk
  *       remains.
- *   <li>Pages of lists and scans have at most 100 entries. The number of calls may grow with the number of pages and
- *       with the number of deleted chunks, but not with their product. For example, two collections that delete 250 of
- *       500 chunks, with 250 files and uploads, take at most 600 calls.
- *   <li>One collection makes at most one attempt to delete each chunk.
+ *   <li>The number of calls may grow with the number of pages and with the number of deleted chunks, but not with their
+ *       product.
  * </ul>
+ *
+ * <p>Limits: Two collections that delete 250 of 500 chunks, with 250 files and uploads, take at most 600 calls.
+ *
+ * <p>Conventions: Pages of lists and scans have at most 100 entries. Without faults, a collection tries to delete each
+ * chunk at most once.
  */
 public interface GarbageCollector {
     /**

@@ -19,10 +19,11 @@ public interface PartPlanner {
      *       chunks are merged into one part where possible.
      *   <li>If the old file has a chunk in several places, the place that you copy from can decide whether the plan
      *       stays within {@code maxParts}.
-     *   <li>If {@code maxParts} forces old chunks to be sent, few are sent: in a file of a dozen chunks, the tests
-     *       allow one chunk's worth of bytes more than the best plan of whole chunks.
-     *       A part may then also begin or end inside a chunk.
+     *   <li>If {@code maxParts} forces old chunks to be sent, few are sent. A part may then also begin or end inside a
+     *       chunk.
      * </ul>
+     *
+     * <p>Limits: For a file of a dozen chunks, a plan sends at most one chunk more than the best plan of whole chunks.
      *
      * @return none for an empty file
      * @throws IllegalArgumentException if something is {@code null} or no plan keeps to the limits

@@ -24,7 +24,7 @@ package dev.assay.labs.filestorage;
  */
 public interface SyncEngine {
     /**
-     * Synchronises once: first applies all remote changes, and then commits all local changes.
+     * Synchronises once: applies all remote changes, and commits all local changes.
      *
      * @throws dev.assay.kit.port.PortException if a call fails; the next call of this method continues from that point
      */

@@ -2,6 +2,7 @@ package dev.assay.labs.filestorage.hidden;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.labs.filestorage.FileStorageSolution;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 final class Agents {
     private static final long HOUR = 3_600_000;
     private static final long SOON = 2_000;
-    /** In a minute: once a second, and as many again for who is not that exact. */
+    /** Retries per minute: one a second, with a margin. */
     private static final int MOST_TRIES = 130;
 
     @Test
@@ -27,29 +28,29 @@ final class Agents {
             points = 2)
     void economy(FileStorageSolution solution) {
         Lounge lounge = new Lounge(solution, Schedule.of(1));
-        Require.that("agent", !lounge.during(SOON).isEmpty(), "A device must call syncOnce when it starts, but did"
+        Require.that("agent", syncsWithin(lounge, SOON), "A device must call syncOnce when it starts, but did"
                 + " not.");
         List<Long> idle = lounge.during(HOUR);
         Require.that(
-                "agent", idle.size() <= 8,
+                "agent", isRare(idle),
                 "A connected device synchronised more than eight times in an hour in which nothing happened.",
                 idle.size() + " synchronisations in a connected idle hour; 8 are allowed.");
         for (int i = 0; i < 5; i++) {
             lounge.event();
             Require.that(
                     "agent",
-                    !lounge.during(SOON).isEmpty(),
+                    syncsWithin(lounge, SOON),
                     "run() must call syncOnce() within two seconds of an event, but did not.");
             lounge.during(40_000);
         }
         lounge.notifier().tell("device", "local", new NamespaceChanged(Cloud.NS, 0));
         Require.that(
                 "agent",
-                !lounge.during(SOON).isEmpty(),
+                syncsWithin(lounge, SOON),
                 "run() must call syncOnce() within two seconds of an event with any topic, such as a local save, but"
                         + " did not.");
         lounge.during(SOON);
-        Require.that("agent", lounge.during(HOUR).size() <= 8,
+        Require.that("agent", isRare(lounge.during(HOUR)),
                 "After a few events, a connected device synchronised more than eight times in an idle hour.");
     }
 
@@ -70,7 +71,7 @@ final class Agents {
         long gap = lounge.longestGap(from, lounge.during(HOUR));
         Require.that(
                 "agent",
-                gap <= 601_000,
+                !Conventions.exceeds(gap, 601_000, 1_801_000),
                 "A connected device did not synchronise for more than 600 s, although an event may have been lost.",
                 "A connected device does not synchronise for " + gap / 1_000 + " s; an event may have been lost.");
         for (int round = 0; round < 2; round++) {
@@ -78,18 +79,18 @@ final class Agents {
             from = lounge.world().nowMillis();
             gap = lounge.longestGap(from, lounge.during(HOUR));
             Require.that(
-                    "agent", gap <= 61_000,
+                    "agent", !Conventions.exceeds(gap, 61_000, 181_000),
                     "A disconnected device did not synchronise for more than 60 s.",
                     "A disconnected device does not synchronise for " + gap / 1_000 + " s.");
             lounge.during(30_000);
             lounge.notifier().reconnect("device");
             Require.that(
                     "agent",
-                    !lounge.during(SOON).isEmpty(),
+                    syncsWithin(lounge, SOON),
                     "run() must call syncOnce() within two seconds of Wake.Reconnected, but did not.");
             lounge.during(SOON);
             Require.that(
-                    "agent", lounge.during(HOUR).size() <= 8, "After its connection came back, a device kept"
+                    "agent", isRare(lounge.during(HOUR)), "After its connection came back, a device kept"
                             + " synchronising more often than a connected device may.");
         }
     }
@@ -109,34 +110,34 @@ final class Agents {
         lounge.event();
         for (int i = 0; i < 4; i++) {
             List<Long> tries = lounge.during(61_000);
-            Require.that("agent", !tries.isEmpty(), "After syncOnce failed, the device did not retry it within a"
+            Require.that("agent", !tries.isEmpty() || syncsLate(lounge, 61_000), "After syncOnce failed, the device did not retry it within a"
                     + " minute.");
             Require.that(
                     "agent",
-                    tries.size() <= MOST_TRIES,
+                    !Conventions.exceeds(tries.size(), MOST_TRIES, 5L * MOST_TRIES),
                     "While the engine kept failing, it was called more than once a second.",
                     "When the engine fails, it is asked " + tries.size() + " times within a minute.");
         }
         lounge.fails(0);
         Require.that(
                 "agent",
-                !lounge.during(61_000).isEmpty(),
+                syncsWithin(lounge, 61_000),
                 "After syncOnce had stopped failing, the device did not call it within a minute.");
         lounge.event(3);
         lounge.notifier().tell("device", "something else", new NamespaceChanged("x", 0));
         Require.that(
                 "agent",
-                !lounge.during(SOON).isEmpty(),
+                syncsWithin(lounge, SOON),
                 "run() must call syncOnce() within two seconds of a burst of events, but did not.");
         lounge.during(SOON);
-        Require.that("agent", lounge.during(HOUR).size() <= 8,
+        Require.that("agent", isRare(lounge.during(HOUR)),
                 "After duplicate events, a device kept synchronising more often than a connected device may.");
         lounge.takes(3_000);
         lounge.event();
         lounge.during(1_000);
         lounge.event();
         Require.that(
-                "agent", !lounge.during(2_000 + SOON).isEmpty(), "An event arrived while syncOnce was running, and"
+                "agent", syncsWithin(lounge, 2_000 + SOON), "An event arrived while syncOnce was running, and"
                         + " the device did not synchronise again afterwards.");
         lounge.takes(0);
         lounge.during(20_000);
@@ -158,4 +159,17 @@ final class Agents {
     @AlsoRuns(stress = "SyncStress#busyAgent", schedules = 25, submitted = "syncAgent")
     @AlsoRuns(stress = "SyncStress#agent", schedules = 5, submitted = "syncAgent")
     void randomEvents() {}
+
+    private static boolean syncsWithin(Lounge lounge, long millis) {
+        return !lounge.during(millis).isEmpty() || syncsLate(lounge, millis);
+    }
+
+    /** Only D11 charges for the exact time limits. The other tests allow four times as long. */
+    private static boolean syncsLate(Lounge lounge, long limitMillis) {
+        return !Conventions.areEnforced() && !lounge.during(3 * limitMillis).isEmpty();
+    }
+
+    private static boolean isRare(List<Long> syncsInAnHour) {
+        return !Conventions.exceeds(syncsInAnHour.size(), 8, 32);
+    }
 }

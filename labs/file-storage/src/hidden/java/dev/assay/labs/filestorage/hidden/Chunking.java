@@ -2,6 +2,7 @@ package dev.assay.labs.filestorage.hidden;
 
 import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -121,7 +122,7 @@ final class Chunking {
                         String what = length + " " + KINDS[kind] + " in chunks of " + params.min() + " to "
                                 + params.max() + " bytes";
                         int[] cuts = Cuts.cuts(chunker, data);
-                        Cuts.partition(what, cuts, length, params.min(), params.max());
+                        Cuts.contentPartition(what, cuts, length, params);
                         if (length < 3 * params.max()) {
                             Require.that(
                                     "pure",
@@ -160,7 +161,7 @@ final class Chunking {
                     mean <= 16_384,
                     "Chunks of random data had more than twice avg bytes on average.",
                     "Chunks of random data have " + mean
-                            + " bytes on average; avg is 8192. Does the hash never match?");
+                            + " bytes on average; avg is 8192.");
             Require.that(
                     "mean",
                     mean >= 4_096,
@@ -212,7 +213,7 @@ final class Chunking {
                     "An edit of one byte makes " + Math.round(chunks * 10) / 10.0 + " new chunks on average.");
             Require.that(
                     "locality",
-                    bytes <= MOST_NEW_BYTES,
+                    bytes <= MOST_NEW_BYTES || (bytes <= 2 * MOST_NEW_BYTES && !Conventions.areEnforced()), // A2 charges for large chunks
                     "An edit of one byte made more than three times avg new bytes on average.",
                     "An edit of one byte makes " + Math.round(bytes) + " new bytes on average.");
         });
@@ -233,7 +234,7 @@ final class Chunking {
                         fresh.chunks() <= MOST_NEW_CHUNKS_ONCE,
                         "An edit of one byte changed many chunks: the old cuts were not found again behind it.",
                         "An edit of the byte at " + at + " changed " + fresh.chunks() + " of " + cuts.length
-                                + " chunks: do cuts depend on the position in the file?");
+                                + " chunks.");
                 sums[0]++;
                 sums[1] += fresh.chunks();
                 sums[2] += fresh.bytes();
@@ -293,13 +294,12 @@ final class Chunking {
             byte[] data = Cuts.random(schedule.stream("data"), FILE);
             Chunker chunker = solution.contentChunker(PARAMS);
             Work work = Work.of(() -> chunker.cuts(data));
-            long times = work.steps() / (120L * FILE);
+            long perByte = work.steps() / FILE;
             Require.that(
                     "work",
-                    times < 1,
+                    !Conventions.exceeds(perByte, 120, 240),
                     "Chunking took more than 120 instructions per byte.",
-                    "Chunking takes " + (times + 1)
-                            + " times the work that is allowed: is the window hashed again at every byte?");
+                    "Chunking took " + perByte + " instructions per byte; the limit is 120.");
             Require.that(
                     "bounds",
                     coveringCuts(chunker, data).length > 1,
@@ -353,14 +353,14 @@ final class Chunking {
             id = "A7",
             title = "Invalid and extreme arguments are handled",
             points = 1,
-            hint = "Throw IllegalArgumentException for an invalid size, and NullPointerException for null data.",
+            hint = "Throw IllegalArgumentException for an invalid size, and do not treat null data as an empty file.",
             hintFor = "refusal")
     void refusals(FileStorageSolution solution) {
         Require.refused("A chunk size of 0", IllegalArgumentException.class, () -> solution.fixedChunker(0));
         Require.refused("A chunk size of -5", IllegalArgumentException.class, () -> solution.fixedChunker(-5));
         Require.refused("contentChunker(null)", IllegalArgumentException.class, () -> solution.contentChunker(null));
-        Require.refused("cuts(null)", NullPointerException.class, () -> solution.fixedChunker(4).cuts(null));
-        Require.refused("cuts(null)", NullPointerException.class, () -> solution.contentChunker(PARAMS).cuts(null));
+        Require.refused("cuts(null)", RuntimeException.class, () -> solution.fixedChunker(4).cuts(null));
+        Require.refused("cuts(null)", RuntimeException.class, () -> solution.contentChunker(PARAMS).cuts(null));
         Require.matches(
                 "cuts",
                 "With a chunk size of 1, the fixed chunker's cuts() did not return one cut for each byte.",

@@ -131,8 +131,10 @@ final class Collecting {
         office.open(Cloud.owner(), Cloud.NS, "up");
         collect(solution, cloud, "collector", SESSION_MS, 1, 0);
         cloud.world().runFor(SESSION_MS);
-        Require.that("upload", cloud.store().committed(Schema.UPLOADS, "up").value().state() == UploadState.OPEN,
-                "The collector aborted an upload whose age equals the limit. It may abort only older uploads.");
+        if (cloud.store().committed(Schema.UPLOADS, "up").value().state() != UploadState.OPEN) {
+            throw Violation.of("upload", "The collector aborted an upload whose age equals the limit. It may abort only older uploads.")
+                    .withHint("In collect(), abort an upload only if its age is strictly greater than config.maxSessionMs().");
+        }
     }
 
     /** One party is frozen before each of its calls, for a while in which the other works. */
@@ -212,14 +214,16 @@ final class Collecting {
                     : call.instance().equals("collector") && call.index() == frozen
                             ? new Fault.Pause(collectionPause * 1_000)
                             : Faults.NONE;
-            World world = new World(setup.withFaults(naps));
-            Cloud cloud = old(world);
-            long began = world.nowMillis();
-            Request<CommitResult> upload = upload(services, cloud, "device", 0, 0);
-            collect(collectors, cloud, "collector", collectionBegins * 1_000, 1, 0);
-            world.runUntil(() -> upload.state() != Request.State.RUNNING, 3_600_000);
-            Garbage.judge(upload, began, "an upload that paused for " + uploadPause + " s before it wrote");
-            rest(collectors, cloud);
+            setup.schedule().trial().runCase(() -> {
+                World world = new World(setup.withFaults(naps));
+                Cloud cloud = old(world);
+                long began = world.nowMillis();
+                Request<CommitResult> upload = upload(services, cloud, "device", 0, 0);
+                collect(collectors, cloud, "collector", collectionBegins * 1_000, 1, 0);
+                world.runUntil(() -> upload.state() != Request.State.RUNNING, 3_600_000);
+                Garbage.judge(upload, began, "an upload that paused for " + uploadPause + " s before it wrote");
+                rest(collectors, cloud);
+            });
         }
     }
 
@@ -524,7 +528,7 @@ final class Collecting {
     @Test
     @Check(
             id = "E7",
-            title = "Ages and page limits are exact for random settings",
+            title = "Uploads and chunks expire at the right age for random settings",
             points = 1,
             schedules = 0,
             keeps = "random inputs, which find mistakes that no fixed example anticipates")

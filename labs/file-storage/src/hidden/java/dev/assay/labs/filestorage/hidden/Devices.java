@@ -29,6 +29,7 @@ import dev.assay.simulator.service.SwitchedFaults;
 import dev.assay.simulator.service.World;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
 /** Devices that keep their files as everybody's. Service and uploader are the reference's. */
@@ -136,7 +137,7 @@ final class Devices {
     void concurrent(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> together(solution, schedule, Trouble.of(schedule, 0, 0)));
         twice(solution);
-        new SyncScripts(solution).pullsBeforeItPushes();
+        new SyncScripts(solution).editBeatsDeletion();
     }
 
     /** The same content loses twice, and its first copy was edited meanwhile. */
@@ -189,10 +190,7 @@ final class Devices {
         schedules.forEach(schedule -> together(solution, schedule, Trouble.of(schedule, 10, 10)));
         for (Fault death : List.of(new Fault.CrashBefore(), new Fault.CrashAfter())) {
             for (Scene scene : List.of(Scene.EDITED_ON_BOTH_SIDES, Scene.EDITED_HERE)) {
-                boolean wasDone = true;
-                for (int k = 0; k < MOST_CALLS && wasDone; k++) {
-                    wasDone = interrupted(solution, scene, k, "crashed during syncOnce()", now -> death);
-                }
+                atEachCall(k -> interrupted(solution, scene, k, "crashed during syncOnce()", now -> death));
             }
         }
     }
@@ -222,10 +220,7 @@ final class Devices {
             household.requireConverged();
             household.requireNoCopies();
         });
-        boolean hasCrashed = true;
-        for (int k = 0; k < MOST_CALLS && hasCrashed; k++) {
-            hasCrashed = editsAgainAfterCrash(solution, k);
-        }
+        atEachCall(k -> editsAgainAfterCrash(solution, k));
     }
 
     /**
@@ -283,20 +278,25 @@ final class Devices {
         new SyncScripts(solution).survivesVanishingCopy();
         for (Scene scene : Scene.values()) {
             for (boolean isDeletion : new boolean[] {false, true}) {
-                boolean wasDone = true;
-                for (int k = 0; k < MOST_CALLS && wasDone; k++) {
-                    String path = scene == Scene.NEW_THERE ? "g" : "f";
-                    wasDone = interrupted(solution, scene, k, "had a user save or delete the file during syncOnce()",
-                            household -> {
-                        if (isDeletion) {
-                            household.remove(1, path);
-                        } else {
-                            household.save(1, path);
-                        }
-                        return Faults.NONE;
-                    });
-                }
+                String path = scene == Scene.NEW_THERE ? "g" : "f";
+                atEachCall(k -> interrupted(solution, scene, k, "had a user save or delete the file during syncOnce()", household -> {
+                    if (isDeletion) {
+                        household.remove(1, path);
+                    } else {
+                        household.save(1, path);
+                    }
+                    return Faults.NONE;
+                }));
             }
+        }
+    }
+
+    /** Runs a case for the calls 0, 1, 2 and so on, until it reports that the sync made fewer calls. */
+    private static void atEachCall(IntPredicate reachesCall) {
+        boolean[] wasReached = {true};
+        for (int k = 0; k < MOST_CALLS && wasReached[0]; k++) {
+            int call = k;
+            Schedule.of(k).trial().runCase(() -> wasReached[0] = reachesCall.test(call));
         }
     }
 

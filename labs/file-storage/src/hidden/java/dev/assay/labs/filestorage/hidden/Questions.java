@@ -8,12 +8,12 @@ import dev.assay.labs.filestorage.FileStorageSolution;
 import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
-/** Capacity questions, within their stated tolerances. */
+/** Capacity questions, with a small tolerance. */
 @Part(id = "Q", title = "Capacity estimates")
 final class Questions {
     private static void within(String method, String question, double expected, double tolerance, double answer) {
         Require.that("estimate", Math.abs(answer - expected) <= tolerance,
-                FixedText.of(method, " was not within the tolerance that its Javadoc states."),
+                FixedText.of(method, " returned a wrong value."),
                 question + ": " + answer + " is not right.");
     }
 

@@ -56,13 +56,14 @@ final class SyncScripts {
         household.requireConverged();
     }
 
-    void pullsBeforeItPushes() {
+    void editBeatsDeletion() {
         household.remove(0, PATH);
         household.sync(0);
         household.save(1, PATH);
         household.sync(1);
+        household.sync(1);
         Require.that("order", household.cloud().tree().containsKey(PATH),
-                "A file was deleted on one device and edited on another. One syncOnce without faults must commit the"
+                "A file was deleted on one device and edited on another. Two syncs without faults must commit the"
                         + " edit, but did not.");
     }
 

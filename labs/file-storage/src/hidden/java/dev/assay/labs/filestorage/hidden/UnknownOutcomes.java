@@ -1,6 +1,7 @@
 package dev.assay.labs.filestorage.hidden;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.labs.filestorage.Caller;
@@ -69,22 +70,23 @@ final class UnknownOutcomes {
             Commits.is("counting the journal entries after three commits", 3, office.changes(ANN, 0, 10).size());
             Commits.is("reading the file's row after three commits", new FileEntry(3, null), office.cloud().entry("f"));
         });
-        Faults seven = call ->
-                call.instance().equals("instance") && call.index() < 7 ? new Fault.LostRequest() : Faults.NONE;
-        Office office = new Office(solution, new Cloud(new World(setup.withFaults(seven)), Schedule.of(1)));
+        Faults several = call ->
+                call.instance().equals("instance") && call.index() < survivableFailures() ? new Fault.LostRequest() : Faults.NONE;
+        Office office = new Office(solution, new Cloud(new World(setup.withFaults(several)), Schedule.of(1)));
         office.store("one");
         office.open(ANN, Cloud.NS, "up");
         Office.Desk desk = office.desk("instance");
         Request<CommitResult> asked = desk.instance().begin(
                 "commit", () -> desk.service().commit(ANN, Office.edit("f", 0, "one", "op", "up")));
         office.world().runUntil(() -> asked.state() != Request.State.RUNNING, 120_000);
-        Require.that("answer", asked.isAnswered(), "commit gave up or did not return after seven failed port calls."
+        Require.that("answer", asked.isAnswered(), "commit gave up or did not return after a few failed port calls."
                 + " It must try again until the eighth failure.");
         List<Long> calls = new ArrayList<>();
         late(solution, setup, 60_000, calls);
         for (long at : calls) {
             for (int later = 0; later < 3; later++) {
-                late(solution, setup, at + later, new ArrayList<>());
+                long millis = at + later;
+                setup.schedule().trial().runCase(() -> late(solution, setup, millis, new ArrayList<>()));
             }
         }
         readings(solution, setup);
@@ -94,10 +96,15 @@ final class UnknownOutcomes {
         patience(solution, setup, "changes", service -> service.changes(ANN, Cloud.NS, 0, 5));
     }
 
-    /** Every method, and not only commit, goes on after seven failed calls and gives up when all calls fail. */
+    /** Retrying is required, but the exact number of attempts is a convention. */
+    private static int survivableFailures() {
+        return Conventions.areEnforced() ? 7 : 2;
+    }
+
+    /** Every method, and not only commit, goes on after a few failed calls and gives up when all calls fail. */
     private static void patience(
             FileStorageSolution solution, World.Setup setup, String method, Function<FileService, ?> call) {
-        for (int failures : new int[] {7, Integer.MAX_VALUE}) {
+        for (int failures : new int[] {survivableFailures(), Integer.MAX_VALUE}) {
             Faults lost = one -> one.instance().equals("instance") && one.index() < failures
                     ? new Fault.LostRequest()
                     : Faults.NONE;
@@ -108,8 +115,8 @@ final class UnknownOutcomes {
             office.world().runUntil(() -> asked.state() != Request.State.RUNNING, 600_000);
             Require.that(
                     "answer",
-                    asked.state() == (failures == 7 ? Request.State.ANSWERED : Request.State.FAILED),
-                    FixedText.of(method, "()", failures == 7
+                    asked.state() == (failures < Integer.MAX_VALUE ? Request.State.ANSWERED : Request.State.FAILED),
+                    FixedText.of(method, "()", failures < Integer.MAX_VALUE
                             ? " gave up before its eighth failed port call."
                             : " did not let the port's exception escape although every call failed."));
         }

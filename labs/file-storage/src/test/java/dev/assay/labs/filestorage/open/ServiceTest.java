@@ -4,17 +4,24 @@ import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
+import dev.assay.kit.port.Blobs;
 import dev.assay.kit.port.NotificationChannel;
+import dev.assay.kit.port.Store;
 import dev.assay.kit.port.Wake;
 import dev.assay.kit.port.Write;
 import dev.assay.labs.filestorage.AccessDenied;
 import dev.assay.labs.filestorage.Caller;
 import dev.assay.labs.filestorage.Change;
+import dev.assay.labs.filestorage.CommitRequest;
 import dev.assay.labs.filestorage.CommitResult;
 import dev.assay.labs.filestorage.Committed;
+import dev.assay.labs.filestorage.FileChunk;
 import dev.assay.labs.filestorage.FileEntry;
 import dev.assay.labs.filestorage.FileService;
 import dev.assay.labs.filestorage.FileStorageSolution;
+import dev.assay.labs.filestorage.GarbageCollector;
+import dev.assay.labs.filestorage.GcConfig;
+import dev.assay.labs.filestorage.Manifest;
 import dev.assay.labs.filestorage.NamespaceChanged;
 import dev.assay.labs.filestorage.NamespaceRow;
 import dev.assay.labs.filestorage.Role;
@@ -24,6 +31,7 @@ import dev.assay.labs.filestorage.ServicePorts;
 import dev.assay.labs.filestorage.UploadRow;
 import dev.assay.labs.filestorage.UploadState;
 import dev.assay.labs.filestorage.testbed.Cloud;
+import dev.assay.labs.filestorage.testbed.Garbage;
 import dev.assay.labs.filestorage.testbed.Office;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
@@ -38,8 +46,10 @@ import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Examples of the rules for the metadata service and the garbage collector. */
@@ -147,10 +157,11 @@ final class ServiceTest {
                     "commit() with an upload that is DONE",
                     new CommitResult.UploadExpired(),
                     office.commit(ANN, Office.edit("b", 0, "one", "op3", "up-op1")));
-            returns(
-                    "commit() with both an old version and an unknown upload",
-                    new CommitResult.Conflict(1),
-                    office.commit(ANN, Office.edit("a", 0, "one", "op3", "unknown")));
+            CommitResult refusal = office.commit(ANN, Office.edit("a", 0, "one", "op3", "unknown"));
+            Require.that(
+                    "commit",
+                    refusal instanceof CommitResult.Conflict || refusal instanceof CommitResult.UploadExpired,
+                    "commit() with both an old version and an unknown upload returned neither Conflict nor UploadExpired.");
 
             office.open(ANN, Cloud.NS, "up4");
             returns("openUpload() for an upload that is already open", true, office.open(ANN, Cloud.NS, "up4"));
@@ -214,6 +225,84 @@ final class ServiceTest {
                     request.state() == Request.State.FAILED,
                     "commit() must throw the port's exception at the eighth failed call, but it went on.");
         });
+    }
+
+    @Test
+    @Check(
+            id = "P30",
+            title = "A write that timed out takes effect in the middle of the retry",
+            hint = "Read the row in Schema.OPERATIONS last. Otherwise your own earlier attempt can look like a conflict.",
+            hintFor = "commit")
+    void lateWrite(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (int call = 1; call <= 8; call++) {
+                int pausedCall = call;
+                int[] callsSinceWrite = {-1};
+                Faults faults = one -> {
+                    if (!one.instance().equals("service") || (callsSinceWrite[0] < 0 && !Office.isWriting(one))) {
+                        return Faults.NONE;
+                    }
+                    if (++callsSinceWrite[0] == 0) {
+                        return new Fault.LateEffect(4_000);
+                    }
+                    return callsSinceWrite[0] == pausedCall ? new Fault.Pause(5_000) : Faults.NONE;
+                };
+                Explorer.tryOne(schedule, () -> {
+                    Office office = office(solution, new World(Office.setup(solution, schedule).withFaults(faults)));
+                    returns("commit() of a new file, whose first write took effect late,", new Committed(1, 1), commitNewFile(office));
+                });
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "P31",
+            title = "Calls, retries, notifications and refusals follow the conventions",
+            hint = "The paragraph on conventions in the Javadoc of FileService specifies this case.",
+            hintFor = "commit")
+    void conventions(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            int[] failuresLeft = {0};
+            Faults faults = _ -> failuresLeft[0]-- > 0 ? new Fault.Refused() : Faults.NONE;
+            Office office = office(solution, new World(Office.setup(solution, schedule).withFaults(faults)));
+            office.cloud().share("eve", Role.EDITOR);
+            Caller editor = new Caller("eve", "phone");
+            office.put(ANN, "a", 0, "x", "op1");
+            NotificationChannel channel = office.cloud().notifier().channel("listener", Set.of(Cloud.NS));
+            failuresLeft[0] = 7;
+            returns("openUpload() after seven failed calls", true, office.open(editor, Cloud.NS, "up"));
+
+            Manifest manifest = Office.manifest(List.of("y", "z"));
+            List<String> hashes = manifest.chunks().stream().map(FileChunk::hash).toList();
+            Set<String> absent = new TreeSet<>(hashes);
+            failuresLeft[0] = 7;
+            returns("missing() after seven failed calls", absent, office.missing(editor, "up", hashes));
+            CommitRequest request = new CommitRequest(Cloud.NS, "b", 0, manifest, "op2", "up");
+            returns("commit() of two absent chunks", new CommitResult.MissingChunks(absent), office.commit(editor, request));
+
+            List.of("y", "z").forEach(office::store);
+            requireCalls(office, "commit() of two chunks", 10, () -> office.commit(editor, request));
+            Require.equal(
+                    "commit",
+                    "After a refused commit and the commit of journal entry 2, the first notification",
+                    new Wake.Event(Cloud.NS, new NamespaceChanged(Cloud.NS, 2)),
+                    office.ask("listen", () -> channel.await(1_000)));
+            requireCalls(office, "changes()", 6, () -> office.changes(editor, 0, 10));
+            failuresLeft[0] = 7;
+            Require.equal("changes", "After seven failed calls, the number of entries from changes()", 2, office.changes(editor, 0, 10).size());
+        });
+    }
+
+    private static void requireCalls(Office office, String request, int limit, Runnable action) {
+        int before = office.world().calls().size();
+        action.run();
+        int calls = office.world().calls().size() - before;
+        Require.that(
+                "calls",
+                calls <= limit,
+                FixedText.of(request, " made more port calls than FileService allows."),
+                request + " made " + calls + " port calls, but the limit is " + limit + ".");
     }
 
     /** Commits the file "a" with the upload "up", on the instance "service". */
@@ -336,6 +425,38 @@ final class ServiceTest {
                     world.runFor(300_000);
                     collect(solution, current[0]); // the testbed fails the test if a chunk of a current file is deleted
                 }));
+    }
+
+    @Test
+    @Check(id = "P32", title = "A collection reads pages of at most 100 entries, and keeps an upload of exactly the maximum age")
+    void pages(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Office office = office(solution, new World(Office.setup(solution, schedule)));
+            Cloud cloud = office.cloud();
+            IntStream.range(0, 210).forEach(i -> office.store("garbage " + i));
+            office.world().runFor(300_000);
+            office.open(ANN, Cloud.NS, "up");
+            office.world().runFor(60_000);
+            Instance machine = office.world().instance("collector");
+            Set<String> deleted = new TreeSet<>();
+            GarbageCollector collector = solution.garbageCollector(
+                    Garbage.limited(Store.class, cloud.store(), "scan", 3, deleted),
+                    Garbage.limited(Blobs.class, cloud.blobs(), "list", 2, deleted),
+                    machine.time(),
+                    new GcConfig(60_000, 120_000));
+            office.answer(machine.begin("collect twice", () -> {
+                collector.collect();
+                Require.equal(
+                        "session",
+                        "After collect(), the state of an upload that is exactly maxSessionMs old",
+                        UploadState.OPEN,
+                        cloud.store().committed(Schema.UPLOADS, "up").value().state());
+                deleted.clear();
+                collector.collect();
+                return null;
+            }));
+            Garbage.requireClean(cloud, "after two collections past the grace period");
+        });
     }
 
     private static void collect(FileStorageSolution solution, Office office) {

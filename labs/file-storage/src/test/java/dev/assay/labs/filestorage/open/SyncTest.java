@@ -245,6 +245,14 @@ final class SyncTest {
                     "agent",
                     !lounge.during(2_000).isEmpty(),
                     "After Wake.Reconnected, run() must call syncOnce() within two seconds, but it did not.");
+            if (schedule.includes("retry rate")) {
+                lounge.fails(Integer.MAX_VALUE);
+                lounge.event();
+                Require.that(
+                        "agent",
+                        lounge.during(20_000).size() <= 22,
+                        "While syncOnce() keeps failing, run() may retry once a second, but it retried more often.");
+            }
         });
     }
 }

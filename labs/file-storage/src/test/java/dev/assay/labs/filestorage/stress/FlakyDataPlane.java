@@ -1,5 +1,6 @@
 package dev.assay.labs.filestorage.stress;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.kit.port.OutcomeUnknown;
 import dev.assay.kit.port.Unavailable;
@@ -17,7 +18,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Chunks in memory. Each distinct call fails up to three times, without effect, before it works. */
+/**
+ * Chunks in memory. Each distinct call fails up to three times, without effect, before it works. In grading, B4 and B5
+ * charge for repeated chunks and the number of attempts, so this class does not.
+ */
 final class FlakyDataPlane implements DataPlane {
     private static final int TRIES = 3;
 
@@ -44,13 +48,17 @@ final class FlakyDataPlane implements DataPlane {
         stored.keySet().removeIf(_ -> random.chance(300));
     }
 
+    boolean hasFailed() {
+        return !failed.isEmpty();
+    }
+
     boolean hasFailedThrice() {
         return failed.containsValue(TRIES);
     }
 
     private void attempt(String call) {
         int failures = failed.getOrDefault(call, 0);
-        Require.that("upload", failures < TRIES, "A call that had failed three times was tried again.");
+        Require.that("upload", failures < TRIES || !Conventions.areEnforced(), "A call that had failed three times was tried again.");
         if (failures < planned.computeIfAbsent(call, any -> Draw.oneOf(random, 0, 0, 0, 0, 1, 2, 2, maxFailures))) {
             failed.put(call, failures + 1);
             throw random.chance(500) ? new Unavailable(call) : new OutcomeUnknown(call);
@@ -70,7 +78,7 @@ final class FlakyDataPlane implements DataPlane {
         if (!Cloud.DIGEST.sha256(data).equals(hash)) {
             throw new IllegalArgumentException("the chunk's bytes do not have the hash " + hash);
         }
-        Require.that("J7", !stored.containsKey(hash), "An upload sent a chunk that was already stored.");
+        Require.that("J7", !stored.containsKey(hash) || !Conventions.areEnforced(), "An upload sent a chunk that was already stored.");
         attempt("putChunk " + hash);
         stored.put(hash, data.clone());
         Situation.CHUNK_SENT_AGAIN.reachedIf(!everStored.add(hash));

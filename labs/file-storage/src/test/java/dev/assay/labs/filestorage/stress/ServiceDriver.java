@@ -1,8 +1,10 @@
 package dev.assay.labs.filestorage.stress;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.kit.port.NotificationChannel;
+import dev.assay.kit.port.PortException;
 import dev.assay.kit.port.Row;
 import dev.assay.kit.port.Wake;
 import dev.assay.kit.port.Write;
@@ -28,6 +30,7 @@ import dev.assay.labs.filestorage.UploadState;
 import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Office;
 import dev.assay.simulator.Draw;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
@@ -97,6 +100,7 @@ final class ServiceDriver {
             Require.that(
                     "commit",
                     inFlight.stream()
+                            .filter(one -> one.applied().getLast().getFirst() instanceof Committed || Conventions.areEnforced())
                             .allMatch(one -> verdicts.value(
                                             Schema.OPERATIONS, one.request().opId())
                                     != null),
@@ -250,7 +254,7 @@ final class ServiceDriver {
                         .toList());
         Require.that(
                 "commit",
-                heard.contains(event),
+                heard.stream().anyMatch(one -> Office.fits(event, one)),
                 "A commit did not publish NamespaceChanged with its journal entry.",
                 "After " + committed + ", commit() must publish " + event + ", but a listener received " + heard + ".");
     }
@@ -261,23 +265,24 @@ final class ServiceDriver {
         commit.applied().add(verdicts.commit(who, request, commit.quotaBytes()));
         inFlight.add(commit);
         return at.instance().begin(inWords(commit), () -> {
-            CommitResult result = PlainData.copy(at.service().commit(who, request));
+            CommitResult result = PlainData.copy(retrying(() -> at.service().commit(who, request)));
             inFlight.removeIf(one -> one == commit);
-            List<CommitResult> allowed = commit.applied().size() == 1
-                    ? commit.applied().getFirst().subList(0, 1)
-                    : commit.applied().stream().flatMap(List::stream).distinct().toList();
+            List<CommitResult> allowed = commit.applied().stream().flatMap(List::stream).distinct().toList();
             Committed known = verdicts.value(Schema.OPERATIONS, request.opId());
             // A file and its quota are read at different moments: a rival's commit may come in between.
             boolean isTorn = result instanceof CommitResult.QuotaExceeded
                     && commit.applied().size() > 1
                     && allowed.stream().anyMatch(CommitResult.Conflict.class::isInstance);
+            boolean isAllowed = allowed.stream().anyMatch(one -> Office.fits(one, result));
             boolean isRight = (result instanceof CommitResult.Denied || known == null)
-                    ? !(result instanceof Committed) && result != null && (allowed.contains(result) || isTorn)
-                    : known.equals(result) && allowed.contains(result);
+                    ? !(result instanceof Committed) && result != null && (isAllowed || isTorn)
+                    : known.equals(result) && isAllowed;
             Require.that(
                     "commit",
                     isRight,
-                    "A commit did not give the result that the tables required while it ran.",
+                    FixedText.of(
+                            "commit() returned a result of the kind ", kindOf(result), " that did not match the tables. They last required ",
+                            kindOf(commit.applied().getLast().getFirst()), "."),
                     inWords(commit) + " returned " + result + ", but the tables allowed only " + allowed
                             + ", and its opId is " + (known == null ? "not committed." : "stored as " + known + "."));
             return result;
@@ -297,13 +302,33 @@ final class ServiceDriver {
                                 .anyMatch(one -> one.applied()
                                         .getLast()
                                         .contains(change.after().value())),
-                        "A commit was written although the tables required another result at that moment.",
+                        FixedText.of(
+                                "commit() wrote a version that did not match the tables at that moment. They required a result of the kind ",
+                                kindOf(writers.getFirst().applied().getLast().getFirst()), "."),
                         inWords(writers.getFirst()) + " was written as "
                                 + change.after().value() + " when its result" + " had to be "
                                 + writers.getFirst().applied().getLast().getFirst() + ".");
             }
         }
         inFlight.forEach(one -> one.applied().add(verdicts.commit(one.who(), one.request(), one.quotaBytes())));
+    }
+
+    private static String kindOf(CommitResult result) {
+        return result == null ? "null" : FixedText.nameOf(result.getClass());
+    }
+
+    /** In a graded test, the caller repeats a request that gave up early, but only after at least three faults. */
+    private <R> R retrying(Supplier<R> request) {
+        while (true) {
+            int faultsBefore = cloud.world().injectedFaults().size();
+            try {
+                return request.get();
+            } catch (PortException failure) {
+                if (cloud.world().injectedFaults().size() - faultsBefore < 3 || Conventions.areEnforced()) {
+                    throw failure;
+                }
+            }
+        }
     }
 
     private static String inWords(Commit commit) {
@@ -317,7 +342,7 @@ final class ServiceDriver {
     }
 
     <R> R ask(String what, Function<FileService, R> call) {
-        return office.answer(desk.instance().begin(what, () -> call.apply(desk.service())));
+        return office.answer(desk.instance().begin(what, () -> retrying(() -> call.apply(desk.service()))));
     }
 
     void open(Caller who, String ns, String id) {
@@ -408,7 +433,7 @@ final class ServiceDriver {
     private static void requireCalls(String what, int calls, int limit) {
         Require.that(
                 "calls",
-                calls <= limit,
+                calls <= limit || !Conventions.areEnforced(), // only C6 charges for port calls
                 "A request made more port calls than the contract allows.",
                 what + " made " + calls + " port calls; the limit is " + limit + ".");
     }
@@ -449,7 +474,7 @@ final class ServiceDriver {
             if (!call.port().equals(port)) {
                 return Faults.NONE;
             }
-            Require.that("answer", ++failed[0] <= 8, "A request went on after its eighth failed port call.");
+            Require.that("answer", !Conventions.exceeds(++failed[0], 8, 32), "A request went on after its eighth failed port call.");
             return new Fault.Refused();
         };
         CommitRequest last = Office.edit("last", 0, "a", "last", "last");

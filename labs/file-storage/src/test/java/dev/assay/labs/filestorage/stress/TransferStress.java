@@ -1,6 +1,7 @@
 package dev.assay.labs.filestorage.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -58,7 +59,7 @@ final class TransferStress {
                 String what = data.length + (mask == 0 ? " zeros" : " random bytes");
                 Cuts.partition(what + " in chunks of " + size, Cuts.cuts(fixed, data), data.length, size, size);
                 int[] cuts = Cuts.cuts(content, data);
-                Cuts.partition(what + " with " + params, cuts, data.length, params.min(), max);
+                Cuts.contentPartition(what + " with " + params, cuts, data.length, params);
                 Require.matches(
                         "pure",
                         "cuts() of a chunker that had cut other files differed from that of a new chunker."
@@ -68,12 +69,15 @@ final class TransferStress {
                         Arrays.toString(cuts));
                 requireLocal(content, data, random);
             }
+            if (!Conventions.areEnforced()) {
+                return; // of the graded tests, only A7 checks invalid arguments
+            }
             int invalid = -Draw.scaled(random, 0, Integer.MAX_VALUE);
             Require.refused("A size below 1", IllegalArgumentException.class, () -> solution.fixedChunker(invalid));
             Require.refused(
                     "contentChunker(null)", IllegalArgumentException.class, () -> solution.contentChunker(null));
-            Require.refused("cuts(null)", NullPointerException.class, () -> fixed.cuts(null));
-            Require.refused("cuts(null)", NullPointerException.class, () -> content.cuts(null));
+            Require.refused("cuts(null)", RuntimeException.class, () -> fixed.cuts(null));
+            Require.refused("cuts(null)", RuntimeException.class, () -> content.cuts(null));
         });
     }
 
@@ -102,6 +106,7 @@ final class TransferStress {
     @Check(
             id = "X2",
             title = "Content-defined chunks have the right average, are cheap, and survive an insertion",
+            schedules = 6,
             hint = "A cut depends only on the bytes just before it, through a rolling hash.",
             hintFor = {"locality", "work"})
     void locality(FileStorageSolution solution, Schedules schedules) {
@@ -212,7 +217,7 @@ final class TransferStress {
             PartLimits limits) {
         Require.refused(
                 call,
-                IllegalArgumentException.class,
+                Conventions.areEnforced() ? IllegalArgumentException.class : RuntimeException.class,
                 () -> solution.partPlanner().plan(before, after, limits));
     }
 
@@ -292,9 +297,12 @@ final class TransferStress {
                 } catch (PortException escaped) {
                     Require.that(
                             "upload",
-                            plane.hasFailedThrice(),
+                            plane.hasFailedThrice() || (plane.hasFailed() && !Conventions.areEnforced()),
                             "An upload gave up before a call had failed three times.");
                 }
+            }
+            if (!Conventions.areEnforced()) {
+                return; // of the graded tests, only B6 checks invalid arguments
             }
             Require.refused(
                     "upload() with a null id",

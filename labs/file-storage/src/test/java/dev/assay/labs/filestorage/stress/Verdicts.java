@@ -72,7 +72,7 @@ final class Verdicts {
         return missing;
     }
 
-    /** Every result that applies to a commit, in the contract's order; the first one is its answer. */
+    /** Every result that applies to a commit, each of which is a correct answer. */
     List<CommitResult> commit(Caller who, CommitRequest request, long quotaBytes) {
         if (!mayWrite(who, request.ns())) {
             return List.of(new CommitResult.Denied());

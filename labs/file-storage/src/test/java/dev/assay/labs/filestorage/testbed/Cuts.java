@@ -1,6 +1,8 @@
 package dev.assay.labs.filestorage.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
+import dev.assay.labs.filestorage.CdcParams;
 import dev.assay.labs.filestorage.Chunker;
 import dev.assay.simulator.RandomStream;
 
@@ -49,6 +51,12 @@ public final class Cuts {
                 from == length,
                 "The last cut was not at the end of the data.",
                 "The last offset that cuts() returns for " + what + " must be " + length + ", but is " + from + ".");
+    }
+
+    /** Like {@link #partition}, for a content-defined chunker, whose exact bounds are a convention. */
+    public static void contentPartition(String what, int[] cuts, int length, CdcParams params) {
+        int factor = Conventions.areEnforced() ? 1 : 2;
+        partition(what, cuts, length, params.min() / factor, Math.clamp((long) params.max() * factor, 1, Integer.MAX_VALUE));
     }
 
     /** Random bytes. */
