@@ -1,6 +1,7 @@
 package dev.assay.labs.hashing.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
@@ -19,6 +20,7 @@ import dev.assay.simulator.Draw;
 import dev.assay.simulator.FinalAudit;
 import dev.assay.simulator.RandomStream;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -162,8 +164,31 @@ final class BoundedLoadStress {
                         moves.keySet());
                 Situation.MOVED_AGAIN.reachedIf(!Collections.disjoint(moved, displaced));
                 moved.addAll(displaced);
-                displaced.forEach(key -> requirePlace(key, moves.get(key), places.size()));
+                requireMoves(displaced, moves);
             }
+        }
+
+        /** A graded run accepts moves that are correct in any order, because another test charges for the order. */
+        private void requireMoves(List<String> displaced, Map<String, String> moves) {
+            List<String> waiting = new ArrayList<>(displaced);
+            while (!waiting.isEmpty()) {
+                String next = waiting.stream()
+                        .filter(key -> Conventions.areEnforced() || skipsOnlyFullNodes(key, moves.get(key)))
+                        .findFirst()
+                        .orElse(waiting.getFirst());
+                waiting.remove(next);
+                requirePlace(next, moves.get(next), places.size());
+            }
+        }
+
+        private boolean skipsOnlyFullNodes(String key, String target) {
+            return circle.walkFrom(hasher.hash(key)).stream()
+                    .takeWhile(node -> !node.equals(target))
+                    .allMatch(node -> load(node) >= capacity(places.size()));
+        }
+
+        private long capacity(int keys) {
+            return Capacities.tolerated(create.get(), percent, keys, nodes.size());
         }
 
         private void change(Circle next) {
@@ -191,7 +216,7 @@ final class BoundedLoadStress {
             List<String> walk = circle.walkFrom(hasher.hash(key));
             List<Integer> held = walk.stream().map(this::load).toList();
             int at = node == null ? -1 : walk.indexOf(node);
-            long capacity = Capacities.tolerated(create.get(), percent, keys, nodes.size());
+            long capacity = capacity(keys);
             Predicate<Integer> isFree = load -> load < capacity;
             Situation.LONG_OVERFLOW.reachedIf(at > 8);
             Situation.ABOVE_CAPACITY.reachedIf(held.getFirst() > capacity);
