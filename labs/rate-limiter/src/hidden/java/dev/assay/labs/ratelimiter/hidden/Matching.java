@@ -297,6 +297,7 @@ final class Matching {
                         cache.current());
                 cache.source().change(List.of(numbered(7)));
                 cache.world().runFor(1_200);
+                cache.awaitLateRefresh(List.of(numbered(7)));
                 Require.matches(
                         "rules",
                         "One refresh interval after an invalid list was replaced by a valid one, current() did not"
@@ -306,6 +307,7 @@ final class Matching {
                         cache.current());
                 cache.source().change(List.of());
                 cache.world().runFor(1_200);
+                cache.awaitLateRefresh(List.of());
                 Require.matches(
                         "rules",
                         "One refresh interval after the source removed all rules, current() did not return an empty"

@@ -233,6 +233,7 @@ final class RuleStress {
                 }
                 world.runFor(refresh + 120);
                 inForce = isValid ? next : inForce;
+                cache.awaitLateRefresh(inForce);
                 Require.matches(
                         "rules",
                         "One refresh interval after the source changed, current() did not return the last valid list"

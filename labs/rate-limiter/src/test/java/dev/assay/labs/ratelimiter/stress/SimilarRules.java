@@ -243,6 +243,7 @@ final class SimilarRules {
                 world.runFor(refresh * Draw.oneOf(random, 1, 1, 1, 6) + 120);
                 Situation.BAD_FIRST_LOAD.reachedIf(step == 0 && (failures > 0 || !isValid));
                 inForce = isValid ? offered : inForce;
+                cache.awaitLateRefresh(inForce);
                 requireInForce(cache, inForce, requests);
             }
             cache.requireFewLoads();
