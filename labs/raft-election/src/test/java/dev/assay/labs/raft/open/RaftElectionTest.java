@@ -207,6 +207,9 @@ final class RaftElectionTest {
                                         + " random, or split votes never end.")
                         .withHint("Draw a new timeout from ctx.random() each time you arm the election timer.");
             }
+            if (schedule.includes("range of timeouts")) {
+                ElectionTimeouts.requireRandom("an unanswered campaign", _ -> bench);
+            }
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.assay.labs.raft.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import java.util.TreeSet;
@@ -27,7 +28,7 @@ public final class ElectionTimeouts {
             bench.awaitCampaign(since, LATEST_CAMPAIGN_MILLIS);
             timeouts.add(bench.now() - began);
         }
-        if (timeouts.first() < 150 || timeouts.last() > 1_020) {
+        if (timeouts.first() < 150 || Conventions.exceeds(timeouts.last(), 1_020, LATEST_CAMPAIGN_MILLIS)) {
             throw Violation.of(
                     "timeout",
                     FixedText.of("A server's election timeout after ", since, " was not between 150 and 1,000 ms."),
