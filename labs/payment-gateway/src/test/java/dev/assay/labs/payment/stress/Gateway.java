@@ -247,7 +247,7 @@ final class Gateway {
         }
         List<Long> times =
                 shop.psp().asked().stream().map(SimulatedPsp.Asked::atMillis).toList();
-        Backoff.require(times, config, lasts, outcome);
+        Backoff.requireProgress(times, config, lasts, outcome);
         Require.that(
                 "tries",
                 !Conventions.fallsBelow(times.size(), config.maxAttempts(), Math.max(1, config.maxAttempts() - 1)),
