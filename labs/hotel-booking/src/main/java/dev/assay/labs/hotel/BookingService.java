@@ -27,13 +27,13 @@ import java.util.OptionalInt;
  * <p><b>Failures.</b> A {@link PortException} may propagate; the client then retries with the same arguments. A
  * {@link TxAborted} must not propagate: the service itself retries a transaction that lost a race.
  *
- * <p>Limits: When nothing is due, {@link #tick} reads at most 10 rows, however many reservations there are. In a rush
- * for one night, a hold makes at most {@code 10 * (capacity + 2)} store calls.
+ * <p>Limits: In a rush for one night, a hold makes at most {@code 10 * (capacity + 2)} store calls.
  *
  * <p>Conventions: Holds expire at most 10 s after their end. A payment is at rest at most 120 s after the last fault.
  * Without contention or faults, a {@link #hold} of n nights makes at most 3n + 8 store calls, an idle {@link #tick} 3,
  * and {@link #pay} 24, plus two provider calls (none once the payment has finished). A reply gives the specified
- * reason why a request was refused or a reservation has ended.
+ * reason why a request was refused or a reservation has ended. When nothing is due, {@link #tick} reads at most 10
+ * rows, however many reservations there are.
  */
 public interface BookingService extends Service {
     /**

@@ -392,6 +392,7 @@ final class Cancellations {
     }
 
     private static CancelReply laterAgain(Hotel hotel) {
+        hotel.checkRepeatedRefunds();
         hotel.runFor(2_000);
         return hotel.answer(hotel.cancel(1, "r1"));
     }

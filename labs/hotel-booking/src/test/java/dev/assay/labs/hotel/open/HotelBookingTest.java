@@ -276,6 +276,13 @@ final class HotelBookingTest {
                     new HoldReply.Already(Status.EXPIRED), hotel.answer(hotel.hold(1, stay)));
             Require.equal("cancel", "cancel's reply for an expired hold", new CancelReply.Refused(Status.EXPIRED),
                     hotel.answer(hotel.cancel(1, "r1")));
+            if (schedule.includes("many holds")) {
+                Hotel full = open(solution, schedule, new HotelConfig(0, 60_000, DAY_MILLIS, 30, 10), Faults.none());
+                for (int i = 0; i < 20; i++) {
+                    held(full, Hotel.stay("r" + i, FIRST.plusDays(i % 5), 1, 1));
+                }
+                full.requireCheapTicks();
+            }
         });
     }
 

@@ -207,8 +207,14 @@ public final class Hotel {
         return servers.get(server).request("pay " + id, service -> replies.ofPay(id, service.pay(id, card)));
     }
 
+    /** From here on, even a graded test does not accept a refund of 0 as a way to say "already canceled". */
+    public void checkRepeatedRefunds() {
+        replies.checkRepeatedRefunds();
+    }
+
     /** Asks an instance to cancel, once. */
     public Request<CancelReply> cancel(int server, String id) {
+        replies.noteCancel(id);
         return servers.get(server).request("cancel " + id, service -> replies.ofCancel(id, service.cancel(id)));
     }
 
@@ -422,6 +428,9 @@ public final class Hotel {
         runFor(24_000);
         int more = world.calls().size() - calls;
         long read = store.rowsRead() - rows;
+        // A graded test accepts a short page of holds that are not due yet, but no rows of finished work.
+        long holds = reservations().stream().filter(row -> row.status() == Status.PENDING_HOLD).count();
+        long toleratedRows = 10 + Math.min(holds, 40);
         String situation = "There are " + reservations().size() + " reservations, and nothing is due. ";
         Require.that(
                 "cost",
@@ -430,7 +439,7 @@ public final class Hotel {
                 situation + "An idle tick may make 3 calls, but yours averaged " + Math.ceilDiv(more, 24) + ".");
         Require.that(
                 "cost",
-                read <= 24 * 10,
+                !Conventions.exceeds(read, 24 * 10, 24 * toleratedRows),
                 "Ticks read more than ten rows each although nothing was due.",
                 situation + "An idle tick may read 10 rows, but yours averaged " + Math.ceilDiv(read, 24) + ".");
     }

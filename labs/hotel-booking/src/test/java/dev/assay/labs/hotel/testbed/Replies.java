@@ -16,13 +16,16 @@ import java.util.Set;
 
 /**
  * In a graded test, replaces a reply that breaks only a convention with the specified one. A reply that is wrong about
- * rooms or money is never replaced.
+ * rooms or money is not replaced, except for a refund of 0 in a repeated cancellation, for which one test charges.
  */
 public final class Replies {
     private final Hotel hotel;
     private final Map<String, CancelReply> firstCancellations = new HashMap<>();
     /** After a refused capture, either refund is correct. These were read as 0 before any reply had named one. */
     private final Set<String> assumedUnpaid = new HashSet<>();
+
+    private final Map<String, Integer> cancelCalls = new HashMap<>();
+    private boolean checksRepeatedRefunds;
 
     Replies(Hotel hotel) {
         this.hotel = hotel;
@@ -57,16 +60,26 @@ public final class Replies {
         return tolerate(reply, row.status() == Status.EXPIRED ? PayReply.EXPIRED : canceled);
     }
 
+    void checkRepeatedRefunds() {
+        checksRepeatedRefunds = true;
+    }
+
+    void noteCancel(String id) {
+        cancelCalls.merge(id, 1, Integer::sum);
+    }
+
     CancelReply ofCancel(String id, CancelReply reply) {
         ReservationRow row = hotel.witness().reservation(id);
         CancelReply noRefund = new CancelReply.Canceled(0);
-        if (reply instanceof CancelReply.Canceled) {
+        boolean mayOmitRefund = cancelCalls.get(id) > 1 && !checksRepeatedRefunds;
+        boolean omitsRefund = mayOmitRefund && noRefund.equals(reply);
+        if (reply instanceof CancelReply.Canceled && !omitsRefund) {
             if (assumedUnpaid.contains(id)) {
                 return tolerate(reply, noRefund);
             }
             firstCancellations.putIfAbsent(id, reply);
         }
-        boolean saysAlreadyCanceled = new CancelReply.Refused(Status.CANCELED).equals(reply);
+        boolean saysAlreadyCanceled = omitsRefund || new CancelReply.Refused(Status.CANCELED).equals(reply);
         boolean saysEnded = saysAlreadyCanceled || reply instanceof CancelReply.Declined || noRefund.equals(reply);
         if (!saysEnded || !hasEnded(row)) {
             return reply;
