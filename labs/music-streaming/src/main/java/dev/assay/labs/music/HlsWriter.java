@@ -5,6 +5,8 @@ import java.util.List;
 /**
  * Cuts tracks into segments and writes playlists of HTTP Live Streaming (RFC 8216). Lines end with {@code \n},
  * including the last one. Write only what is specified here.
+ *
+ * <p>Conventions: A master playlist has no {@code #EXT-X-VERSION} line.
  */
 public interface HlsWriter {
     /**

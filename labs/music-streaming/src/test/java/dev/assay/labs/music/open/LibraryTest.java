@@ -102,6 +102,12 @@ final class LibraryTest {
                 "accept() for the end of a play that has already counted",
                 Optional.empty(),
                 plays.accept(new PlayEvent.Ended("p", 4, 22_000)));
+        plays.accept(new PlayEvent.Started("q", 1, 0, "u", "long", 200_000));
+        Require.equal(
+                "plays",
+                "accept() for a pause after exactly 30 s of listening",
+                Optional.of(new CountedPlay("q", "u", "long")),
+                plays.accept(new PlayEvent.Paused("q", 2, 30_000)));
     }
 
     @Test

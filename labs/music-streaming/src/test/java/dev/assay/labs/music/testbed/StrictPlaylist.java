@@ -1,5 +1,6 @@
 package dev.assay.labs.music.testbed;
 
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Require;
 import dev.assay.labs.music.Segment;
 import dev.assay.labs.music.Variant;
@@ -74,6 +75,10 @@ public final class StrictPlaylist {
     public static List<Variant> master(String text) {
         StrictPlaylist playlist = new StrictPlaylist(text);
         playlist.line("The first line of a playlist", "#EXTM3U");
+        boolean hasVersion = playlist.lines.size() > 1 && playlist.lines.get(1).matches("#EXT-X-VERSION:[1-7]");
+        if (hasVersion && !Conventions.areEnforced()) {
+            playlist.at++;
+        }
         List<Variant> variants = new ArrayList<>();
         while (playlist.at < playlist.lines.size()) {
             Matcher stream = playlist.match(STREAM, "The line of a variant in a master playlist",
