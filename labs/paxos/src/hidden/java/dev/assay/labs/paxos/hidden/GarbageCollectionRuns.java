@@ -1,6 +1,7 @@
 package dev.assay.labs.paxos.hidden;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.paxos.PaxosSolution;
@@ -8,6 +9,7 @@ import dev.assay.labs.paxos.testbed.PaxosCluster;
 import dev.assay.labs.paxos.testbed.Start;
 import dev.assay.labs.paxos.testbed.Steering;
 import dev.assay.labs.paxos.testbed.Workloads;
+import dev.assay.simulator.Schedule;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +43,7 @@ final class GarbageCollectionRuns {
     void discardingIsRobust(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int size = 1; size <= 3; size++) {
+                long keptSlots = Conventions.areEnforced() ? 0 : keptWithoutFaults(solution, size, schedule);
                 PaxosCluster cluster = new PaxosCluster(solution, size, schedule);
                 Steering steering = new Steering(cluster);
                 for (int delayMillis = 0; delayMillis <= 240; delayMillis += 30) {
@@ -50,17 +53,26 @@ final class GarbageCollectionRuns {
                     IntStream.range(0, size).forEach(cluster.network()::isolate);
                     cluster.world().runFor(130);
                     cluster.network().heal();
-                    cluster.awaitEmptyLogs("messages were lost for a moment");
+                    cluster.awaitDiscarding("messages were lost for a moment", keptSlots);
                 }
                 IntStream.range(0, size).forEach(steering::repeatAll);
                 cluster.awaitRecovery("old messages named discarded slots");
                 for (int round = 0; round < 2; round++) {
                     IntStream.range(0, size).forEach(cluster::restart);
-                    cluster.awaitEmptyLogs("all servers restarted");
+                    cluster.awaitDiscarding("all servers restarted", keptSlots);
                 }
                 IntStream.range(0, size).forEach(cluster::restart);
                 cluster.awaitRecovery("all servers discarded their logs and restarted");
             }
         });
+    }
+
+    /** How many applied slots a server keeps when nothing fails. Faults must not make it keep more. */
+    private static long keptWithoutFaults(PaxosSolution solution, int size, Schedule schedule) {
+        PaxosCluster cluster = new PaxosCluster(solution, size, schedule.part("no faults", size));
+        Workloads.awaitSlots(cluster, "all servers booted", 40, cluster.everybody());
+        long applied = IntStream.range(0, size).mapToLong(id -> cluster.disk(id).applied()).min().orElseThrow();
+        cluster.awaitGarbageCollection("a run without faults");
+        return IntStream.range(0, size).mapToLong(id -> applied - cluster.disk(id).discarded()).reduce(0, Math::max);
     }
 }

@@ -297,12 +297,8 @@ public final class PaxosCluster {
         awaitDiscarding(after, TOLERATED_KEPT_SLOTS);
     }
 
-    /** Like {@link #awaitGarbageCollection}, but even a graded test does not let a server keep its last few slots. */
-    public void awaitEmptyLogs(String after) {
-        awaitDiscarding(after, 0);
-    }
-
-    private void awaitDiscarding(String after, long toleratedSlots) {
+    /** Like {@link #awaitGarbageCollection}, with the number of applied slots that a graded test lets a server keep. */
+    public void awaitDiscarding(String after, long toleratedSlots) {
         int[] group = everybody();
         long target = appliedByAll(group);
         BooleanSupplier haveAllDiscarded = () -> firstExcept(group, id -> disks[id].discarded() >= target) < 0;
