@@ -111,17 +111,22 @@ public final class Execution {
 
     /** Requires that it ends within the contract's limit for a transaction that has nothing to wait for. */
     public Execution awaitUncontended() {
-        return awaitUncontended(1);
+        return awaitUncontended(0, 1);
     }
 
     /** The same for a graded test whose subject is not speed. */
     void awaitRoughlyUncontended() {
-        awaitUncontended(TOLERATED_FACTOR);
+        awaitUncontended(0, TOLERATED_FACTOR);
     }
 
-    private Execution awaitUncontended(int toleratedFactor) {
+    /** The same with extra time for a solution that is slow even on an idle system. */
+    void awaitUndelayed(long graceMillis) {
+        awaitUncontended(graceMillis, 1);
+    }
+
+    private Execution awaitUncontended(long graceMillis, int toleratedFactor) {
         return awaitWithin(
-                uncontendedMillis(),
+                uncontendedMillis() + graceMillis,
                 toleratedFactor,
                 "slow",
                 "A transaction that had nothing to wait for took more than 200 ms for each key plus 200 ms.");

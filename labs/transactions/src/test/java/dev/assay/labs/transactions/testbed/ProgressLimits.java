@@ -5,6 +5,7 @@ import static dev.assay.labs.transactions.testbed.Programs.keyIn;
 import static dev.assay.labs.transactions.testbed.Programs.put;
 import static dev.assay.labs.transactions.testbed.Programs.update;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.transactions.Coordinator;
 import dev.assay.labs.transactions.Program;
 import dev.assay.labs.transactions.TransactionsSolution;
@@ -29,6 +30,7 @@ public final class ProgressLimits {
      */
     public static void requireIndependence(Schedule schedule, Deployment deployment, List<Integer> shards) {
         String[] keys = shards.stream().map(shard -> keyIn(shard, 0)).toArray(String[]::new);
+        long graceMillis = graceMillis(schedule, deployment);
         new Sweeps(schedule).run(new CallSweep(schedule, deployment), "teller", List.of(keys), (system, call) -> {
             Execution paused = system.client("teller").begin(update("red", keys));
             paused.failAt(call, TransactionSystem.LONG_PAUSE).awaitFault();
@@ -39,7 +41,7 @@ public final class ProgressLimits {
                         .toList());
                 system.client("bystander" + shard)
                         .begin(update("blue", keyIn(shard, 1)))
-                        .awaitUncontended();
+                        .awaitUndelayed(graceMillis);
             }
             system.disconnect(List.of());
             return paused;
@@ -88,6 +90,25 @@ public final class ProgressLimits {
                 }));
     }
 
+    /**
+     * The extra time that a graded test of independence gives a slow solution, since another test charges for speed. It
+     * is measured on an idle system, because a fixed tolerance would also hide a wait for a lock.
+     */
+    private static long graceMillis(Schedule schedule, Deployment deployment) {
+        if (Conventions.areEnforced()) {
+            return 0;
+        }
+        long[] slowestMillis = {0};
+        TransactionSystem.run(schedule.part("idle system"), deployment, system -> {
+            for (int shard = 0; shard < deployment.owners().size(); shard++) {
+                long began = system.world().nowMillis();
+                system.client("teller" + shard).begin(update("red", keyIn(shard, 0))).await();
+                slowestMillis[0] = Math.max(slowestMillis[0], system.world().nowMillis() - began);
+            }
+        });
+        return Math.clamp(slowestMillis[0] - 200, 0, 800);
+    }
+
     /** Requires that neither earlier transactions, nor waiting ones, nor those on similar keys hold up a transaction. */
     public static void requireIndependenceWhenBusy(Schedule schedule, TransactionsSolution solution) {
         if (!schedule.isRevised("busy shards")) {
@@ -105,6 +126,7 @@ public final class ProgressLimits {
                 }));
         // Both clients write the same values, so that mistakes in isolation do not show here.
         Program same = put("red", "Aa", "b");
+        long graceMillis = graceMillis(schedule, deployment);
         Sweeps sweeps = new Sweeps(schedule);
         for (String similar : List.of("BB", "Aa0")) {
             sweeps.run(new CallSweep(schedule, deployment), "teller", List.of("Aa", "b"), (system, call) -> {
@@ -112,7 +134,7 @@ public final class ProgressLimits {
                 paused.failAt(call, new Fault.Pause(700)).awaitFault();
                 system.client("rival").begin(same);
                 system.world().runFor(50);
-                system.client("bystander").begin(update("blue", similar)).awaitUncontended();
+                system.client("bystander").begin(update("blue", similar)).awaitUndelayed(graceMillis);
                 return paused;
             });
         }
@@ -125,7 +147,7 @@ public final class ProgressLimits {
                     system.client("rival").begin(put("red", "b"));
                     system.awaitAll();
                     for (String name : List.of("bystander", "rival", "teller")) {
-                        system.client(name).begin(update(name, "b")).awaitUncontended();
+                        system.client(name).begin(update(name, "b")).awaitUndelayed(graceMillis);
                     }
                 }));
     }
