@@ -40,7 +40,7 @@ import java.util.Set;
  * committed again. The {@code commitIndex} of {@link #status} never decreases while a server runs.
  *
  * <p><b>Snapshots.</b> After {@link #compact} the log no longer has the entries that the snapshot covers. To help slow
- * followers, you may lag one {@code compact} call behind. A follower whose next entry is gone gets the snapshot. An
+ * followers, you may lag behind these calls. A follower whose next entry is gone gets the snapshot. An
  * {@link InstallSnapshot} of your term comes from your leader, just as an {@link AppendEntries} does. If it goes beyond
  * your {@code commitIndex}, save it, restore it, and treat its index as committed. If it ends before your
  * {@code commitIndex}, change nothing. If it ends exactly there, you do not need it. Send the same answer in all three
@@ -56,7 +56,8 @@ import java.util.Set;
  *
  * <p><b>Conventions:</b> An entry is applied within 20 ms after the server knows that it is committed. Commands that
  * come one after the other are sent to each healthy follower at most twice on average. While no command comes, a leader
- * sends each follower at most 10.5 messages a second, and no server writes to its disk.
+ * sends each follower at most 10.5 messages a second, and no server writes to its disk. The snapshot lags at
+ * most one {@code compact} call behind.
  */
 public interface RaftNode extends Node<RaftMessage, RaftContext> {
     /** The value of {@code votedFor} when the server has not voted. */

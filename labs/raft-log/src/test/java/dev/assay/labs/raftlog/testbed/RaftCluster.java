@@ -35,7 +35,9 @@ import dev.assay.simulator.raft.ElectionView;
 import dev.assay.simulator.raft.ServerRules;
 import dev.assay.simulator.raft.ServerView;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -44,6 +46,8 @@ import java.util.stream.IntStream;
  * S1 and so on.
  */
 public final class RaftCluster {
+    private static final int TOLERATED_COMPACTION_LAG = 4;
+
     /** How long a test waits for a leader or a commit: many elections, so luck never decides. */
     public static final long PROGRESS_WITHIN_MILLIS = 30_000;
 
@@ -63,6 +67,9 @@ public final class RaftCluster {
 
     /** False only in the replay of a trace that is older than the rules which depend on this. */
     private final boolean checksActions;
+
+    /** For each server, the indexes of the calls of compact() since its boot that its snapshot does not cover. */
+    private final Map<Integer, List<Long>> unsavedCompactions = new HashMap<>();
 
     private boolean checksEachServer;
     private int commands;
@@ -494,7 +501,12 @@ public final class RaftCluster {
             return true;
         });
         long saved = disks[id].snapshot().index();
-        if (checksEachServer && world.isAlive(id) && index > previous && saved < previous) {
+        List<Long> unsaved = unsavedCompactions.computeIfAbsent(id, _ -> new ArrayList<>());
+        unsaved.add(index);
+        unsaved.removeIf(offered -> offered <= saved);
+        boolean lags = index > previous && saved < previous;
+        boolean isTolerated = unsaved.size() <= TOLERATED_COMPACTION_LAG && !Conventions.areEnforced();
+        if (checksEachServer && world.isAlive(id) && lags && !isTolerated) {
             throw Violation.of(
                     "log",
                     "A server's snapshot was more than one call of compact() behind.",
@@ -618,6 +630,7 @@ public final class RaftCluster {
         public void crashed(int id) {
             statuses[id] = null;
             compacted[id] = 0;
+            unsavedCompactions.remove(id);
         }
     }
 }
