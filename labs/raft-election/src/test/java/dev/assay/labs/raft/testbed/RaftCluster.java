@@ -243,7 +243,8 @@ public final class RaftCluster {
                             where,
                             " was replaced, or its term changed, although nothing disturbed it."),
                     "S" + leader + " was the leader " + where + " in term " + term + ". Its heartbeats must prevent new"
-                            + " elections, but there was one within " + millis / 1000 + " s.");
+                            + " elections, but there was one within " + millis / 1000 + " s.")
+                    .about("S" + leader);
         }
     }
 
@@ -361,7 +362,8 @@ public final class RaftCluster {
                         "API",
                         "A server's status() returned null, no role, or a negative term.",
                         "S" + id + ".status() returned "
-                                + (status == null ? "null" : "no role or a negative term") + ".");
+                                + (status == null ? "null" : "no role or a negative term") + ".")
+                        .about("S" + id);
             }
             statuses[id] = status;
             world.show(id, status);

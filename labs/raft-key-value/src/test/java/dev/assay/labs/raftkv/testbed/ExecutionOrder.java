@@ -31,7 +31,8 @@ final class ExecutionOrder<C, A> implements Monitor<RaftMessage> {
                         "raft",
                         "The Raft below the replicas committed two different entries at the same index.",
                         "S" + id + " runs a Raft that committed " + next.entry() + " at index " + next.index()
-                                + ", where " + known + " was committed before.");
+                                + ", where " + known + " was committed before.")
+                        .about("S" + id);
             }
         }
     }
@@ -49,7 +50,8 @@ final class ExecutionOrder<C, A> implements Monitor<RaftMessage> {
                             + " command runs, even a read.",
                     "S" + id + " executed request " + request.id
                             + " outside of committed(). Every command, even a read, must wait"
-                            + " until its entry is committed.");
+                            + " until its entry is committed.")
+                    .about("S" + id);
         }
         int place = group.process(id).commands() - 1;
         if (place == order.size()) {
@@ -57,7 +59,8 @@ final class ExecutionOrder<C, A> implements Monitor<RaftMessage> {
                 throw Violation.of(
                         "once",
                         "A replica executed the same request twice.",
-                        "S" + id + " executed request " + request.id + " a second time.");
+                        "S" + id + " executed request " + request.id + " a second time.")
+                        .about("S" + id);
             }
             order.add(request.id);
             request.answer = answer;
@@ -66,13 +69,15 @@ final class ExecutionOrder<C, A> implements Monitor<RaftMessage> {
                     "order",
                     "Two replicas executed different requests at the same place in the order of commands.",
                     "S" + id + " executed request " + request.id + " where another machine has executed request "
-                            + order.get(place) + ".");
+                            + order.get(place) + ".")
+                    .about("S" + id);
         } else if (!request.answer.equals(answer)) {
             throw Violation.of(
                     "state",
                     "Two machines gave different answers to the same request. Their states differ.",
                     "The machine of S" + id + " answered request " + request.id + " with " + answer
-                            + ", but another server's machine answered it with " + request.answer + ".");
+                            + ", but another server's machine answered it with " + request.answer + ".")
+                    .about("S" + id);
         }
     }
 
@@ -85,7 +90,8 @@ final class ExecutionOrder<C, A> implements Monitor<RaftMessage> {
                     "At the same log index, two machines had the effects of different numbers of commands.",
                     "At index " + process.index() + " the machine of S" + id + " has the effects of "
                             + process.commands() + " commands, but a machine had the effects of " + known
-                            + " commands at that index before. The numbers must be equal.");
+                            + " commands at that index before. The numbers must be equal.")
+                    .about("S" + id);
         }
         process.requireExactSnapshots();
     }

@@ -79,7 +79,8 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
             throw Violation.of(
                     "truth",
                     "A replica replied ELSEWHERE to a request whose command had been executed.",
-                    "S" + id + " replied ELSEWHERE to request " + request.id + ", whose command has been executed.");
+                    "S" + id + " replied ELSEWHERE to request " + request.id + ", whose command has been executed.")
+                    .about("S" + id);
         } else if (request.is(ReplyStatus.UNKNOWN) && request.ledTerm == 0 && Conventions.areEnforced()) {
             throw Violation.of(
                     "reply",
@@ -103,7 +104,8 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
                     "truth",
                     "A replica replied DONE to a request whose command no machine had executed.",
                     "S" + id + " replied DONE to request " + request.id
-                            + ", but no machine has executed the command of that request.");
+                            + ", but no machine has executed the command of that request.")
+                    .about("S" + id);
         }
         if (!request.answer.equals(request.reply.answer())) {
             throw Violation.of(
@@ -112,7 +114,8 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
                     "S" + id + " replied to request " + request.id
                             + " with a different answer than apply() returned for it, which was " + request.answer
                             + ".")
-                    .withHint("Reply with the value that apply() returned for this request's own entry. Only the index and the term together identify it.");
+                    .withHint("Reply with the value that apply() returned for this request's own entry. Only the index and the term together identify it.")
+                    .about("S" + id);
         }
     }
 

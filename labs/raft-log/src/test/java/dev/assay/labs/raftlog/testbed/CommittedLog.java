@@ -106,7 +106,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
                             "M11",
                             "A server applied another command than the one that is committed at that index.",
                             "S" + id + " applied \"" + apply.command() + "\" as entry " + apply.index() + ", but \""
-                                    + entry(apply.index()).command() + "\" is committed at that index.");
+                                    + entry(apply.index()).command() + "\" is committed at that index.")
+                            .about("S" + id);
                 }
             }
             case Delivery.Restore restore -> requireState(id, restore.snapshot());
@@ -148,7 +149,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
                         "M12",
                         "A server became leader although its log lacks a committed entry.",
                         "S" + id + " leads term " + term + " and does not have entry " + index
-                                + ", which is committed.");
+                                + ", which is committed.")
+                        .about("S" + id);
             }
         }
     }
@@ -161,21 +163,24 @@ final class CommittedLog implements Monitor<RaftMessage> {
                     "A server saved or restored a snapshot of an entry that is not committed.",
                     "S" + id + " has a snapshot of entry " + index + ", but only " + size()
                                     + " entries are committed.")
-                    .withHint("A snapshot's index is that of the last entry that was applied to its state.");
+                    .withHint("A snapshot's index is that of the last entry that was applied to its state.")
+                    .about("S" + id);
         }
         if (snapshot.term() != entry(index).term()) {
             throw Violation.of(
                     "M11",
                     "A server saved or restored a snapshot whose term is not the term of its last entry.",
                     "S" + id + " has a snapshot of entry " + index + " with term " + snapshot.term()
-                            + "; that entry has term " + entry(index).term() + ".");
+                            + "; that entry has term " + entry(index).term() + ".")
+                    .about("S" + id);
         }
         if (!snapshot.state().equals(stateAfter(index))) {
             throw Violation.of(
                     "M11",
                     "A server saved or restored a snapshot whose state is not the state after its last entry.",
                     "S" + id + " has a snapshot of entry " + index + " with the state " + quoted(snapshot.state())
-                            + ", but the state after that entry is " + quoted(stateAfter(index)) + ".");
+                            + ", but the state after that entry is " + quoted(stateAfter(index)) + ".")
+                    .about("S" + id);
         }
     }
 
@@ -190,7 +195,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
                                 + " entry at that index.",
                         "S" + id + " treats entry " + index + " as committed, but its log has "
                                 + (index > disk.lastLogIndex() ? "no entry" : "a different entry")
-                                + " at that index.");
+                                + " at that index.")
+                        .about("S" + id);
             }
             return;
         }
@@ -199,7 +205,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
                     "M14",
                     "A server considered an entry committed that is beyond the end of its log.",
                     "S" + id + " treats entry " + index + " as committed, but its log ends with entry "
-                            + disk.lastLogIndex() + ".");
+                            + disk.lastLogIndex() + ".")
+                    .about("S" + id);
         }
         long term = disk.hardState().term();
         int most = holders(index, disk.termAt(index));
@@ -220,13 +227,15 @@ final class CommittedLog implements Monitor<RaftMessage> {
                                     + " as committed in term " + term + ". A majority has it, but no entry of term "
                                     + term + " after it. Raft commits an older entry only through a newer one.")
                     .withHint("Count copies only for entries of the leader's own term (figure 8 of the Raft paper),"
-                            + " even if you append an empty entry after each election.");
+                            + " even if you append an empty entry after each election.")
+                    .about("S" + id);
         } else {
             throw Violation.of(
                     "M14",
                     "A server considered an entry committed that is not on the disks of a majority.",
                     "S" + id + " treats entry " + index + " as committed, but it is on only " + most + " of "
-                            + cluster.size() + " disks. It must be on a majority.");
+                            + cluster.size() + " disks. It must be on a majority.")
+                    .about("S" + id);
         }
     }
 

@@ -70,7 +70,8 @@ final class LogMatching implements Monitor<RaftMessage> {
                     "M6",
                     "Two servers had different commands in entries with the same index and term.",
                     "S" + id + " has \"" + entry.command() + "\" as entry " + index + " of term " + entry.term()
-                            + ", but another server has \"" + first.command() + "\" there.");
+                            + ", but another server has \"" + first.command() + "\" there.")
+                    .about("S" + id);
         }
         if (first.previousTerm() != previousTerm) {
             throw Violation.of(
@@ -79,7 +80,8 @@ final class LogMatching implements Monitor<RaftMessage> {
                             + " leader's log.",
                     "S" + id + " put entry " + index + " of term " + entry.term() + " after an entry of term "
                             + previousTerm + "; in the leader's log it follows one of term " + first.previousTerm()
-                            + ".");
+                            + ".")
+                    .about("S" + id);
         }
     }
 

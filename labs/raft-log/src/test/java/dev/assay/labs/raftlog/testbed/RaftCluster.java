@@ -349,7 +349,8 @@ public final class RaftCluster {
                 : Submitted.refused(status(id).term());
         Submitted answer = world.request(id, "submit " + shortened(command), node -> node.submit(command));
         if (answer == null && world.isAlive(id)) {
-            throw Violation.of("API", "A server's submit() returned null.", "S" + id + ".submit() returned null.");
+            throw Violation.of("API", "A server's submit() returned null.", "S" + id + ".submit() returned null.")
+                    .about("S" + id);
         }
         if (answer != null && checksEachServer) {
             if (expected.accepted()) {
@@ -620,7 +621,8 @@ public final class RaftCluster {
                         "API",
                         "A server's status() returned null, no role, or a negative term or commitIndex.",
                         "S" + id + ".status() returned "
-                                + (status == null ? "null" : "no role, or a negative term or commitIndex") + ".");
+                                + (status == null ? "null" : "no role, or a negative term or commitIndex") + ".")
+                        .about("S" + id);
             }
             statuses[id] = status;
             world.show(id, ServerState.of(status, disks[id], all));

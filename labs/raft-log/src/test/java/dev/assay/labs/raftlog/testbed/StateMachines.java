@@ -99,7 +99,8 @@ final class StateMachines implements Monitor<RaftMessage> {
                         "A server answered a read from a state that lacks entries committed before the read, or"
                                 + " answered a read that no client made.",
                         "S" + id + " called answerRead() with only " + applied[id] + " entries applied. More"
-                                + " entries were committed before the read arrived, or there was no such read.");
+                                + " entries were committed before the read arrived, or there was no such read.")
+                        .about("S" + id);
             }
         }
     }
