@@ -17,7 +17,7 @@ class NeededRestartsIT {
 
     @ParameterizedTest
     @CsvSource({
-        "ProgressEveryRecord, X1, false",
+        "FirstRowsAgain, X1, false",
         "SnapshotForgetsWatermark, X1, true",
         "SnapshotForgetsImpressions, X14, true"
     })
