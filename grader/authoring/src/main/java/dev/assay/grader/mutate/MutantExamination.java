@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /**
- * Finds out which mutants of a program fail a test that is worth points. A mutant meets tests until one fails; which of
+ * Finds out which mutants of a program fail a test that can cost points. A mutant meets tests until one fails; which of
  * several that is may differ from run to run.
  */
 public final class MutantExamination {
@@ -35,7 +35,9 @@ public final class MutantExamination {
      * @throws java.io.UncheckedIOException if the compiler cannot be run
      */
     public List<MutantResult> examine(SubmittedSources program, List<Mutant> mutants, Consumer<MutantResult> done) {
-        List<LabManifest.Test> tests = lab.manifest().tests().stream().filter(test -> test.points() > 0).toList();
+        List<LabManifest.Test> tests = lab.manifest().tests().stream()
+                .filter(test -> test.points() > 0 || lab.manifest().isRequired(test))
+                .toList();
         int atOnce = Runtime.getRuntime().availableProcessors();
         Coverage coverage = solutions.coverage(program, all -> all.withTests(tests).withReference(reference), atOnce);
         SolutionExaminer selective = solutions.using(coverage);

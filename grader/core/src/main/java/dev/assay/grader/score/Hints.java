@@ -24,11 +24,22 @@ public final class Hints {
         // A test's hint is about its rule, which says nothing about code that ran out of fuel.
         return outcome.status() == Outcome.Status.FAILED
                 ? Scorer.present(outcome.hint())
-                        .or(() -> Scorer.present(test.hint()).filter(_ ->
-                                test.hintFor().contains(outcome.rule()) && !outcome.observations().isInWorkload()))
+                        .or(() -> running(test, outcome)
+                                .filter(one -> one.hintFor().contains(outcome.rule()))
+                                .flatMap(one -> Scorer.present(one.hint())))
                         .or(() -> lab.guidance().hint(outcome.rule()))
                         .or(() -> Scorer.present(test.hint()).filter(_ -> isHintForAnyRule(test, outcome)))
                 : Optional.empty();
+    }
+
+    /** The test whose scenario failed: the stress test, if the failure was in a workload. */
+    private Optional<LabManifest.Test> running(LabManifest.Test test, Outcome outcome) {
+        if (!outcome.observations().isInWorkload()) {
+            return Optional.of(test);
+        }
+        return lab.guidance().stress().stream()
+                .filter(stress -> stress.id().equals(outcome.observations().origin().workload()))
+                .findFirst();
     }
 
     /** Labs without steps need not say which rules a hint is for. */
