@@ -16,7 +16,7 @@
     <!-- Tells `assay check` which lab this is. -->
     <assay.lab>hotel-booking</assay.lab>
     <!-- Assay's folder. You compile against the same jars that the grader uses. -->
-    <assay.home>${env.ASSAY_HOME}</assay.home>
+    <assay.home>${project.basedir}/../../grader/cli/target/assay</assay.home>
   </properties>
 
   <dependencyManagement>
@@ -45,7 +45,7 @@
       <artifactId>assay-hotel-booking</artifactId>
       <version>1</version>
       <scope>system</scope>
-      <systemPath>${project.basedir}/../../target/labs/hotel-booking/contract.jar</systemPath>
+      <systemPath>${assay.home}/labs/hotel-booking/contract.jar</systemPath>
     </dependency>
 
     <!-- These are for tests only. The grader rejects them in src/main. -->
@@ -77,7 +77,7 @@
   </dependencies>
 
   <build>
-    <testSourceDirectory>src/test/java</testSourceDirectory>
+    <testSourceDirectory>../../labs/hotel-booking/src/test/java</testSourceDirectory>
     <plugins>
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>

@@ -16,7 +16,7 @@
     <!-- Tells `assay check` which lab this is. -->
     <assay.lab>key-value-server</assay.lab>
     <!-- Assay's folder. You compile against the same jars that the grader uses. -->
-    <assay.home>${env.ASSAY_HOME}</assay.home>
+    <assay.home>${project.basedir}/../../grader/cli/target/assay</assay.home>
   </properties>
 
   <dependencyManagement>
@@ -45,7 +45,7 @@
       <artifactId>assay-key-value-server</artifactId>
       <version>1</version>
       <scope>system</scope>
-      <systemPath>${project.basedir}/../../target/labs/key-value-server/contract.jar</systemPath>
+      <systemPath>${assay.home}/labs/key-value-server/contract.jar</systemPath>
     </dependency>
 
     <!-- These are for tests only. The grader rejects them in src/main. -->
@@ -77,7 +77,7 @@
   </dependencies>
 
   <build>
-    <testSourceDirectory>src/test/java</testSourceDirectory>
+    <testSourceDirectory>../../labs/key-value-server/src/test/java</testSourceDirectory>
     <plugins>
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>

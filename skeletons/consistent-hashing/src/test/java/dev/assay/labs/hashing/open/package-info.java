@@ -1,2 +1,0 @@
-/** The public tests of this lab: worth no points, run by students at home. */
-package dev.assay.labs.hashing.open;

@@ -1,2 +1,0 @@
-/** The randomized search that {@code assay stress} runs. It is worth no points. */
-package dev.assay.labs.leaderboard.stress;

@@ -1,2 +1,0 @@
-/** The public tests of music streaming. */
-package dev.assay.labs.music.open;

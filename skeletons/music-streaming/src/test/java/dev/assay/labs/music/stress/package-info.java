@@ -1,2 +1,0 @@
-/** The randomized search that {@code assay stress} runs. */
-package dev.assay.labs.music.stress;

@@ -1,2 +1,0 @@
-/** The randomized tests that {@code assay stress} runs again and again. They are worth no points. */
-package dev.assay.labs.ratelimiter.stress;

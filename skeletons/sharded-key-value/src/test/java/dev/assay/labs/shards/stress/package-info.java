@@ -1,2 +1,0 @@
-/** The randomized search of {@code assay stress}. These checks give no points, and {@code assay check} skips them. */
-package dev.assay.labs.shards.stress;
