@@ -37,7 +37,9 @@ final class LongHistories {
                 long before = clock.getAndAdd(random.nextLong((refillMillis << random.nextInt(4)) + 1));
                 long gained = clock.get() / refillMillis - before / refillMillis;
                 Arrays.setAll(tokens, client -> Math.min(capacity, tokens[client] + gained));
-                assertTrue(limiter.tryAcquire("new " + step, capacity), "[shown] tryAcquire refused a new client's whole bucket, in a long series of calls by one thread.");
+                assertTrue(
+                        limiter.tryAcquire("new " + step, capacity),
+                        "[shown] tryAcquire refused a new client's whole bucket, in a long series of calls by one thread.");
             }
             int client = step < clients ? step : random.nextInt(clients);
             // Each two clients have the same hash code.
@@ -45,11 +47,15 @@ final class LongHistories {
             int permits = 1 + random.nextInt(capacity);
             boolean hasEnough = tokens[client] >= permits;
             assertEquals(
-                    hasEnough, limiter.tryAcquire(name, permits), "[shown] tryAcquire returned a wrong result in a long series of calls by one thread, with idle times, up to hundreds of clients, and small or huge capacities.");
+                    hasEnough,
+                    limiter.tryAcquire(name, permits),
+                    "[shown] tryAcquire returned a wrong result in a long series of calls by one thread, with idle times, up to hundreds of clients, and small or huge capacities.");
             tokens[client] -= hasEnough ? permits : 0;
             if (step >= clients && random.nextBoolean()) {
                 assertEquals(
-                        tokens[client], limiter.available(name), "[shown] available was wrong in a long series of calls by one thread, with idle times, up to hundreds of clients, and small or huge capacities.");
+                        tokens[client],
+                        limiter.available(name),
+                        "[shown] available was wrong in a long series of calls by one thread, with idle times, up to hundreds of clients, and small or huge capacities.");
             }
         }
     }
@@ -73,14 +79,27 @@ final class LongHistories {
                 }
                 case 1 -> {
                     int loads = origin.loads("bad");
-                    assertThrows(ExecutionException.class, () -> cache.get("bad"), "[shown] get did not throw ExecutionException for a key whose load fails.");
-                    assertEquals(loads + 1, origin.loads("bad"), "[shown] get did not run the loader exactly once for a key whose earlier loads had failed.");
+                    assertThrows(
+                            ExecutionException.class,
+                            () -> cache.get("bad"),
+                            "[shown] get did not throw ExecutionException for a key whose load fails.");
+                    assertEquals(
+                            loads + 1,
+                            origin.loads("bad"),
+                            "[shown] get did not run the loader exactly once for a key whose earlier loads had failed.");
                 }
-                case 2 -> assertEquals(leastRecentFirst.size(), cache.size(), "[shown] size was wrong in a long series of gets, failed loads and invalidations by one thread.");
+                case 2 ->
+                    assertEquals(
+                            leastRecentFirst.size(),
+                            cache.size(),
+                            "[shown] size was wrong in a long series of gets, failed loads and invalidations by one thread.");
                 default -> {
                     String expected = key + (origin.loads(key) + (leastRecentFirst.remove(key) ? 0 : 1));
                     for (int left = random.nextInt(100) == 0 ? 70 : 1; left > 0; left--) {
-                        assertEquals(expected, cache.get(key), "[shown] In a long series of gets, failed loads and invalidations by one thread, the cache did not keep exactly the most recently used values.");
+                        assertEquals(
+                                expected,
+                                cache.get(key),
+                                "[shown] In a long series of gets, failed loads and invalidations by one thread, the cache did not keep exactly the most recently used values.");
                     }
                     leastRecentFirst.add(key);
                     if (leastRecentFirst.size() > capacity) {

@@ -31,14 +31,20 @@ final class PoolChecks {
     @Test
     void orderAndFailures() throws Exception {
         CheckedPool pool = CheckedPool.busy(3, workers);
-        assertTrue(pool.tryExecute(() -> done.add("first")), "[shown] tryExecute refused a task although the queue had room.");
+        assertTrue(
+                pool.tryExecute(() -> done.add("first")),
+                "[shown] tryExecute refused a task although the queue had room.");
         assertTrue(
                 pool.tryExecute(() -> {
                     throw new IllegalStateException("planned");
                 }),
                 "[shown] tryExecute refused a task although the queue had room.");
-        assertTrue(pool.tryExecute(() -> done.add("last")), "[shown] tryExecute refused a task although one place in the queue was free.");
-        assertFalse(pool.tryExecute(() -> done.add("excess")), "[shown] tryExecute accepted a task although queueCapacity accepted tasks were waiting.");
+        assertTrue(
+                pool.tryExecute(() -> done.add("last")),
+                "[shown] tryExecute refused a task although one place in the queue was free.");
+        assertFalse(
+                pool.tryExecute(() -> done.add("excess")),
+                "[shown] tryExecute accepted a task although queueCapacity accepted tasks were waiting.");
         pool.close();
         assertEquals(
                 List.of("first", "last"),
@@ -58,9 +64,15 @@ final class PoolChecks {
             });
         }
         settle();
-        assertEquals(3, done.size(), "[shown] After a burst of tasks, the number of running tasks differed from the number of workers.");
+        assertEquals(
+                3,
+                done.size(),
+                "[shown] After a burst of tasks, the number of running tasks differed from the number of workers.");
         pool.close();
-        assertEquals(4, done.size(), "[shown] When close returned, the tasks that had run were not exactly the accepted ones.");
+        assertEquals(
+                4,
+                done.size(),
+                "[shown] When close returned, the tasks that had run were not exactly the accepted ones.");
         Scenario.oneIn(4, () -> new PoolWaits(workers).longWaits());
         Scenario.oneIn(
                 3,
@@ -94,7 +106,10 @@ final class PoolChecks {
         finished.await();
         pool.execute(() -> workers.callbacks().pause(1_000));
         pool.execute(() -> workers.callbacks().pause(1_000));
-        assertTakes("[shown] After producers had competed for the queue, close with one slow task for each worker did not take as long as one task.\nIt", 1_000, Call.run(pool::close)::result);
+        assertTakes(
+                "[shown] After producers had competed for the queue, close with one slow task for each worker did not take as long as one task.\nIt",
+                1_000,
+                Call.run(pool::close)::result);
         assertEquals(6, done.size(), "[shown] The tasks of competing producers did not each run exactly once.");
     }
 
@@ -110,13 +125,17 @@ final class PoolChecks {
         assertTrue(pool.cancel(queued), "[shown] cancel returned false for a queued task.");
         assertFalse(pool.cancel(queued), "[shown] cancel returned true for a task that was already canceled.");
         settle();
-        assertTrue(one.isDone() != two.isDone(), "[shown] After cancel had freed one place, it was not taken by exactly one of the waiting producers.");
+        assertTrue(
+                one.isDone() != two.isDone(),
+                "[shown] After cancel had freed one place, it was not taken by exactly one of the waiting producers.");
         Call<Boolean> blocked = one.isDone() ? two : one;
         blocked.interrupt();
         assertInterruptTakes(
                 0,
                 () -> assertThrows(
-                        InterruptedException.class, blocked::result, "[shown] execute did not throw InterruptedException when it was interrupted while the queue was full."));
+                        InterruptedException.class,
+                        blocked::result,
+                        "[shown] execute did not throw InterruptedException when it was interrupted while the queue was full."));
         pool.close();
         assertEquals(
                 List.of("admitted"),
@@ -185,7 +204,10 @@ final class PoolChecks {
         Call<Boolean> closing = Call.run(pool::close);
         assertRejectionTakes(0, producers::result);
         closing.result();
-        assertEquals(List.of("queued"), done, "[shown] When close returned, the tasks that had run were not exactly the accepted ones.");
+        assertEquals(
+                List.of("queued"),
+                done,
+                "[shown] When close returned, the tasks that had run were not exactly the accepted ones.");
         Scenario.oneIn(8, () -> new PoolWaits(workers).closeUnused());
     }
 
@@ -194,7 +216,10 @@ final class PoolChecks {
     }
 
     private static <T> T assertRejectionTakes(long millis, Callable<T> work) throws Exception {
-        return assertTakes("[shown] The producers that waited for room were not all rejected at once when close was called.\nIt", millis, work);
+        return assertTakes(
+                "[shown] The producers that waited for room were not all rejected at once when close was called.\nIt",
+                millis,
+                work);
     }
 
     @AfterEach

@@ -55,7 +55,10 @@ final class PoolWaits {
             }
         }
         pool.close();
-        assertEquals(accepted, ran.stream().sorted().toList(), "[shown] A producer was interrupted just as a place became free, and the tasks that ran were not exactly the accepted ones.");
+        assertEquals(
+                accepted,
+                ran.stream().sorted().toList(),
+                "[shown] A producer was interrupted just as a place became free, and the tasks that ran were not exactly the accepted ones.");
     }
 
     /** A long queue is filled, thinned out and drained twice. Some tasks fail, and one is accepted twice. */
@@ -68,16 +71,24 @@ final class PoolWaits {
             pause(100);
             List<Runnable> tasks =
                     IntStream.range(0, capacity).mapToObj(this::task).toList();
-            tasks.forEach(task -> assertTrue(pool.tryExecute(task), "[shown] tryExecute refused a task although a long queue had room."));
+            tasks.forEach(task -> assertTrue(
+                    pool.tryExecute(task), "[shown] tryExecute refused a task although a long queue had room."));
             int canceled = random.nextInt(capacity);
             int repeated = (canceled + 1) % capacity;
             assertTrue(pool.cancel(tasks.get(canceled)), "[shown] cancel returned false for a task in a long queue.");
-            assertTrue(pool.tryExecute(tasks.get(repeated)), "[shown] After cancel had freed a place, tryExecute refused a task object that was already queued.");
-            assertFalse(pool.tryExecute(() -> {}), "[shown] tryExecute accepted a task although the queue should be full. One task was canceled, and one task object was accepted twice.");
+            assertTrue(
+                    pool.tryExecute(tasks.get(repeated)),
+                    "[shown] After cancel had freed a place, tryExecute refused a task object that was already queued.");
+            assertFalse(
+                    pool.tryExecute(() -> {}),
+                    "[shown] tryExecute accepted a task although the queue should be full. One task was canceled, and one task object was accepted twice.");
             IntStream.range(0, capacity).filter(id -> id != canceled).forEach(expected::add);
             expected.add(repeated);
             pause(300 + 50L * capacity);
-            assertEquals(expected, ran, "[shown] The tasks of a long queue did not run in the order of acceptance. Some throw an exception, one was canceled, and one was accepted twice.");
+            assertEquals(
+                    expected,
+                    ran,
+                    "[shown] The tasks of a long queue did not run in the order of acceptance. Some throw an exception, one was canceled, and one was accepted twice.");
         }
         pool.close();
     }
@@ -108,13 +119,22 @@ final class PoolWaits {
             pool.execute(slow);
         }
         pause(100);
-        assertEquals(threads, Collections.frequency(ran, -1), "[shown] After a long idle time, the number of running tasks differed from the number of workers.");
+        assertEquals(
+                threads,
+                Collections.frequency(ran, -1),
+                "[shown] After a long idle time, the number of running tasks differed from the number of workers.");
         pool.execute(task(0));
         pause(100);
-        assertEquals(threads + 1, Collections.frequency(ran, -1), "[shown] execute, with a full queue and slow tasks, did not return when a worker took the next task.");
+        assertEquals(
+                threads + 1,
+                Collections.frequency(ran, -1),
+                "[shown] execute, with a full queue and slow tasks, did not return when a worker took the next task.");
         pool.close();
         workers.assertAllEnded();
-        assertEquals(2 * threads + 2, ran.size(), "[shown] When close returned, a series of slow tasks had not each run exactly once.");
+        assertEquals(
+                2 * threads + 2,
+                ran.size(),
+                "[shown] When close returned, a series of slow tasks had not each run exactly once.");
     }
 
     /** Some workers run a task and become idle. Returns how many workers then stay unused in a burst with a task for each. */
@@ -157,9 +177,15 @@ final class PoolWaits {
         }
         for (int i = 0; i < 2; i++) {
             gate.releaseOne();
-            gate.assertEntered(threads + i + 1, "[shown] When one worker of a large, busy pool became free, it did not start exactly one task.");
-            assertTrue(pool.tryExecute(gate), "[shown] tryExecute refused a task after a worker had taken one from a long queue.");
-            assertFalse(pool.tryExecute(gate), "[shown] tryExecute accepted a task although queueCapacity accepted tasks were waiting.");
+            gate.assertEntered(
+                    threads + i + 1,
+                    "[shown] When one worker of a large, busy pool became free, it did not start exactly one task.");
+            assertTrue(
+                    pool.tryExecute(gate),
+                    "[shown] tryExecute refused a task after a worker had taken one from a long queue.");
+            assertFalse(
+                    pool.tryExecute(gate),
+                    "[shown] tryExecute accepted a task although queueCapacity accepted tasks were waiting.");
         }
         assertEquals(List.of(0, 1), ran, "[shown] The workers of a large pool did not take the oldest tasks first.");
         gate.open();
@@ -171,7 +197,9 @@ final class PoolWaits {
     void closeUnused() throws Exception {
         CheckedPool pool = new CheckedPool(2, 1, workers);
         pool.close();
-        assertFalse(pool.tryExecute(task(0)), "[shown] tryExecute accepted a task after a pool that had never been used was closed.");
+        assertFalse(
+                pool.tryExecute(task(0)),
+                "[shown] tryExecute accepted a task after a pool that had never been used was closed.");
         workers.assertAllEnded();
     }
 
@@ -185,6 +213,9 @@ final class PoolWaits {
         pool.close();
         workers.assertAllEnded();
         first.result();
-        assertEquals(List.of(0), ran, "[shown] After one call of close was interrupted, a queued task had not run when a second call returned.");
+        assertEquals(
+                List.of(0),
+                ran,
+                "[shown] After one call of close was interrupted, a queued task had not run when a second call returned.");
     }
 }

@@ -54,8 +54,14 @@ final class RequestChecks {
                 2,
                 Collections.frequency(Call.together(request, request, request, request), 200),
                 "[shown] A client made more concurrent requests than it had tokens, and the number with status 200 differed from its tokens.");
-        assertEquals(new Response(429, ""), gateway.handle("u", "q", 500), "[shown] handle did not return status 429 to a client without tokens.");
-        assertEquals(new Response(502, ""), gateway.handle("w", "bad", 500), "[shown] handle did not return status 502 for a key whose load fails.");
+        assertEquals(
+                new Response(429, ""),
+                gateway.handle("u", "q", 500),
+                "[shown] handle did not return status 429 to a client without tokens.");
+        assertEquals(
+                new Response(502, ""),
+                gateway.handle("w", "bad", 500),
+                "[shown] handle did not return status 502 for a key whose load fails.");
         gateway.close();
         assertEquals(0, origin.loads("q"), "[shown] The key of a request with status 429 was loaded.");
         assertEquals(
@@ -93,18 +99,26 @@ final class RequestChecks {
                 503,
                 assertRefusalTakes(0, () -> gateway.handle("u", "p", 200)).status(),
                 "[shown] handle did not return status 503 although a load whose request had timed out should occupy the worker, and the queue should be full.");
-        assertEquals(504, queued.result().status(), "[shown] handle did not return status 504 when its timeout passed in the queue.");
+        assertEquals(
+                504,
+                queued.result().status(),
+                "[shown] handle did not return status 504 when its timeout passed in the queue.");
         Call<Response> abandoned = Call.start(() -> gateway.handle("u", "p", 5_000));
         settle();
         abandoned.interrupt();
         assertThrows(
-                InterruptedException.class, abandoned::result, "[shown] After a request had timed out in the full queue, the next call of handle did not wait in its place until an interrupt, and then throw InterruptedException.");
+                InterruptedException.class,
+                abandoned::result,
+                "[shown] After a request had timed out in the full queue, the next call of handle did not wait in its place until an interrupt, and then throw InterruptedException.");
         assertEquals(
                 new Response(200, "slow1"),
                 gateway.handle("u", "slow", 5_000),
                 "[shown] After earlier requests had timed out or were interrupted, handle did not return the value of the load that one of them had begun.");
         gateway.close();
-        assertEquals(0, origin.loads("p"), "[shown] The key of a request that had timed out or was interrupted in the queue was still loaded.");
+        assertEquals(
+                0,
+                origin.loads("p"),
+                "[shown] The key of a request that had timed out or was interrupted in the queue was still loaded.");
         assertEquals(
                 List.of(1L, 1L, 2L),
                 List.of(gateway.count(200), gateway.count(503), gateway.count(504)),
@@ -120,12 +134,16 @@ final class RequestChecks {
         Call<Response> racing = gateway.startUnchecked("u", "p", 5_000);
         gateway.close();
         workers.assertAllEnded();
-        assertEquals(200, running.result().status(), "[shown] A request that was running when close was called did not get status 200.");
+        assertEquals(
+                200,
+                running.result().status(),
+                "[shown] A request that was running when close was called did not get status 200.");
         assertEquals(
                 origin.loads("p") == 1 ? 200 : 503,
                 racing.result().status(),
                 "[shown] A request that arrived during close was neither served with status 200, nor refused with status 503 and without a load.");
-        assertEquals(503, gateway.handle("u", "q", 5_000).status(), "[shown] handle did not return status 503 after close.");
+        assertEquals(
+                503, gateway.handle("u", "q", 5_000).status(), "[shown] handle did not return status 503 after close.");
         Scenario.oneIn(4, () -> closeTwice(new Random().nextBoolean()));
     }
 
@@ -144,15 +162,21 @@ final class RequestChecks {
         workers.assertAllEnded();
         first.result();
         assertEquals(
-                200, running.result().status(), "[shown] A request that was running when close was called twice did not get status 200.");
+                200,
+                running.result().status(),
+                "[shown] A request that was running when close was called twice did not get status 200.");
     }
 
     private static <T> T assertLoadingTakes(long millis, Callable<T> work) throws Exception {
-        return assertTakes("[shown] handle did not return at its timeout while a slow load was running.\nIt", millis, work);
+        return assertTakes(
+                "[shown] handle did not return at its timeout while a slow load was running.\nIt", millis, work);
     }
 
     private static <T> T assertQueuedTakes(long millis, Callable<T> work) throws Exception {
-        return assertTakes("[shown] handle did not return at its timeout, although the load of a request that had timed out should still occupy the only worker.\nIt", millis, work);
+        return assertTakes(
+                "[shown] handle did not return at its timeout, although the load of a request that had timed out should still occupy the only worker.\nIt",
+                millis,
+                work);
     }
 
     private static <T> T assertRefusalTakes(long millis, Callable<T> work) throws Exception {

@@ -51,16 +51,25 @@ final class SharedLoads {
         }
         Call<String> victim = calls.remove(random.nextInt(1, calls.size()));
         victim.interrupt();
-        assertThrows(InterruptedException.class, victim::result, "[shown] A get of a key that another thread was loading was interrupted, and did not throw InterruptedException.");
+        assertThrows(
+                InterruptedException.class,
+                victim::result,
+                "[shown] A get of a key that another thread was loading was interrupted, and did not throw InterruptedException.");
         cache.get("x");
         cache.get("y");
         cache.invalidate(random.nextBoolean() ? "x" : "y");
         pause(millis - 700);
         calls.add(Call.start(() -> cache.get("shared")));
         for (Call<String> call : calls) {
-            assertEquals("shared1", call.result(), "[shown] A get did not share a long load, during which a waiter was interrupted and other keys were loaded and invalidated.");
+            assertEquals(
+                    "shared1",
+                    call.result(),
+                    "[shown] A get did not share a long load, during which a waiter was interrupted and other keys were loaded and invalidated.");
         }
-        assertEquals("shared1", cache.get("shared"), "[shown] A value was not stored after a load during which other keys were loaded and invalidated.");
+        assertEquals(
+                "shared1",
+                cache.get("shared"),
+                "[shown] A value was not stored after a load during which other keys were loaded and invalidated.");
     }
 
     /** The loading thread is interrupted, and its loader finishes anyway. Another key has the same text and hash code. */
@@ -91,8 +100,8 @@ final class SharedLoads {
         LoadingCache<String, String> cache = new LoadingCache<>(1, factory.inWorker(loader(600)));
         WorkerPool pool = new WorkerPool(random.nextInt(1, 4), 3, factory);
         RateLimiter limiter = new RateLimiter(5, 100, () -> 0);
-        CheckedGateway gateway = new CheckedGateway(
-                new Gateway(limiter, cache, pool), new CallRules(workers.callbacks()));
+        CheckedGateway gateway =
+                new CheckedGateway(new Gateway(limiter, cache, pool), new CallRules(workers.callbacks()));
         int leaving = random.nextInt(3);
         boolean timesOut = random.nextBoolean();
         if (random.nextInt(3) == 0) {
@@ -110,23 +119,37 @@ final class SharedLoads {
         Call<Response> victim = calls.remove(leaving);
         if (timesOut) {
             Response response = gateway.judge(startNanos[leaving], 250, victim.result());
-            assertEquals(504, response.status(), "[shown] handle did not return status 504 when a shared load outlasted its timeout.");
+            assertEquals(
+                    504,
+                    response.status(),
+                    "[shown] handle did not return status 504 when a shared load outlasted its timeout.");
         } else {
             victim.interrupt();
-            assertThrows(InterruptedException.class, victim::result, "[shown] handle did not throw InterruptedException when it was interrupted before its result was ready.");
+            assertThrows(
+                    InterruptedException.class,
+                    victim::result,
+                    "[shown] handle did not throw InterruptedException when it was interrupted before its result was ready.");
         }
         pause(1_200);
         for (Call<Response> call : calls) {
-            assertTrue(call.isDone(), "[shown] A request got no answer after another request for its key had timed out or was interrupted.");
+            assertTrue(
+                    call.isDone(),
+                    "[shown] A request got no answer after another request for its key had timed out or was interrupted.");
             assertEquals(
                     new Response(200, "shared1"),
                     call.result(),
                     "[shown] A request with a very long timeout did not get the shared load's value after another request for its key had timed out or was interrupted.");
         }
         cache.invalidate("shared");
-        assertEquals("shared2", gateway.handle("u", "shared", 5_000).body(), "[shown] handle did not return a newly loaded value after the key was invalidated in the cache.");
+        assertEquals(
+                "shared2",
+                gateway.handle("u", "shared", 5_000).body(),
+                "[shown] handle did not return a newly loaded value after the key was invalidated in the cache.");
         gateway.close();
-        assertEquals(503, gateway.handle("u", "shared", 500).status(), "[shown] handle did not return status 503 for a cached key after close.");
+        assertEquals(
+                503,
+                gateway.handle("u", "shared", 500).status(),
+                "[shown] handle did not return status 503 for a cached key after close.");
         assertTrue(limiter.available("u") <= 1, "[shown] An accepted request did not cost its client a token.");
     }
 }

@@ -33,7 +33,8 @@ final class GatewayTest {
                 "Three concurrent calls of handle, with timeouts of 300 ms,",
                 300,
                 () -> Call.together(() -> gateway.handle("ann", "slow", 300), fast, fast));
-        assertEquals(504, responses.get(0).status(), "Status for a key that loads in one second, with a timeout of 300 ms");
+        assertEquals(
+                504, responses.get(0).status(), "Status for a key that loads in one second, with a timeout of 300 ms");
         assertEquals(new Response(200, "a1"), responses.get(1), "Result of handle for a fast key");
         assertEquals(new Response(200, "a1"), responses.get(2), "Result of a concurrent handle for that key");
         assertEquals(429, fast.call().status(), "Status from handle for a client without tokens");
@@ -50,15 +51,22 @@ final class GatewayTest {
         assertEquals(503, gateway.handle("ann", "a", 300).status(), "Status from handle after close");
         assertEquals(1, gateway.count(503), "count(503) after one response with that status");
         gateway.handle("ann", "a", 300);
-        assertEquals(429, gateway.handle("ann", "a", 300).status(), "Status of the fourth request with 3 tokens; a request costs one even after close");
+        assertEquals(
+                429,
+                gateway.handle("ann", "a", 300).status(),
+                "Status of the fourth request with 3 tokens; a request costs one even after close");
     }
 
     @Test
     void leavesQueue() throws Exception {
         Gateway gateway = gateway(3, 1, 1);
         assertEquals(504, gateway.handle("ann", "slow", 200).status(), "Status when the load outlasts the timeout");
-        assertEquals(504, gateway.handle("ann", "a", 200).status(), "Status while that load still occupies the only worker");
-        assertEquals(200, gateway.handle("ann", "b", 5_000).status(), "Status of the next request, which needs the place in the queue of the one that timed out");
+        assertEquals(
+                504, gateway.handle("ann", "a", 200).status(), "Status while that load still occupies the only worker");
+        assertEquals(
+                200,
+                gateway.handle("ann", "b", 5_000).status(),
+                "Status of the next request, which needs the place in the queue of the one that timed out");
         gateway.close();
         assertEquals(0, origin.loads("a"), "Loads for a request that timed out in the queue");
     }

@@ -52,9 +52,13 @@ final class LoadingCacheTest {
         assertEquals("a1", cache.get("a"), "get of a after gets of a, b, a and c, which must evict b");
         assertEquals("b2", cache.get("b"), "get of the evicted key b, which must be loaded a second time");
         assertThrows(ExecutionException.class, () -> cache.get("bad"), "get of a key whose load fails");
-        ExecutionException thrown = assertThrows(ExecutionException.class, () -> cache.get("bad"), "A second get of that key");
+        ExecutionException thrown =
+                assertThrows(ExecutionException.class, () -> cache.get("bad"), "A second get of that key");
         assertEquals(2, origin.loads("bad"), "Loads after two gets that failed; a failure must not be cached");
-        assertInstanceOf(IllegalStateException.class, thrown.getCause(), "The cause of the ExecutionException, which must be the loader's exception");
+        assertInstanceOf(
+                IllegalStateException.class,
+                thrown.getCause(),
+                "The cause of the ExecutionException, which must be the loader's exception");
     }
 
     @Test

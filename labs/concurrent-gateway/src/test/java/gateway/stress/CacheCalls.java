@@ -110,7 +110,8 @@ record CacheCalls(
                 call,
                 "[shown] get kept waiting after its load had ended.");
         if (own.hasBegun()) {
-            scenario.require(source.equals(own), call, "[shown] get ran the loader, but reported the result of another load.");
+            scenario.require(
+                    source.equals(own), call, "[shown] get ran the loader, but reported the result of another load.");
             scenario.require(load.start() <= call.soon(), call, "[shown] get waited before it ran the loader.");
             history.add(
                     () -> call.name() + " in " + load.thread() + " runs the loader",
@@ -152,7 +153,8 @@ record CacheCalls(
             }
         }
         throw scenario.failure(
-                "[shown] get neither returned a value that was loaded for its key, nor reported the loader's exception.\n" + call + ".",
+                "[shown] get neither returned a value that was loaded for its key, nor reported the loader's exception.\n"
+                        + call + ".",
                 call.end());
     }
 }

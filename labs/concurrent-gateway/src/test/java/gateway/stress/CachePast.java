@@ -39,7 +39,9 @@ record CachePast(CheckedCache<String> cache, int capacity, String key, ThreadLoc
                     }),
                     "[shown] get did not throw ExecutionException for a key whose load fails.");
             Throwable cause = thrown.getCause();
-            assertTrue(cause != null && (failure.equals(cause) || failure.equals(cause.getCause())), "[shown] The ExecutionException from get did not have the loader's exception as its cause.");
+            assertTrue(
+                    cause != null && (failure.equals(cause) || failure.equals(cause.getCause())),
+                    "[shown] The ExecutionException from get did not have the loader's exception as its cause.");
         }
     }
 
@@ -50,17 +52,23 @@ record CachePast(CheckedCache<String> cache, int capacity, String key, ThreadLoc
         List<Call<String>> outdated = new ArrayList<>();
         for (int i = 0; i < calls; i++) {
             outdated.add(startGet(key, gate));
-            gate.assertEntered(i + 1, "[shown] get did not start exactly one new load after the load in progress was invalidated.");
+            gate.assertEntered(
+                    i + 1,
+                    "[shown] get did not start exactly one new load after the load in progress was invalidated.");
             Call<String> waiter = startGet(key, gate);
             settle();
             waiter.interrupt();
-            assertThrows(InterruptedException.class, waiter::result, "[shown] A get of a key that another thread was loading was interrupted, and did not throw InterruptedException.");
+            assertThrows(
+                    InterruptedException.class,
+                    waiter::result,
+                    "[shown] A get of a key that another thread was loading was interrupted, and did not throw InterruptedException.");
             cache.invalidate(key);
         }
         assertLoads("newest");
         gate.open();
         for (Call<String> call : outdated) {
-            assertEquals(key, call.result(), "[shown] A get whose load was invalidated did not return that load's value.");
+            assertEquals(
+                    key, call.result(), "[shown] A get whose load was invalidated did not return that load's value.");
         }
         assertStored("newest");
         clear(0);
@@ -75,13 +83,19 @@ record CachePast(CheckedCache<String> cache, int capacity, String key, ThreadLoc
             keys.add("other " + i);
         }
         List<Call<String>> calls = keys.stream().map(one -> startGet(one, gate)).toList();
-        gate.assertEntered(callers + 1, "[shown] When many keys were missing at once, the cache did not run exactly one load for each in parallel.");
+        gate.assertEntered(
+                callers + 1,
+                "[shown] When many keys were missing at once, the cache did not run exactly one load for each in parallel.");
         gate.open();
         for (int i = 0; i < keys.size(); i++) {
             assertTrue(calls.get(i).isDone(), "[shown] A get was still waiting although its load had ended.");
-            assertEquals(keys.get(i), calls.get(i).result(), "[shown] get returned a wrong value when many loads ended together.");
+            assertEquals(
+                    keys.get(i),
+                    calls.get(i).result(),
+                    "[shown] get returned a wrong value when many loads ended together.");
         }
-        assertEquals(capacity, cache.size(), "[shown] size differed from the capacity after many loads had ended together.");
+        assertEquals(
+                capacity, cache.size(), "[shown] size differed from the capacity after many loads had ended together.");
         clear(callers);
     }
 
@@ -110,11 +124,17 @@ record CachePast(CheckedCache<String> cache, int capacity, String key, ThreadLoc
     }
 
     private void assertLoads(String value) throws Exception {
-        assertEquals(value, get(key, () -> value), "[shown] get did not load a key that was new, invalidated or due for eviction.");
+        assertEquals(
+                value,
+                get(key, () -> value),
+                "[shown] get did not load a key that was new, invalidated or due for eviction.");
     }
 
     private void assertStored(String value) throws Exception {
-        assertEquals(value, get(key, () -> "loaded again"), "[shown] get did not return the latest stored value of a key that was neither invalidated nor due for eviction.");
+        assertEquals(
+                value,
+                get(key, () -> "loaded again"),
+                "[shown] get did not return the latest stored value of a key that was neither invalidated nor due for eviction.");
     }
 
     private void clear(int otherKeys) {

@@ -33,7 +33,8 @@ public final class CheckedCache<K> {
         K wanted = current.get();
         current.remove();
         rules.require(
-                key.equals(wanted), "[shown] The loader ran in a thread that had not called get for that key, or twice in one call.");
+                key.equals(wanted),
+                "[shown] The loader ran in a thread that had not called get for that key, or twice in one call.");
     }
 
     public void assertNoViolation() {

@@ -24,7 +24,9 @@ public final class Gate implements Runnable {
         for (int i = 0; i < workers; i++) {
             pool.execute(gate);
         }
-        gate.assertEntered(workers, "[shown] One task object was submitted once for each idle worker, and did not start in all of them at once.");
+        gate.assertEntered(
+                workers,
+                "[shown] One task object was submitted once for each idle worker, and did not start in all of them at once.");
         return gate;
     }
 

@@ -21,7 +21,9 @@ record LimiterPast(RateLimiter limiter, int capacity, AtomicLong clock) implemen
     public void fail(int calls) {
         drain("u");
         for (int i = 0; i < calls; i++) {
-            assertFalse(limiter.tryAcquire("u", i % 3 == 2 ? Integer.MAX_VALUE : 1), "[shown] tryAcquire granted tokens from an empty bucket, in a series of small and very large requests.");
+            assertFalse(
+                    limiter.tryAcquire("u", i % 3 == 2 ? Integer.MAX_VALUE : 1),
+                    "[shown] tryAcquire granted tokens from an empty bucket, in a series of small and very large requests.");
         }
         refill();
     }
@@ -49,7 +51,8 @@ record LimiterPast(RateLimiter limiter, int capacity, AtomicLong clock) implemen
     public void waitFor(long millis) {
         drain("u");
         for (int i = 0; i < 10; i++) {
-            assertFalse(limiter.tryAcquire("u", capacity + 1), "[shown] tryAcquire granted more tokens than the capacity.");
+            assertFalse(
+                    limiter.tryAcquire("u", capacity + 1), "[shown] tryAcquire granted more tokens than the capacity.");
             clock.addAndGet(millis / 10);
         }
     }
@@ -63,7 +66,9 @@ record LimiterPast(RateLimiter limiter, int capacity, AtomicLong clock) implemen
     }
 
     private void drain(String client) {
-        assertTrue(limiter.tryAcquire(client, capacity), "[shown] tryAcquire refused the tokens of a bucket that was new or had had time to refill.");
+        assertTrue(
+                limiter.tryAcquire(client, capacity),
+                "[shown] tryAcquire refused the tokens of a bucket that was new or had had time to refill.");
     }
 
     private void refill() {

@@ -37,8 +37,13 @@ final class LimiterScenarios {
     private static boolean drainClients(RateLimiter growing, int first) {
         for (int id = first; id < first + 45; id++) {
             String client = Integer.toString(id);
-            assertTrue(growing.tryAcquire(client, 1), "[shown] tryAcquire refused a new client while other threads were adding many clients.");
-            assertEquals(0, growing.available(client), "[shown] An emptied bucket was not empty while other threads were adding many clients.");
+            assertTrue(
+                    growing.tryAcquire(client, 1),
+                    "[shown] tryAcquire refused a new client while other threads were adding many clients.");
+            assertEquals(
+                    0,
+                    growing.available(client),
+                    "[shown] An emptied bucket was not empty while other threads were adding many clients.");
         }
         return true;
     }

@@ -1,11 +1,11 @@
 package gateway.stress;
 
-import static gateway.stress.History.onlyIf;
 import static gateway.open.Time.pause;
+import static gateway.stress.History.onlyIf;
 
+import gateway.open.Workers;
 import gateway.stress.Scenario.Completed;
 import gateway.stress.Scenario.Operation;
-import gateway.open.Workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -3,11 +3,11 @@ package gateway.stress;
 import static gateway.stress.History.onlyIf;
 import static gateway.stress.Scenario.SLOT_NANOS;
 
+import gateway.open.Call;
+import gateway.open.Workers;
 import gateway.stress.Scenario.Completed;
 import gateway.stress.Scenario.Operation;
 import gateway.stress.Scenario.Span;
-import gateway.open.Call;
-import gateway.open.Workers;
 import java.util.function.Predicate;
 
 /** The steps of a pool that parts C and D have in common: running tasks, waiting and closing. */

@@ -40,7 +40,10 @@ record PoolPast(CheckedPool pool, int threads, int capacity, Callbacks callbacks
             pool.execute(task);
         }
         drain();
-        assertEquals(calls, runs.get(), "[shown] A task object that was accepted repeatedly did not run once for each time.");
+        assertEquals(
+                calls,
+                runs.get(),
+                "[shown] A task object that was accepted repeatedly did not run once for each time.");
         assertFalse(pool.cancel(task), "[shown] cancel returned true for a task that had finished.");
     }
 
@@ -57,22 +60,31 @@ record PoolPast(CheckedPool pool, int threads, int capacity, Callbacks callbacks
                 // Calls that never wait work as usual in an interrupted thread.
                 Thread.currentThread().interrupt();
             }
-            assertTrue(pool.tryExecute(task), "[shown] tryExecute refused a task although one place in the queue was free.");
+            assertTrue(
+                    pool.tryExecute(task),
+                    "[shown] tryExecute refused a task although one place in the queue was free.");
             assertTrue(pool.cancel(task), "[shown] cancel returned false for a queued task.");
             Thread.interrupted();
             assertTrue(pool.tryExecute(last), "[shown] tryExecute refused a task although cancel had freed a place.");
-            assertFalse(pool.tryExecute(task), "[shown] tryExecute accepted a task although queueCapacity accepted tasks were waiting.");
+            assertFalse(
+                    pool.tryExecute(task),
+                    "[shown] tryExecute accepted a task although queueCapacity accepted tasks were waiting.");
             Call<Boolean> producer = Call.run(() -> pool.execute(task));
             settle();
-            assertFalse(pool.cancel(task), "[shown] cancel returned true for a task whose producer had to wait for room.");
+            assertFalse(
+                    pool.cancel(task), "[shown] cancel returned true for a task whose producer had to wait for room.");
             producer.interrupt();
-            assertThrows(InterruptedException.class, producer::result, "[shown] execute did not throw InterruptedException when it was interrupted while the queue was full.");
+            assertThrows(
+                    InterruptedException.class,
+                    producer::result,
+                    "[shown] execute did not throw InterruptedException when it was interrupted while the queue was full.");
             assertTrue(pool.cancel(last), "[shown] cancel returned false for a queued task.");
         }
         assertTrue(pool.tryExecute(task), "[shown] tryExecute refused a task although cancel had freed a place.");
         gate.open();
         drain();
-        assertEquals(1, runs.get(), "[shown] A task that was canceled and later accepted again did not run exactly once.");
+        assertEquals(
+                1, runs.get(), "[shown] A task that was canceled and later accepted again did not run exactly once.");
     }
 
     @Override
@@ -117,19 +129,28 @@ record PoolPast(CheckedPool pool, int threads, int capacity, Callbacks callbacks
             producers.add(Call.run(() -> pool.execute(runs::incrementAndGet)));
         }
         pause(millis);
-        assertFalse(producers.stream().anyMatch(Call::isDone), "[shown] execute did not keep waiting while the queue was full.");
+        assertFalse(
+                producers.stream().anyMatch(Call::isDone),
+                "[shown] execute did not keep waiting while the queue was full.");
         gate.open();
-        assertTrue(producers.stream().anyMatch(Call::isDone), "[shown] execute was still waiting although the workers were free to empty the queue.");
+        assertTrue(
+                producers.stream().anyMatch(Call::isDone),
+                "[shown] execute was still waiting although the workers were free to empty the queue.");
         for (Call<Boolean> producer : producers) {
             producer.result();
         }
         drain();
-        assertEquals(count, runs.get(), "[shown] The tasks of producers that had waited for room did not each run exactly once.");
+        assertEquals(
+                count,
+                runs.get(),
+                "[shown] The tasks of producers that had waited for room did not each run exactly once.");
     }
 
     private void fill(int places) {
         for (int i = 0; i < places; i++) {
-            assertTrue(pool.tryExecute(pool::requireWorker), "[shown] tryExecute refused a task although the queue had room.");
+            assertTrue(
+                    pool.tryExecute(pool::requireWorker),
+                    "[shown] tryExecute refused a task although the queue had room.");
         }
     }
 

@@ -8,10 +8,10 @@ import gateway.Gateway.Response;
 import gateway.LoadingCache;
 import gateway.RateLimiter;
 import gateway.WorkerPool;
+import gateway.open.Workers;
 import gateway.stress.Scenario.Completed;
 import gateway.stress.Scenario.Operation;
 import gateway.stress.Scenario.Span;
-import gateway.open.Workers;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -142,7 +142,10 @@ record RequestCalls(
                     call.end(),
                     model -> List.of(new Counts(Lists.with(model.statuses(), response.status()))));
         } else {
-            scenario.require(call.result() instanceof InterruptedException, call, "[shown] handle neither returned a response nor threw InterruptedException.");
+            scenario.require(
+                    call.result() instanceof InterruptedException,
+                    call,
+                    "[shown] handle neither returned a response nor threw InterruptedException.");
         }
         boolean hasToken = !hasStatus(call, 429);
         boolean isAccepted = hasToken && !hasStatus(call, 503);
@@ -154,7 +157,9 @@ record RequestCalls(
         if (run.isPresent()) {
             scenario.require(isAccepted, call, "[shown] The key of a request with status 429 or 503 was loaded.");
             scenario.require(
-                    run.get().start() <= call.end() + TOLERANCE_NANOS, call, "[shown] The load of a request began after its call of handle had ended.");
+                    run.get().start() <= call.end() + TOLERANCE_NANOS,
+                    call,
+                    "[shown] The load of a request began after its call of handle had ended.");
             PoolHistory.addRun(pool, load, run.get(), Math.min(run.get().start(), call.end()));
         } else if (isAccepted) {
             pool.add(call::toString, call.start(), call.end(), model -> model.cancel(load.name(), true));
@@ -163,14 +168,18 @@ record RequestCalls(
 
     private void checkResponse(Completed call, Response response, Work load, long deadline) {
         int status = response.status();
-        scenario.require(statuses.contains(status), call, "[shown] handle returned a status that the specification does not list.");
+        scenario.require(
+                statuses.contains(status),
+                call,
+                "[shown] handle returned a status that the specification does not list.");
         scenario.require(
                 (status == 200 ? load.name() : "").equals(response.body()),
                 call,
                 "[shown] handle returned status 200 with a body that is not the key's value.");
         long loaded = load.span().map(Span::end).orElse(Long.MAX_VALUE);
         if (status == 429 || status == 503) {
-            scenario.require(call.end() == call.soon(), call, "[shown] handle waited before it returned status 429 or 503.");
+            scenario.require(
+                    call.end() == call.soon(), call, "[shown] handle waited before it returned status 429 or 503.");
             return;
         }
         scenario.require(
@@ -178,11 +187,19 @@ record RequestCalls(
                 call,
                 "[shown] handle kept waiting after its load had ended or its timeout had passed.");
         if (status == 504) {
-            scenario.require(call.end() >= deadline - TOLERANCE_NANOS, call, "[shown] handle returned status 504 before its timeout had passed.");
-        } else {
-            scenario.require(loaded <= call.end(), call, "[shown] handle returned status 200 or 502 before its load had ended.");
             scenario.require(
-                    load.fails() == (status == 502), call, load.fails() ? "[shown] handle returned status 200 although the load had failed." : "[shown] handle returned status 502 although the load had succeeded.");
+                    call.end() >= deadline - TOLERANCE_NANOS,
+                    call,
+                    "[shown] handle returned status 504 before its timeout had passed.");
+        } else {
+            scenario.require(
+                    loaded <= call.end(), call, "[shown] handle returned status 200 or 502 before its load had ended.");
+            scenario.require(
+                    load.fails() == (status == 502),
+                    call,
+                    load.fails()
+                            ? "[shown] handle returned status 200 although the load had failed."
+                            : "[shown] handle returned status 502 although the load had succeeded.");
         }
     }
 

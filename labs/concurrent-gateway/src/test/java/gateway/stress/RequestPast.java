@@ -64,7 +64,11 @@ final class RequestPast implements StartingState.Past {
             throw new RejectedExecutionException("planned", new TimeoutException());
         });
         for (int i = 0; i < calls; i++) {
-            expect(502, "", request("flaky", TIMEOUT_MILLIS), "[shown] handle did not return status 502 for a key whose load fails.");
+            expect(
+                    502,
+                    "",
+                    request("flaky", TIMEOUT_MILLIS),
+                    "[shown] handle did not return status 502 for a key whose load fails.");
         }
         serve("flaky", "recovered");
         for (int i = 0; i < tokens + calls; i++) {
@@ -91,7 +95,8 @@ final class RequestPast implements StartingState.Past {
             leave("queued", i % 3 == 1, 1);
         }
         busy.open();
-        load.assertEntered(0, "[shown] The key of a request that had timed out or was interrupted in the queue was still loaded.");
+        load.assertEntered(
+                0, "[shown] The key of a request that had timed out or was interrupted in the queue was still loaded.");
         serve("queued", "served");
     }
 
@@ -100,9 +105,16 @@ final class RequestPast implements StartingState.Past {
             Call<Response> call = Call.start(() -> request(key, TIMEOUT_MILLIS));
             pause(Gate.QUIET_MILLIS);
             call.interrupt();
-            assertThrows(InterruptedException.class, call::result, "[shown] handle did not throw InterruptedException when it was interrupted before its result was ready.");
+            assertThrows(
+                    InterruptedException.class,
+                    call::result,
+                    "[shown] handle did not throw InterruptedException when it was interrupted before its result was ready.");
         } else {
-            expect(504, "", request(key, timeoutMillis), "[shown] handle did not return status 504 for a request that could not be served within its timeout.");
+            expect(
+                    504,
+                    "",
+                    request(key, timeoutMillis),
+                    "[shown] handle did not return status 504 for a request that could not be served within its timeout.");
         }
     }
 
@@ -118,11 +130,19 @@ final class RequestPast implements StartingState.Past {
             pause(Gate.QUIET_MILLIS);
         }
         for (int i = 0; i < callers; i++) {
-            expect(503, "", request("popular", 500), "[shown] handle did not return status 503 for a cached key when the pool was full.");
+            expect(
+                    503,
+                    "",
+                    request("popular", 500),
+                    "[shown] handle did not return status 503 for a cached key when the pool was full.");
         }
         gates.forEach(Gate::open);
         for (Call<Response> call : accepted) {
-            expect(200, "slow", call.result(), "[shown] A request that arrived before the pool was full did not get its value.");
+            expect(
+                    200,
+                    "slow",
+                    call.result(),
+                    "[shown] A request that arrived before the pool was full did not get its value.");
         }
         serve("popular", "stored");
     }
@@ -139,7 +159,11 @@ final class RequestPast implements StartingState.Past {
             pause(millis);
             load.open();
             assertTrue(call.isDone(), "[shown] handle was still waiting although its load had ended.");
-            expect(200, "slow", call.result(), "[shown] handle did not return the value of a very slow load that ended within the timeout.");
+            expect(
+                    200,
+                    "slow",
+                    call.result(),
+                    "[shown] handle did not return the value of a very slow load that ended within the timeout.");
         }
         busy.open();
     }
@@ -162,7 +186,11 @@ final class RequestPast implements StartingState.Past {
 
     private void serve(String key, String value) throws InterruptedException {
         loads.put(key, () -> value);
-        expect(200, value, request(key, 5_000), "[shown] An idle gateway did not return status 200 and the key's value to a client with tokens.");
+        expect(
+                200,
+                value,
+                request(key, 5_000),
+                "[shown] An idle gateway did not return status 200 and the key's value to a client with tokens.");
     }
 
     private Response request(String key, long timeoutMillis) throws InterruptedException {

@@ -189,7 +189,10 @@ public final class Scenario {
         }
         if (interrupting && time < call.end()) {
             interrupts.add(new Line(time, call.span().thread(), "is interrupted"));
-            require(call.end() - time <= TOLERANCE_NANOS, call, "[shown] A call kept waiting after its thread was interrupted.");
+            require(
+                    call.end() - time <= TOLERANCE_NANOS,
+                    call,
+                    "[shown] A call kept waiting after its thread was interrupted.");
         }
     }
 

@@ -41,7 +41,8 @@ public final class Work implements Runnable {
     public void run() {
         long start = scenario.now();
         if (hasBegun.getAndSet(true)) {
-            throw scenario.callbacks().violation("[shown] A task or a load that was requested once ran twice.\nIt was the " + this + ".");
+            throw scenario.callbacks()
+                    .violation("[shown] A task or a load that was requested once ran twice.\nIt was the " + this + ".");
         }
         try {
             scenario.sleepUntil(start / Scenario.SLOT_NANOS + slots);

@@ -42,7 +42,8 @@ record ProjectTest(Method method) {
 
     String command() {
         Part part = method.getDeclaringClass().getAnnotation(Part.class);
-        boolean isStress = (part != null && part.id().equals(Part.STRESS)) || setting("stress").isPresent();
+        boolean isStress = (part != null && part.id().equals(Part.STRESS))
+                || setting("stress").isPresent();
         String launcher = ofLab("launcher").orElse("./assay");
         return (System.getProperty("os.name").startsWith("Windows") ? launcher.replace('/', '\\') + ".cmd" : launcher)
                 + (isStress ? " stress" : " check")

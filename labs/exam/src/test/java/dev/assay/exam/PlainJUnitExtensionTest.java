@@ -52,7 +52,14 @@ class PlainJUnitExtensionTest {
     void onlySuppliedTestsAndFalseAssumptionsAreSkipped() {
         String sample = "assay.tests." + Sample.class.getName();
         var settings = Map.of(
-                "assay.tests.unchecked", "Real threads.", sample + ".inherited.id", "P1", sample + ".factory.id", "P2", sample + ".stress.stress", "true");
+                "assay.tests.unchecked",
+                "Real threads.",
+                sample + ".inherited.id",
+                "P1",
+                sample + ".factory.id",
+                "P2",
+                sample + ".stress.stress",
+                "true");
         var listener = new SummaryGeneratingListener();
         settings.forEach(System::setProperty);
         try {

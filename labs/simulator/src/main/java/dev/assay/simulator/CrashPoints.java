@@ -48,7 +48,9 @@ public final class CrashPoints {
         if (points.size() <= maxRuns) {
             SituationLog.everyCase(points, crashAt);
         } else {
-            Draw.shuffled(schedule.fixedStream("crash points"), points).subList(0, maxRuns).forEach(crashAt);
+            Draw.shuffled(schedule.fixedStream("crash points"), points)
+                    .subList(0, maxRuns)
+                    .forEach(crashAt);
         }
     }
 

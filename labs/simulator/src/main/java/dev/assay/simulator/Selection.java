@@ -89,7 +89,10 @@ final class Selection {
                 .toList();
         knowsStudentCode =
                 !recording.methodCalls.isEmpty() || events.stream().anyMatch(event -> !event.methods.isEmpty());
-        isShort = events.stream().filter(event -> !recording.isOutside(event.node())).count() <= MAX_STEPS_OF_SHORT_RUN;
+        isShort = events.stream()
+                        .filter(event -> !recording.isOutside(event.node()))
+                        .count()
+                <= MAX_STEPS_OF_SHORT_RUN;
         subject = recording.isOfServices && !isShort ? widened(violation.subject()) : Subject.NONE;
         timing = new Timing(recording, events);
         if (recording.isOfServices) {
@@ -97,7 +100,9 @@ final class Selection {
             selectInServices();
             foldSeries();
         } else if (isShort) {
-            events.stream().filter(event -> isFault(event) || !isBackground(event)).forEach(event -> add(event.id()));
+            events.stream()
+                    .filter(event -> isFault(event) || !isBackground(event))
+                    .forEach(event -> add(event.id()));
         } else {
             selectInCluster();
         }

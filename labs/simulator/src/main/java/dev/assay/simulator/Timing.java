@@ -58,8 +58,8 @@ final class Timing {
     /** For the last of these events in which a node gave up waiting: the message that set its timer, and the next one. */
     Stream<Event> aroundLastTimeout(Set<Integer> ids) {
         return settersByTimeout.entrySet().stream()
-                .filter(one -> ids.contains(one.getKey().id())
-                        && !one.getKey().changes.isEmpty())
+                .filter(one ->
+                        ids.contains(one.getKey().id()) && !one.getKey().changes.isEmpty())
                 .map(Map.Entry::getValue)
                 .filter(setter -> setter.message() >= 0)
                 .reduce((_, later) -> later)

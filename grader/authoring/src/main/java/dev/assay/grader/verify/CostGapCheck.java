@@ -25,7 +25,8 @@ final class CostGapCheck {
      * @param stress runs the stress tests once; called only if the public tests leave a gap
      */
     static List<String> warnings(LabManifest manifest, List<Outcome> graded, Supplier<List<Outcome>> stress) {
-        long inPublic = maxCost(graded.stream().filter(one -> !test(manifest, one).isHidden()));
+        long inPublic =
+                maxCost(graded.stream().filter(one -> !test(manifest, one).isHidden()));
         List<Outcome> costly = graded.stream()
                 .filter(one -> test(manifest, one).points() > 0 && one.fuelSpent() > MAX_RATIO * inPublic)
                 .filter(one -> one.fuelSpent() > manifest.fuelPerTest() / SAFE_HEADROOM)

@@ -38,7 +38,8 @@ final class LeadCheck {
             return Optional.empty();
         }
         if (outcome.statement().isEmpty()) {
-            return Optional.of("%s fails with only a generic message; give that failure a statement".formatted(test.id()));
+            return Optional.of(
+                    "%s fails with only a generic message; give that failure a statement".formatted(test.id()));
         }
         if (outcome.statement().equals(DeclaredStatements.GENERIC)) {
             return Optional.of(("%s fails with only a generic message; start the assertion's message with \"[shown] \""
@@ -46,8 +47,9 @@ final class LeadCheck {
                     .formatted(test.id()));
         }
         if (new Hints(manifest).of(test, outcome).isEmpty()) {
-            return Optional.of("%s reports the rule \"%s\" without a hint; add one to the test, or to \"rules\" in lab.json"
-                    .formatted(test.id(), outcome.rule()));
+            return Optional.of(
+                    "%s reports the rule \"%s\" without a hint; add one to the test, or to \"rules\" in lab.json"
+                            .formatted(test.id(), outcome.rule()));
         }
         return Optional.empty();
     }

@@ -159,8 +159,9 @@ final class StepCheck {
             if (failed.isEmpty()) {
                 findings.problems.add(with + "fails none of the step's public tests; add one that shows this mistake");
             } else if (!failed.contains(named)) {
-                findings.problems.add(with + "fails %s of the step's public tests, but its `caught by` line names %s"
-                        .formatted(String.join(", ", failed), named));
+                findings.problems.add(with
+                        + "fails %s of the step's public tests, but its `caught by` line names %s"
+                                .formatted(String.join(", ", failed), named));
             }
         });
     }

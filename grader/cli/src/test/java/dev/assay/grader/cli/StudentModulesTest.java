@@ -46,7 +46,8 @@ final class StudentModulesTest {
         Class.forName(CLI + "Assay", true, student);
         // `start` is not in those packages, and CourseChoices reads a course file only if it is given one.
         // CopyNotice compares two labs only in a complete program, because no other uses a project's copy.
-        Pattern exempt = Pattern.compile("/cli/(course/(?!GradeCommand)|author/|publish/)|StartCommand|CourseChoices|CopyNotice");
+        Pattern exempt = Pattern.compile(
+                "/cli/(course/(?!GradeCommand)|author/|publish/)|StartCommand|CourseChoices|CopyNotice");
         List<Path> sources;
         try (Stream<Path> files = Files.walk(Path.of("../cli/src/main/java"))) {
             sources = files.filter(Files::isRegularFile)

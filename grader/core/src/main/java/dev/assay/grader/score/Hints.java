@@ -38,19 +38,24 @@ public final class Hints {
             return Optional.of(test);
         }
         return lab.guidance().stress().stream()
-                .filter(stress -> stress.id().equals(outcome.observations().origin().workload()))
+                .filter(stress ->
+                        stress.id().equals(outcome.observations().origin().workload()))
                 .findFirst();
     }
 
     /** Labs without steps need not say which rules a hint is for. */
     private boolean isHintForAnyRule(LabManifest.Test test, Outcome outcome) {
-        return lab.guidance().steps().isEmpty() && test.hintFor().isEmpty() && isWhatTheTestChecks(outcome)
+        return lab.guidance().steps().isEmpty()
+                && test.hintFor().isEmpty()
+                && isWhatTheTestChecks(outcome)
                 && !speaksForItself(test, outcome);
     }
 
     /** Any test can meet a crash or a deadlock, and a stress workload has another subject than the test that runs it. */
     private boolean isWhatTheTestChecks(Outcome outcome) {
-        return !lab.has(Capability.SIMULATED_SERVERS) || !(INCIDENTAL_RULES.contains(outcome.rule()) || outcome.observations().isInWorkload());
+        return !lab.has(Capability.SIMULATED_SERVERS)
+                || !(INCIDENTAL_RULES.contains(outcome.rule())
+                        || outcome.observations().isInWorkload());
     }
 
     /**
@@ -58,6 +63,7 @@ public final class Hints {
      * the values, and a lab that lists the broken rule has had the chance to give a hint for it.
      */
     private boolean speaksForItself(LabManifest.Test test, Outcome outcome) {
-        return !test.isHidden() && lab.guidance().rules().stream().anyMatch(rule -> rule.id().equals(outcome.rule()));
+        return !test.isHidden()
+                && lab.guidance().rules().stream().anyMatch(rule -> rule.id().equals(outcome.rule()));
     }
 }

@@ -83,7 +83,8 @@ final class JUnitManifestJson {
             return test;
         };
         List<Test> tests = lab.get("tests").list(reader);
-        List<Test> stress = ManifestReader.optionalList(lab.get("stress"), json -> stressTest(json, reader.apply(json)));
+        List<Test> stress =
+                ManifestReader.optionalList(lab.get("stress"), json -> stressTest(json, reader.apply(json)));
         LabManifest manifest = LabManifest.ofJUnit(
                 lab.get("id").string(),
                 lab.get("title").string(),
@@ -104,9 +105,10 @@ final class JUnitManifestJson {
         if (!stress.isEmpty() && !manifest.has(Capability.SEEDED_SCHEDULES)) {
             lab.get("runtime").expected("\"threads\" in a lab with stress tests");
         }
-        return manifest.offeringStressTests(stress).withRulesAndSteps(
-                ManifestReader.optionalList(lab.get("rules"), ManifestReader::rule),
-                ManifestReader.optionalList(lab.get("steps"), ManifestReader::step));
+        return manifest.offeringStressTests(stress)
+                .withRulesAndSteps(
+                        ManifestReader.optionalList(lab.get("rules"), ManifestReader::rule),
+                        ManifestReader.optionalList(lab.get("steps"), ManifestReader::step));
     }
 
     private static JUnitSetup setup(JsonValue lab) {

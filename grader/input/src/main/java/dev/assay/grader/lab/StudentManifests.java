@@ -32,7 +32,10 @@ final class StudentManifests {
         }
         LabManifest open = publicTests(lab);
         if (!guidance.stress().isEmpty()) {
-            open = open.withPart(Guidance.STRESS).withTests(open.declaredTests().stream().map(test -> test.withPoints(0)).toList());
+            open = open.withPart(Guidance.STRESS)
+                    .withTests(open.declaredTests().stream()
+                            .map(test -> test.withPoints(0))
+                            .toList());
         }
         var junit =
                 lab.junit().map(settings -> settings.with(lab.setup().threads().forStress()));

@@ -50,8 +50,11 @@ public final class Failures {
         // Of the hidden failures, a student can run only those that name a stress test.
         Optional<TestScore> reproducible = failures.stream()
                 .filter(test -> test.cause().stress().isPresent())
-                .min(Comparator.comparing(test -> !test.rule().equals(failures.getFirst().rule())));
-        return Stream.concat(reproducible.stream(), failures.stream()).distinct().toList();
+                .min(Comparator.comparing(
+                        test -> !test.rule().equals(failures.getFirst().rule())));
+        return Stream.concat(reproducible.stream(), failures.stream())
+                .distinct()
+                .toList();
     }
 
     /** Empty only if there is a test and all tests have passed, apart from stretch goals. Otherwise, the reason. */
@@ -101,7 +104,8 @@ public final class Failures {
     /** The calls that end the message of a failure without a trace, one on each line and without their heading. */
     public static List<String> calls(TestScore test) {
         return test.message().stream()
-                .flatMap(text -> Stream.of(text.split(Finished.CALLS_HEADING + "\n", 2)).skip(1))
+                .flatMap(text ->
+                        Stream.of(text.split(Finished.CALLS_HEADING + "\n", 2)).skip(1))
                 .flatMap(String::lines)
                 .toList();
     }
@@ -144,7 +148,8 @@ public final class Failures {
         boolean ignoresValues = place.isPresent() && !card.steps().isEmpty();
         Function<TestScore, Optional<String>> text = one -> one.message()
                 .map(Finished::withoutCalls)
-                .map(all -> ignoresValues ? throwingFrameOrMessage(all) : hasSpecificMessages ? withoutNumbers(all) : all);
+                .map(all ->
+                        ignoresValues ? throwingFrameOrMessage(all) : hasSpecificMessages ? withoutNumbers(all) : all);
         Optional<String> statement = statement(test).filter(_ -> hasSpecificMessages);
         return of(card).stream()
                 .takeWhile(earlier -> !earlier.id().equals(test.id()))

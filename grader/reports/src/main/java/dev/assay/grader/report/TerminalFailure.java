@@ -28,7 +28,8 @@ final class TerminalFailure {
     private final Optional<TerminalCard.Detail> ofCheck;
 
     /** @param ofCheck empty for a grade, which has no {@code --all} */
-    TerminalFailure(Scorecard card, TerminalPage page, Map<String, TraceFile> traces, Optional<TerminalCard.Detail> ofCheck) {
+    TerminalFailure(
+            Scorecard card, TerminalPage page, Map<String, TraceFile> traces, Optional<TerminalCard.Detail> ofCheck) {
         this.traces = traces;
         this.ofCheck = ofCheck;
         this.card = card;
@@ -63,8 +64,13 @@ final class TerminalFailure {
         TestScore first = sameCause.getFirst();
         heading(first);
         details(first, first.message().map(Finished::withoutCalls), first.hint());
-        int maxCallLines = ofCheck.equals(Optional.of(TerminalCard.Detail.EVERYTHING)) ? Integer.MAX_VALUE : Sentences.MAX_CALL_LINES;
-        block("calls", Sentences.calls(first, textWidth(), maxCallLines, ofCheck.isPresent() ? "--all shows more" : "shortened"));
+        int maxCallLines = ofCheck.equals(Optional.of(TerminalCard.Detail.EVERYTHING))
+                ? Integer.MAX_VALUE
+                : Sentences.MAX_CALL_LINES;
+        block(
+                "calls",
+                Sentences.calls(
+                        first, textWidth(), maxCallLines, ofCheck.isPresent() ? "--all shows more" : "shortened"));
         Set<String> shownHints = new HashSet<>(first.hint().stream().toList());
         for (TestScore test : sameCause.subList(1, sameCause.size())) {
             oneLine(test, "same failure as " + safe(first.id()));
@@ -108,7 +114,8 @@ final class TerminalFailure {
         if (traces.containsKey(test.id())) {
             block("trace", TraceText.failingStep(traces.get(test.id()).run(), style, textWidth()));
         } else if (test.status() == TestStatus.SPENT && StressSummary.isStress(test)) {
-            page.indented("trace", "There is no trace, because a run that exceeds a budget is not recorded.", Colour.DIM);
+            page.indented(
+                    "trace", "There is no trace, because a run that exceeds a budget is not recorded.", Colour.DIM);
         }
         output(test);
         // Students cannot rerun a hidden test. A stress failure without a trace is repeated by its search.

@@ -501,8 +501,7 @@ class StepsTest {
         Outcome reproducible = failedIn("A2", "size", "X2", "");
         assertTrue(adviceAfter(withStress(), failed("A1", "size"), reproducible).startsWith("Start with A2. "));
         String advice = adviceAfter(withStress(), failed("A1", "owner"), reproducible);
-        assertTrue(
-                advice.startsWith("Start with A2") && advice.contains("run `./assay stress --test X2`"), advice);
+        assertTrue(advice.startsWith("Start with A2") && advice.contains("run `./assay stress --test X2`"), advice);
     }
 
     @Test
@@ -580,11 +579,18 @@ class StepsTest {
     @Test
     void oneStatementIsOneFailureWhateverItsFaultsAndWorkload() {
         Outcome first = stating("A1", "It was lost.");
-        Outcome same = stating("A2", "It was lost (a crash) (in the final audit)." + Finished.WORKLOAD_NOTE + "X1 (Title).");
+        Outcome same =
+                stating("A2", "It was lost (a crash) (in the final audit)." + Finished.WORKLOAD_NOTE + "X1 (Title).");
         Outcome other = stating("A2", "It was doubled (a crash).");
 
-        assertEquals(1, Failures.byCause(Audience.STUDENT.of(card(LAB, List.of(), first, same), LAB)).size());
-        assertEquals(2, Failures.byCause(Audience.STUDENT.of(card(LAB, List.of(), first, other), LAB)).size());
+        assertEquals(
+                1,
+                Failures.byCause(Audience.STUDENT.of(card(LAB, List.of(), first, same), LAB))
+                        .size());
+        assertEquals(
+                2,
+                Failures.byCause(Audience.STUDENT.of(card(LAB, List.of(), first, other), LAB))
+                        .size());
     }
 
     @Test
@@ -614,7 +620,9 @@ class StepsTest {
                 TerminalCard.Style.DEFAULT,
                 List.of(),
                 Map.of("P2", SampleTraces.of("two-step-save-D2")));
-        assertTrue(text.contains("hint.\n    trace The test failed in this step:\n            S0 RequestVote from S3"), text);
+        assertTrue(
+                text.contains("hint.\n    trace The test failed in this step:\n            S0 RequestVote from S3"),
+                text);
     }
 
     @Test

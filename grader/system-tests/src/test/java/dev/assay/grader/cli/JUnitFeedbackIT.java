@@ -23,13 +23,17 @@ class JUnitFeedbackIT {
     @Test
     void aHiddenFailureStatesItsDeclaredSentenceWithoutValues() throws Exception {
         try (Compiler compiler = PreparedCache.compiler();
-                LabRuns runs = new LabRuns(PROGRAM, LAB, compiler, Examiner.on(PROGRAM, PreparedCache.existing(), _ -> {}))) {
+                LabRuns runs =
+                        new LabRuns(PROGRAM, LAB, compiler, Examiner.on(PROGRAM, PreparedCache.existing(), _ -> {}))) {
             var result = runs.run(
-                    Overlay.flawed(PROGRAM.checkout(), LAB, "InvalidateKeepsValue").submission(),
+                    Overlay.flawed(PROGRAM.checkout(), LAB, "InvalidateKeepsValue")
+                            .submission(),
                     List.of(runs.lab().manifest().test("B1").orElseThrow()),
                     request -> request);
 
-            Outcome outcome = assertInstanceOf(ExaminationResult.Outcomes.class, result.orElseThrow()).outcomes().getFirst();
+            Outcome outcome = assertInstanceOf(ExaminationResult.Outcomes.class, result.orElseThrow())
+                    .outcomes()
+                    .getFirst();
             assertEquals("size did not fall by one after a stored key was invalidated.", outcome.statement());
             assertTrue(outcome.message().startsWith(outcome.statement() + " ==> expected: <1>"), outcome.message());
         }

@@ -36,7 +36,9 @@ public record DeclaredStatements(List<String> lines) {
 
     /** The entries that take the sentences to the test process. */
     public Map<String, byte[]> entries() {
-        return lines.isEmpty() ? Map.of() : Map.of(ENTRY, String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+        return lines.isEmpty()
+                ? Map.of()
+                : Map.of(ENTRY, String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     }
 
     /** The longest declared sentence with which an assertion's message starts, or else {@link #GENERIC}. */

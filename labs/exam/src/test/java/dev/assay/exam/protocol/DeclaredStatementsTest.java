@@ -25,18 +25,21 @@ class DeclaredStatementsTest {
 
     @Test
     void theLongestSentenceCounts() {
-        assertEquals("pop failed. The stack was full.", declared.statementOf("[shown] pop failed. The stack was full."));
+        assertEquals(
+                "pop failed. The stack was full.", declared.statementOf("[shown] pop failed. The stack was full."));
     }
 
     @Test
     void unmarkedComputedAndQuotedTextsAreNotShown() {
-        for (String message : List.of("The input was 42.", "[shown] 42", "expected: <42> but was: <[shown] pop failed.>")) {
+        for (String message :
+                List.of("The input was 42.", "[shown] 42", "expected: <42> but was: <[shown] pop failed.>")) {
             assertEquals(DeclaredStatements.GENERIC, declared.statementOf(message));
         }
     }
 
     @Test
     void aLabWithoutDeclarationsSendsNothing() {
-        assertEquals(Map.of(), DeclaredStatements.among(Stream.of("pop failed.")).entries());
+        assertEquals(
+                Map.of(), DeclaredStatements.among(Stream.of("pop failed.")).entries());
     }
 }

@@ -130,9 +130,10 @@ final class ElectionTimer<M> implements Monitor<M> {
         long waitedNanos = cluster.nowNanos() - timing.armedNanos;
         if (waitedNanos < minNanos) {
             throw Violation.of(
-                    "timeout",
-                    FixedText.of("A server started a campaign less than 150 ms after ", timing.armedBecause, "."),
-                    "S" + id + " started a campaign less than 150 ms after " + timing.armedBecause + ".")
+                            "timeout",
+                            FixedText.of(
+                                    "A server started a campaign less than 150 ms after ", timing.armedBecause, "."),
+                            "S" + id + " started a campaign less than 150 ms after " + timing.armedBecause + ".")
                     .about("S" + id);
         }
         if (timing.armedBecause.equals(LEADER_SPOKE)) {
@@ -144,11 +145,12 @@ final class ElectionTimer<M> implements Monitor<M> {
         Timing timing = timings[id];
         if (timing != null && !timing.leads && cluster.timerNanos(id) - timing.mayBeArmedNanos > maxNanos) {
             throw Violation.of(
-                    "timeout",
-                    "A server did not campaign for more than a second, although nothing happened that may restart"
-                            + " its election timer.",
-                    "S" + id + " has not started a campaign in a new term for more than a second, although nothing"
-                            + " happened that may restart its election timer.")
+                            "timeout",
+                            "A server did not campaign for more than a second, although nothing happened that may restart"
+                                    + " its election timer.",
+                            "S" + id
+                                    + " has not started a campaign in a new term for more than a second, although nothing"
+                                    + " happened that may restart its election timer.")
                     .about("S" + id);
         }
     }

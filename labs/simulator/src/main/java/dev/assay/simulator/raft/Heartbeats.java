@@ -59,9 +59,10 @@ final class Heartbeats<M> implements Monitor<M> {
         leads[id] = view.isLeader(id);
         if (sentAsLeader != null && now - ledNanos[id] > ServerRules.SEND_WITHIN_NANOS) {
             throw Violation.of(
-                    "deposed",
-                    "A server that does not lead sent a message that only a leader may send.",
-                    "S" + id + " sent " + sentAsLeader + ", which only a leader may send, but it is not the leader.")
+                            "deposed",
+                            "A server that does not lead sent a message that only a leader may send.",
+                            "S" + id + " sent " + sentAsLeader
+                                    + ", which only a leader may send, but it is not the leader.")
                     .about("S" + id);
         }
         sentAsLeader = null;

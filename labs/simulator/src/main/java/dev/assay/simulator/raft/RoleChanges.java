@@ -66,10 +66,10 @@ final class RoleChanges<M> implements Monitor<M> {
         Optional<String> mistake = mistakeIn(id, role, term);
         if (mistake.isPresent()) {
             throw Violation.of(
-                    "role",
-                    mistake.get(),
-                    "S" + id + " was " + roles[id] + " in term " + terms[id] + " and is " + role + " in term " + term
-                            + (received == null ? "" : " after " + received) + ". " + mistake.get())
+                            "role",
+                            mistake.get(),
+                            "S" + id + " was " + roles[id] + " in term " + terms[id] + " and is " + role + " in term "
+                                    + term + (received == null ? "" : " after " + received) + ". " + mistake.get())
                     .about("S" + id);
         }
         if (role != Role.CANDIDATE) {

@@ -25,10 +25,10 @@ final class SavedBeforeSent<M> implements Monitor<M> {
         long saved = view.savedTerm(from);
         if (saved < term) {
             throw Violation.of(
-                    "disk",
-                    "A server sent a message before the term of that message was on its disk.",
-                    "S" + from + " sent " + message + " while its disk still had term " + saved
-                            + ". It must save the new term first.")
+                            "disk",
+                            "A server sent a message before the term of that message was on its disk.",
+                            "S" + from + " sent " + message + " while its disk still had term " + saved
+                                    + ". It must save the new term first.")
                     .about("S" + from);
         }
         if (saved > term || (kind != Kind.GRANT && kind != Kind.REQUEST)) {
@@ -47,10 +47,11 @@ final class SavedBeforeSent<M> implements Monitor<M> {
         boolean isCampaigning = view.term(from) < term || view.isCandidate(from);
         if (kind == Kind.REQUEST && isCampaigning && !view.describesLog(from, message)) {
             throw Violation.of(
-                    "request",
-                    "A candidate's vote request did not have the index and term of the last entry on its disk.",
-                    "S" + from + " asks for votes with " + message + ", but lastLogIndex and lastLogTerm must be"
-                            + " those of the last entry in its own log.")
+                            "request",
+                            "A candidate's vote request did not have the index and term of the last entry on its disk.",
+                            "S" + from + " asks for votes with " + message
+                                    + ", but lastLogIndex and lastLogTerm must be"
+                                    + " those of the last entry in its own log.")
                     .about("S" + from);
         }
     }

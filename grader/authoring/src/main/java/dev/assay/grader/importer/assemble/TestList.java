@@ -99,7 +99,8 @@ public final class TestList {
                 ? Optional.empty()
                 : Optional.of(listed.stream().mapToInt(Test::points).sum() / listed.size());
         List<Part> parts = new ArrayList<>(old.parts());
-        Set<String> takenIds = old.declaredTests().stream().map(Test::id).collect(Collectors.toCollection(HashSet::new));
+        Set<String> takenIds =
+                old.declaredTests().stream().map(Test::id).collect(Collectors.toCollection(HashSet::new));
         old.rules().forEach(rule -> takenIds.add(rule.id()));
         old.goals().forEach(goal -> takenIds.add(goal.id()));
         for (TestMethod method : byMethod.values()) {
@@ -148,8 +149,9 @@ public final class TestList {
                         settings.timeoutFactors(),
                         skipped,
                         settings.setup()));
-        return updated.offeringStressTests(stress).withRulesAndSteps(
-                old.guidance().rules(), StepUpdate.of(old.guidance().steps(), updated));
+        return updated.offeringStressTests(stress)
+                .withRulesAndSteps(
+                        old.guidance().rules(), StepUpdate.of(old.guidance().steps(), updated));
     }
 
     /**

@@ -62,11 +62,8 @@ record CopyNotice(Optional<String> tests) {
     }
 
     private static boolean isPublishedFrom(Path copy, Lab lab) throws IOException {
-        for (Path jar : List.of(
-                lab.contractJar(),
-                lab.librariesJar(),
-                lab.checkstyleJar(),
-                lab.checkstyleConfigJar())) {
+        for (Path jar :
+                List.of(lab.contractJar(), lab.librariesJar(), lab.checkstyleJar(), lab.checkstyleConfigJar())) {
             if (!hasSameContents(copy.resolve(jar.getFileName()), jar)) {
                 return false;
             }
@@ -82,7 +79,8 @@ record CopyNotice(Optional<String> tests) {
         LabManifest manifest = LabManifest.read(copy.resolve(Lab.MANIFEST));
         boolean hasOpenTests = manifest.tests().stream().anyMatch(LabManifest.Test::isOpen);
         boolean hasStress = !manifest.guidance().stress().isEmpty();
-        StudentPackage.LabCopy expected = StudentPackage.copyOf(lab, new StudentPackage.Contents(hasOpenTests, hasStress));
+        StudentPackage.LabCopy expected =
+                StudentPackage.copyOf(lab, new StudentPackage.Contents(hasOpenTests, hasStress));
         return manifest.json().equals(expected.manifest().json())
                 && hasExactly(copy.resolve(lab.publicJar().getFileName()), expected.tests());
     }
@@ -111,7 +109,8 @@ record CopyNotice(Optional<String> tests) {
             }
             for (String name : files.keySet()) {
                 byte[] expected = files.get(name);
-                if (!Arrays.equals(expected, jar.getInputStream(jar.getEntry(name)).readNBytes(expected.length + 1))) {
+                if (!Arrays.equals(
+                        expected, jar.getInputStream(jar.getEntry(name)).readNBytes(expected.length + 1))) {
                     return false;
                 }
             }

@@ -260,7 +260,12 @@ public final class StressCommand extends LabCommand {
         var card = scorer.graded(sources, List.of(), trapped, unwritten, outcomes);
         terminal.out()
                 .print(TerminalCard.progress(
-                        card, style().of(path, out.toString()), selection.detail(), List.of(), List.of(), scorer.traces(outcomes)));
+                        card,
+                        style().of(path, out.toString()),
+                        selection.detail(),
+                        List.of(),
+                        List.of(),
+                        scorer.traces(outcomes)));
         card.tests().stream()
                 .filter(Scorecard.TestScore::startHere)
                 .forEach(test -> terminal.out()
@@ -278,7 +283,8 @@ public final class StressCommand extends LabCommand {
                                                         : " --test " + test.id(),
                                                 seed,
                                                 stop.run())));
-        if (!card.steps().isEmpty() && card.tests().stream().anyMatch(test -> test.startHere() && order.stepIndex(test.id()) > 0)) {
+        if (!card.steps().isEmpty()
+                && card.tests().stream().anyMatch(test -> test.startHere() && order.stepIndex(test.id()) > 0)) {
             terminal.out()
                     .println("Stress tests run the code of earlier steps too. If `%s` fails, fix that first."
                             .formatted(style().of(path, out.toString()).onProject("check", "")));

@@ -27,7 +27,8 @@ record PublishedJUnitTests(LabManifest manifest, TestJar jar) {
     static PublishedJUnitTests of(Lab lab, StudentPackage.Contents contents) {
         TestJar whole = TestJar.read(lab.publicJar());
         TestJar open = contents.hasStress() ? whole : withoutStressTests(whole, lab.stated());
-        LabManifest assigned = contents.hasStress() ? lab.manifest() : lab.manifest().withoutStressTests();
+        LabManifest assigned =
+                contents.hasStress() ? lab.manifest() : lab.manifest().withoutStressTests();
         if (!contents.hasOpenTests()) {
             return new PublishedJUnitTests(assigned, open);
         }
@@ -66,7 +67,8 @@ record PublishedJUnitTests(LabManifest manifest, TestJar jar) {
     }
 
     private static Set<String> neededBy(List<Test> tests, TestJar jar) {
-        return needs(tests.stream().flatMap(PublishedJUnitTests::classes).toList(), jar).keySet();
+        return needs(tests.stream().flatMap(PublishedJUnitTests::classes).toList(), jar)
+                .keySet();
     }
 
     /** Whether a source names a resource. Cases in different folders often share a file name, such as 1.in. */

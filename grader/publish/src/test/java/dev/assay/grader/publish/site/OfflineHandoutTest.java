@@ -133,10 +133,17 @@ class OfflineHandoutTest {
 
         Document page = page("## A\n## B\n## C\n[run](../docs/how-to/run.md)");
 
-        assertEquals(List.of("Guide: Running", "Javadoc"), page.select("details:not([open]) > summary").eachText());
-        assertEquals(List.of("guide:run", "_javadoc"), page.select("details > div").eachAttr("id"));
-        assertEquals(List.of("Start it.", "Clock Clock public interface Clock"), page.select("details > div").eachText());
-        assertEquals(List.of("#a", "#b", "#c", "#guide:run", "#_javadoc"), page.select(".contents a").eachAttr("href"));
+        assertEquals(
+                List.of("Guide: Running", "Javadoc"),
+                page.select("details:not([open]) > summary").eachText());
+        assertEquals(
+                List.of("guide:run", "_javadoc"), page.select("details > div").eachAttr("id"));
+        assertEquals(
+                List.of("Start it.", "Clock Clock public interface Clock"),
+                page.select("details > div").eachText());
+        assertEquals(
+                List.of("#a", "#b", "#c", "#guide:run", "#_javadoc"),
+                page.select(".contents a").eachAttr("href"));
     }
 
     @Test

@@ -112,7 +112,9 @@ final class PipelineTest {
                     new Entrance(solution, world(solution, schedule, call -> faults[0].at(call)), 1, 4, click -> 2);
             String token = entrance.token("imp-1", "ad-1", entrance.now());
             tracks(entrance, "tracked", "while the log is down", token, false);
-            long attempts = entrance.world().calls().stream().filter(call -> call.operation().startsWith("append")).count();
+            long attempts = entrance.world().calls().stream()
+                    .filter(call -> call.operation().startsWith("append"))
+                    .count();
             if (schedule.includes("attempts")) {
                 Require.that("tries", attempts <= 3, "handle() made more than three attempts to append a click.");
             }
@@ -169,7 +171,8 @@ final class PipelineTest {
                 "corrections",
                 "The result of reconcile() for three clicks on one impression",
                 List.of(new Correction(first, 0, 1), new Correction(otherAd, 1, 0), new Correction(second, 1, 0)),
-                solution.reconciler().reconcile(AdConfig.standard(List.of()), log, Map.of(second, 1L, otherAd, 1L), 0, 120_000));
+                solution.reconciler()
+                        .reconcile(AdConfig.standard(List.of()), log, Map.of(second, 1L, otherAd, 1L), 0, 120_000));
     }
 
     @Test

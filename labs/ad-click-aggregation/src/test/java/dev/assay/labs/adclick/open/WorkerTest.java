@@ -189,13 +189,25 @@ final class WorkerTest {
 
             Instance misused = site.world().instance("misused");
             WorkerPorts ports = new WorkerPorts(
-                    site.clicks(), site.clickTopic(), site.results(), site.resultTopic(), site.checkpoints(), misused.time());
+                    site.clicks(),
+                    site.clickTopic(),
+                    site.results(),
+                    site.resultTopic(),
+                    site.checkpoints(),
+                    misused.time());
             for (Assignment invalid : Arrays.asList(null, new Assignment(0, 0), new Assignment(1, 1))) {
                 AggregationWorker worker = solution.worker(ports, CONFIG, RunningTotals.unlessWritten(solution));
-                site.world().await(misused.begin("run", () -> {
-                    Require.refused("An invalid assignment", "run(" + invalid + ")", IllegalArgumentException.class, () -> worker.run(invalid));
-                    return null;
-                }), 10_000);
+                site.world()
+                        .await(
+                                misused.begin("run", () -> {
+                                    Require.refused(
+                                            "An invalid assignment",
+                                            "run(" + invalid + ")",
+                                            IllegalArgumentException.class,
+                                            () -> worker.run(invalid));
+                                    return null;
+                                }),
+                                10_000);
             }
         });
     }

@@ -102,7 +102,11 @@ final class Aggregation {
                 if (i > 0 && oracle.verdict(i - 1) != Verdict.REJECTED && random.chance(200)) {
                     requireRecordsChecked(aggregator, log.get(i - 1));
                 }
-                Compared.effect(where, oracle.normalized(i, aggregator.accept(log.get(i))), oracle.verdict(i), oracle.results(i));
+                Compared.effect(
+                        where,
+                        oracle.normalized(i, aggregator.accept(log.get(i))),
+                        oracle.verdict(i),
+                        oracle.results(i));
                 Require.matches(
                         "watermark",
                         "watermarkMs() was not the largest time of the records that were not rejected,"
@@ -175,8 +179,9 @@ final class Aggregation {
             id = "X3",
             title = "Reconciliation of random logs",
             schedules = 6,
-            hint = "The Javadoc of Reconciler says which click of an impression counts, which windows are in the range, and"
-                    + " how the corrections are sorted.",
+            hint =
+                    "The Javadoc of Reconciler says which click of an impression counts, which windows are in the range, and"
+                            + " how the corrections are sorted.",
             hintFor = "corrections")
     @GradedIn(part = "F3", others = true)
     @GradedIn(part = "F2", rules = "refusal")
@@ -334,7 +339,9 @@ final class Aggregation {
                     "For a large log, reconcile() did not return exactly the counts that differ.",
                     "The list of corrections for " + log.size() + " records",
                     expected,
-                    Orderings.corrections(expected, solution.reconciler().reconcile(PATIENT, log, new LinkedHashMap<>(served), 0, 1_000_000)));
+                    Orderings.corrections(
+                            expected,
+                            solution.reconciler().reconcile(PATIENT, log, new LinkedHashMap<>(served), 0, 1_000_000)));
         });
     }
 

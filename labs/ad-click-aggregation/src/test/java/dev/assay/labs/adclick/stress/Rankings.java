@@ -294,7 +294,8 @@ final class Rankings {
         double allowed = ofAds ? 1.5 * total / shares.length : 1.2 * total / split.ways();
         Require.that(
                 "balance",
-                Arrays.stream(shares).allMatch(share -> share <= allowed) || !Conventions.areEnforced(), // E2 charges for this
+                Arrays.stream(shares).allMatch(share -> share <= allowed)
+                        || !Conventions.areEnforced(), // E2 charges for this
                 "One partition got a larger share of the clicks than the contract allows.",
                 total + (ofAds ? " ads" : " impressions of " + split) + " are spread as " + Arrays.toString(shares)
                         + "; at most " + (int) allowed + " are allowed in one partition.");
@@ -352,7 +353,10 @@ final class Rankings {
                     for (int filter : List.of(2, 17)) {
                         long minute = reported * MINUTE;
                         expected.put(
-                                new TopN(reported * config.windowMs(), filter, finals.top(minute, minute + MINUTE, n, filter)),
+                                new TopN(
+                                        reported * config.windowMs(),
+                                        filter,
+                                        finals.top(minute, minute + MINUTE, n, filter)),
                                 finals.sums(minute, minute + MINUTE, filter));
                     }
                 }

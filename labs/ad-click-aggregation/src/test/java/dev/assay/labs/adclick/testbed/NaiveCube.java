@@ -58,8 +58,8 @@ public final class NaiveCube {
                 "reads",
                 areFew(gets, countScans, fewest),
                 "count() made more gets than the fewest buckets that tile the range, or made a scan.",
-                "count() of a range of " + (to - from) / MINUTE + " minutes made " + gets + " gets and "
-                        + countScans + " scans; " + fewest + " gets suffice.");
+                "count() of a range of " + (to - from) / MINUTE + " minutes made " + gets + " gets and " + countScans
+                        + " scans; " + fewest + " gets suffice.");
         cube.top(from, to, 3, 0);
         int scans = table.scans() - before[1] - countScans;
         Require.that(

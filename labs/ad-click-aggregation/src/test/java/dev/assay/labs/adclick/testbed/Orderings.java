@@ -33,9 +33,11 @@ public final class Orderings {
             return actual;
         }
         List<TopN> lists = actual.stream().filter(list -> !list.top().isEmpty()).toList();
-        boolean hasAll = expected.keySet().stream().allMatch(wanted -> lists.stream()
-                .filter(list -> list.windowStartMs() == wanted.windowStartMs() && list.filterId() == wanted.filterId())
-                .anyMatch(list -> ranksEqually(wanted.top(), list.top(), expected.get(wanted))));
+        boolean hasAll = expected.keySet().stream()
+                .allMatch(wanted -> lists.stream()
+                        .filter(list ->
+                                list.windowStartMs() == wanted.windowStartMs() && list.filterId() == wanted.filterId())
+                        .anyMatch(list -> ranksEqually(wanted.top(), list.top(), expected.get(wanted))));
         return normalized(List.copyOf(expected.keySet()), actual, hasAll && lists.size() == expected.size());
     }
 
@@ -45,7 +47,8 @@ public final class Orderings {
                 .distinct()
                 .map(AdCount::count)
                 .toList();
-        return actual.size() == expected.size() && trueCounts.equals(expected.stream().map(AdCount::count).toList());
+        return actual.size() == expected.size()
+                && trueCounts.equals(expected.stream().map(AdCount::count).toList());
     }
 
     private static <T> T normalized(T expected, T actual, boolean isEquivalent) {

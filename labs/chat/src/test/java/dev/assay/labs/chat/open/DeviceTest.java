@@ -214,7 +214,8 @@ final class DeviceTest {
     @Check(
             id = "P31",
             title = "Acknowledgements and retries are on time while events keep arriving",
-            hint = "Act within 2,000 ms of the first event. Setting a running timer restarts it, so do not set it again for later events.",
+            hint =
+                    "Act within 2,000 ms of the first event. Setting a running timer restarts it, so do not set it again for later events.",
             hintFor = {"ack", "retry"})
     void busy(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -244,7 +245,10 @@ final class DeviceTest {
             messenger.world().runFor(Messenger.TIMEOUT_MILLIS);
             Require.that(
                     "retry",
-                    !messenger.audit().transcript(conversations.getFirst(), "u1").isEmpty(),
+                    !messenger
+                            .audit()
+                            .transcript(conversations.getFirst(), "u1")
+                            .isEmpty(),
                     "Nine sends failed one after another. The first message was not stored 2.7 s after its onFailed.");
         });
     }

@@ -356,15 +356,17 @@ final class ServerTest {
             hint = "Record the connection before you read the heads. A message is then either pushed or reported.",
             hintFor = "fan-out")
     void storedDuringHeartbeat(ChatSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> pauseAtEachCall(
-                solution,
-                schedule,
-                service -> service.beat("u1", "d0", "u1d0-1"),
-                service -> service.send("u0", "d0", "c-g", "t2", "t2"),
-                (reply, frames) -> Require.that(
-                        "fan-out",
-                        pushed(frames).contains(2L) || new Reply.Heads(List.of(new Reply.Head("c-g", 2, 0))).equals(reply),
-                        "A message that was stored during beat was neither in its heads nor pushed to its connection.")));
+        schedules.forEach(
+                schedule -> pauseAtEachCall(
+                        solution,
+                        schedule,
+                        service -> service.beat("u1", "d0", "u1d0-1"),
+                        service -> service.send("u0", "d0", "c-g", "t2", "t2"),
+                        (reply, frames) -> Require.that(
+                                "fan-out",
+                                pushed(frames).contains(2L)
+                                        || new Reply.Heads(List.of(new Reply.Head("c-g", 2, 0))).equals(reply),
+                                "A message that was stored during beat was neither in its heads nor pushed to its connection.")));
     }
 
     @Test
@@ -384,9 +386,11 @@ final class ServerTest {
                 },
                 (reply, _) -> Require.that(
                         "I6",
-                        reply instanceof Reply.Page page && !seqs(page.messages()).contains(3L),
+                        reply instanceof Reply.Page page
+                                && !seqs(page.messages()).contains(3L),
                         "A user was removed during sync, and the reply was not a page of messages from that user's stay.",
-                        "u1 was removed at seq 2 during sync, and must get a page without seq 3, but got " + reply + ".")));
+                        "u1 was removed at seq 2 during sync, and must get a page without seq 3, but got " + reply
+                                + ".")));
     }
 
     /** Runs a rival before each of a request's first port calls, and checks the reply and the frames for u1. */
@@ -403,7 +407,9 @@ final class ServerTest {
                     return;
                 }
                 int[] callsLeft = {0};
-                Faults faults = one -> one.instance().equals("s" + PLAIN) && --callsLeft[0] == 0 ? new Fault.Pause(2_000) : Faults.NONE;
+                Faults faults = one -> one.instance().equals("s" + PLAIN) && --callsLeft[0] == 0
+                        ? new Fault.Pause(2_000)
+                        : Faults.NONE;
                 Messenger messenger = new Messenger(fiveServers(solution).withFaults(faults), schedule);
                 send(messenger, messenger.conversation("g", "u0", "u1"), "t1");
                 messenger.world().runFor(1_000);
@@ -451,7 +457,8 @@ final class ServerTest {
         action.run();
         return messenger.world().calls().stream()
                 .skip(before)
-                .filter(call -> call.instance().equals("s" + server) && !call.operation().startsWith("sleep"))
+                .filter(call -> call.instance().equals("s" + server)
+                        && !call.operation().startsWith("sleep"))
                 .count();
     }
 
@@ -460,7 +467,8 @@ final class ServerTest {
                 "calls",
                 calls <= limit,
                 FixedText.of(subject, " made more port calls than ChatService allows."),
-                subject + " made " + calls + " port calls in a group of 30 connected members. The limit is " + limit + ".");
+                subject + " made " + calls + " port calls in a group of 30 connected members. The limit is " + limit
+                        + ".");
     }
 
     @Test
@@ -472,7 +480,8 @@ final class ServerTest {
     void conventions(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ChatConfig smallPages = new ChatConfig(100, 2, 30_000, 60_000, 4_096);
-            Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution).withConfig(smallPages), schedule);
+            Messenger messenger =
+                    new Messenger(Messenger.Setup.of(solution, solution).withConfig(smallPages), schedule);
             String g = messenger.conversation("g", "u0", "u1");
             messenger.now("beat", service -> service.beat("u0", "d2", "u0d2-2"));
             requireHead(messenger, "u0", new Reply.Head(g, 0, 0)); // on an older connection

@@ -89,7 +89,9 @@ final class SessionTest {
     void skipLimit(ChatSolution solution) {
         Session alice = solution.initiator(CRYPTO, key(1), CRYPTO.publicKey(key(2)), keys(10));
         Session bob = solution.responder(CRYPTO, key(1), key(2), keys(20));
-        List<Envelope> chain = Stream.generate(() -> encrypt(alice, "text")).limit(2 * Session.MAX_SKIP + 2).toList();
+        List<Envelope> chain = Stream.generate(() -> encrypt(alice, "text"))
+                .limit(2 * Session.MAX_SKIP + 2)
+                .toList();
         Require.equal(
                 "refuses",
                 "The result of decrypt after MAX_SKIP + 1 missing messages",

@@ -288,8 +288,14 @@ final class ServiceDriver {
             throw Violation.of(
                             "reply",
                             FixedText.of(
-                                    change.name(), "() replied ", kindOf(reply), ", but the earlier requests require ", kindOf(expected),
-                                    expected instanceof Reply.Accepted ? " with the next seq, or the original seq for a repeat." : "."),
+                                    change.name(),
+                                    "() replied ",
+                                    kindOf(reply),
+                                    ", but the earlier requests require ",
+                                    kindOf(expected),
+                                    expected instanceof Reply.Accepted
+                                            ? " with the next seq, or the original seq for a repeat."
+                                            : "."),
                             change + " answered " + reply + "; it should be "
                                     + (expected instanceof Reply.Accepted accepted
                                             ? "Accepted with seq " + accepted.seq()
@@ -324,16 +330,18 @@ final class ServiceDriver {
         if (model.messages().size() > stored) {
             Message message = model.messages().getLast();
             Set<String> audience = model.audience(message);
-            WorkloadPart.run(
-                    "C", () -> {
-                        awaitPush(new Frame.Deliver(message), link -> audience.contains(link.user()));
-                        requireOnlyTo(audience, new Frame.Deliver(message));
-                    });
+            WorkloadPart.run("C", () -> {
+                awaitPush(new Frame.Deliver(message), link -> audience.contains(link.user()));
+                requireOnlyTo(audience, new Frame.Deliver(message));
+            });
         } else if (isRead) {
             long readUpTo = model.readUpTo(reader, conversation);
             Frame frame = new Frame.ReadUpTo(conversation, readUpTo);
             if (readUpTo > readBefore) {
-                awaitPush(frame, link -> link.user().equals(reader) && !link.device().equals(change.arguments().get(1)));
+                awaitPush(
+                        frame,
+                        link -> link.user().equals(reader)
+                                && !link.device().equals(change.arguments().get(1)));
             }
             requireOnlyTo(Set.of(reader), frame);
         }
@@ -372,7 +380,8 @@ final class ServiceDriver {
     private void requireTime(ServiceModel.Change change, Reply reply, long sinceMillis) {
         if (reply instanceof Reply.Accepted(long seq, long at)) {
             Long first = acceptedAt.putIfAbsent(change.arguments().get(seq == 0 ? 0 : 2) + "/" + seq, at);
-            boolean isRight = first == null ? sinceMillis <= at && at <= now() : first == at || !Conventions.areEnforced();
+            boolean isRight =
+                    first == null ? sinceMillis <= at && at <= now() : first == at || !Conventions.areEnforced();
             if (!isRight) {
                 throw Violation.of(
                                 "at",
@@ -450,7 +459,8 @@ final class ServiceDriver {
         Reply expected = first.change().modelled().apply(next);
         return first.isUnknown()
                 ? then.test(state, rest) || then.test(next, rest)
-                : fits(first.change(), state.isRedundant(first.change()), expected, first.reply()) && then.test(next, rest);
+                : fits(first.change(), state.isRedundant(first.change()), expected, first.reply())
+                        && then.test(next, rest);
     }
 
     private void requireTranscripts(String after) {
@@ -512,7 +522,8 @@ final class ServiceDriver {
             }
             return reply;
         }
-        boolean refusesStranger = reply instanceof Reply.Rejected && !before.participants(conversation).contains(user);
+        boolean refusesStranger = reply instanceof Reply.Rejected
+                && !before.participants(conversation).contains(user);
         if (refusesStranger && !Conventions.areEnforced()) {
             return reply;
         }
@@ -724,7 +735,9 @@ final class ServiceDriver {
     /** Conversation and seq identify a message. {@link #requireNoLeaks} checks its content. */
     private static boolean isSame(Frame expected, Record actual) {
         if (expected instanceof Frame.Deliver(Message one) && actual instanceof Frame.Deliver(Message other)) {
-            return other != null && one.seq() == other.seq() && one.conversation().equals(other.conversation());
+            return other != null
+                    && one.seq() == other.seq()
+                    && one.conversation().equals(other.conversation());
         }
         return expected.equals(actual);
     }
@@ -791,13 +804,15 @@ final class ServiceDriver {
                                                     ? ", but no request was accepted with that seq."
                                                     : ". Apart from its time, it should be " + stored + "."))
                             .about(message.conversation(), arrival.link().name())
-                            .withHint("Fill in each field as Message specifies, and push a message only after its commit.");
+                            .withHint(
+                                    "Fill in each field as Message specifies, and push a message only after its commit.");
                 }
                 if (!model.audience(message).contains(arrival.link().user())) {
                     throw Violation.of(
                                     "I6",
                                     "A message was pushed to a user who was not a member at its seq.",
-                                    arrival.frame() + " was pushed to " + arrival.link() + ", whose user may not see it.")
+                                    arrival.frame() + " was pushed to " + arrival.link()
+                                            + ", whose user may not see it.")
                             .about(message.conversation(), arrival.link().name());
                 }
             }

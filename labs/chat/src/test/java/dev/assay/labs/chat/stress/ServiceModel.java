@@ -84,7 +84,8 @@ final class ServiceModel {
         }
         String user = (String) change.arguments().getLast();
         return refusal(change.conversation(), Names.isName(user)) == null
-                && members(change.conversation()).contains(user) == change.name().equals("add");
+                && members(change.conversation()).contains(user)
+                        == change.name().equals("add");
     }
 
     /** An add, for the kind JOINED, or a remove. */

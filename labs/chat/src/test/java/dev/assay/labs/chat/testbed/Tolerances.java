@@ -18,12 +18,11 @@ public final class Tolerances {
 
     /** The expected reply if the actual one differs only in a tolerated reason or time; otherwise the actual one. */
     public static Reply normalized(Reply expected, Reply actual) {
-        boolean hasSameOutcome =
-                switch (expected) {
-                    case Reply.Rejected _ -> actual instanceof Reply.Rejected;
-                    case Reply.Accepted first -> actual instanceof Reply.Accepted again && again.seq() == first.seq();
-                    default -> false;
-                };
+        boolean hasSameOutcome = switch (expected) {
+            case Reply.Rejected _ -> actual instanceof Reply.Rejected;
+            case Reply.Accepted first -> actual instanceof Reply.Accepted again && again.seq() == first.seq();
+            default -> false;
+        };
         return hasSameOutcome && !expected.equals(actual) && !Conventions.areEnforced() ? expected : actual;
     }
 

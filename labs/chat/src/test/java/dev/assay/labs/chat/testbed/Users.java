@@ -268,8 +268,7 @@ public final class Users {
             Require.about(phone.name())
                     .that(
                             "heartbeat",
-                            time <= sinceMillis
-                                    || !Conventions.exceeds(gap, interval + 1_000, interval + 5_000),
+                            time <= sinceMillis || !Conventions.exceeds(gap, interval + 1_000, interval + 5_000),
                             "An online device did not send a heartbeat every beatMillis.",
                             phone.name() + " was online and sent no heartbeat from " + last + " to " + time
                                     + " ms; beatMillis is " + interval + ".");

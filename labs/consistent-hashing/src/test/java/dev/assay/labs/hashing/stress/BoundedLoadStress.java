@@ -141,7 +141,8 @@ final class BoundedLoadStress {
         void removeNode(String node) {
             log.add("removeNode", node);
             if (!nodes.contains(node)) {
-                Refusals.attempt("Removing an unknown node", NoSuchElementException.class, () -> loads.removeNode(node));
+                Refusals.attempt(
+                        "Removing an unknown node", NoSuchElementException.class, () -> loads.removeNode(node));
             } else if (nodes.size() == 1 && !places.isEmpty()) {
                 Situation.LAST_NODE_STAYS.reached();
                 Refusals.require(

@@ -22,7 +22,9 @@ public final class ArcRules {
     /** Copies returned arcs. A graded run drops those that move nothing: repeats, and arcs without two different nodes. */
     public static List<Arc> returned(List<Arc> arcs) {
         List<Arc> copy = Returned.list("The list of arcs", Arc.class, arcs);
-        return Conventions.areEnforced() ? copy : copy.stream().filter(ArcRules::moves).distinct().toList();
+        return Conventions.areEnforced()
+                ? copy
+                : copy.stream().filter(ArcRules::moves).distinct().toList();
     }
 
     private static boolean moves(Arc arc) {

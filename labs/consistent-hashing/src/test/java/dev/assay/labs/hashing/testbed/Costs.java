@@ -70,7 +70,8 @@ public final class Costs {
     /** Checks how often rendezvous hashing calls its hasher in one lookup. */
     public static void ofBids(Rendezvous rendezvous, Counting hasher, int nodes, String key, int count) {
         hasher.requireCalls(nodes, () -> rendezvous.owner(key), "owner() called the hasher more than once per node.");
-        hasher.requireCalls(nodes, () -> rendezvous.top(key, count), "top() called the hasher more than once per node.");
+        hasher.requireCalls(
+                nodes, () -> rendezvous.top(key, count), "top() called the hasher more than once per node.");
     }
 
     /** Checks jump hash. */

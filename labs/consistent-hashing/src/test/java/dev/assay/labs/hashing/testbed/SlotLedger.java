@@ -42,7 +42,10 @@ public final class SlotLedger {
         List<SlotMove> moves = Returned.list("The list of moves", SlotMove.class, slots.add(node));
         Refusals.attempt("Adding a node twice", IllegalArgumentException.class, () -> slots.add(Inputs.copy(node)));
         if (nodes.size() == 1) {
-            require(moves.isEmpty() || !Conventions.areEnforced(), "moves were reported although it was the first.", moves.size() + " moves");
+            require(
+                    moves.isEmpty() || !Conventions.areEnforced(),
+                    "moves were reported although it was the first.",
+                    moves.size() + " moves");
             moves = List.of();
             Arrays.fill(owners, node);
             counts.clear();
@@ -63,7 +66,10 @@ public final class SlotLedger {
         List<SlotMove> moves = Returned.list("The list of moves", SlotMove.class, slots.remove(Inputs.copy(node)));
         Refusals.attempt("Removing a node twice", NoSuchElementException.class, () -> slots.remove(node));
         if (nodes.isEmpty()) {
-            require(moves.isEmpty() || !Conventions.areEnforced(), "moves were reported although it was the last.", moves.size() + " moves");
+            require(
+                    moves.isEmpty() || !Conventions.areEnforced(),
+                    "moves were reported although it was the last.",
+                    moves.size() + " moves");
             Refusals.attempt("node() after the last node has left", IllegalStateException.class, () -> slots.node(0));
             Require.matches(
                     "slots",

@@ -25,7 +25,8 @@ final class ThreadVerdicts {
     static Finished of(Finished result, Scheduler run, boolean isHidden, DeclaredStatements statements) {
         Optional<ThreadFailure> failure =
                 run.failure().or(() -> result.status() == Finished.Status.PASSED ? Optional.empty() : run.lockCycle());
-        Finished decided = failure.map(one -> TestResult.failed(result.testId(), verdict(one, statements), result.fuelSpent()))
+        Finished decided = failure.map(
+                        one -> TestResult.failed(result.testId(), verdict(one, statements), result.fuelSpent()))
                 .orElseGet(() -> withUnfinishedWaits(result, run));
         if (decided.status() == Finished.Status.PASSED) {
             return result.observing(seen -> seen.tolerating(run.toleratedRace()

@@ -231,7 +231,8 @@ final class ServiceTest {
     @Check(
             id = "P30",
             title = "A write that timed out takes effect in the middle of the retry",
-            hint = "Read the row in Schema.OPERATIONS last. Otherwise your own earlier attempt can look like a conflict.",
+            hint =
+                    "Read the row in Schema.OPERATIONS last. Otherwise your own earlier attempt can look like a conflict.",
             hintFor = "commit")
     void lateWrite(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -248,8 +249,12 @@ final class ServiceTest {
                     return callsSinceWrite[0] == pausedCall ? new Fault.Pause(5_000) : Faults.NONE;
                 };
                 Explorer.tryOne(schedule, () -> {
-                    Office office = office(solution, new World(Office.setup(solution, schedule).withFaults(faults)));
-                    returns("commit() of a new file, whose first write took effect late,", new Committed(1, 1), commitNewFile(office));
+                    Office office = office(
+                            solution, new World(Office.setup(solution, schedule).withFaults(faults)));
+                    returns(
+                            "commit() of a new file, whose first write took effect late,",
+                            new Committed(1, 1),
+                            commitNewFile(office));
                 });
             }
         });
@@ -265,7 +270,8 @@ final class ServiceTest {
         schedules.forEach(schedule -> {
             int[] failuresLeft = {0};
             Faults faults = _ -> failuresLeft[0]-- > 0 ? new Fault.Refused() : Faults.NONE;
-            Office office = office(solution, new World(Office.setup(solution, schedule).withFaults(faults)));
+            Office office =
+                    office(solution, new World(Office.setup(solution, schedule).withFaults(faults)));
             office.cloud().share("eve", Role.EDITOR);
             Caller editor = new Caller("eve", "phone");
             office.put(ANN, "a", 0, "x", "op1");
@@ -274,12 +280,16 @@ final class ServiceTest {
             returns("openUpload() after seven failed calls", true, office.open(editor, Cloud.NS, "up"));
 
             Manifest manifest = Office.manifest(List.of("y", "z"));
-            List<String> hashes = manifest.chunks().stream().map(FileChunk::hash).toList();
+            List<String> hashes =
+                    manifest.chunks().stream().map(FileChunk::hash).toList();
             Set<String> absent = new TreeSet<>(hashes);
             failuresLeft[0] = 7;
             returns("missing() after seven failed calls", absent, office.missing(editor, "up", hashes));
             CommitRequest request = new CommitRequest(Cloud.NS, "b", 0, manifest, "op2", "up");
-            returns("commit() of two absent chunks", new CommitResult.MissingChunks(absent), office.commit(editor, request));
+            returns(
+                    "commit() of two absent chunks",
+                    new CommitResult.MissingChunks(absent),
+                    office.commit(editor, request));
 
             List.of("y", "z").forEach(office::store);
             requireCalls(office, "commit() of two chunks", 10, () -> office.commit(editor, request));
@@ -290,7 +300,11 @@ final class ServiceTest {
                     office.ask("listen", () -> channel.await(1_000)));
             requireCalls(office, "changes()", 6, () -> office.changes(editor, 0, 10));
             failuresLeft[0] = 7;
-            Require.equal("changes", "After seven failed calls, the number of entries from changes()", 2, office.changes(editor, 0, 10).size());
+            Require.equal(
+                    "changes",
+                    "After seven failed calls, the number of entries from changes()",
+                    2,
+                    office.changes(editor, 0, 10).size());
         });
     }
 
@@ -428,7 +442,9 @@ final class ServiceTest {
     }
 
     @Test
-    @Check(id = "P32", title = "A collection reads pages of at most 100 entries, and keeps an upload of exactly the maximum age")
+    @Check(
+            id = "P32",
+            title = "A collection reads pages of at most 100 entries, and keeps an upload of exactly the maximum age")
     void pages(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Office office = office(solution, new World(Office.setup(solution, schedule)));

@@ -58,7 +58,10 @@ final class FlakyDataPlane implements DataPlane {
 
     private void attempt(String call) {
         int failures = failed.getOrDefault(call, 0);
-        Require.that("upload", failures < TRIES || !Conventions.areEnforced(), "A call that had failed three times was tried again.");
+        Require.that(
+                "upload",
+                failures < TRIES || !Conventions.areEnforced(),
+                "A call that had failed three times was tried again.");
         if (failures < planned.computeIfAbsent(call, any -> Draw.oneOf(random, 0, 0, 0, 0, 1, 2, 2, maxFailures))) {
             failed.put(call, failures + 1);
             throw random.chance(500) ? new Unavailable(call) : new OutcomeUnknown(call);
@@ -78,7 +81,10 @@ final class FlakyDataPlane implements DataPlane {
         if (!Cloud.DIGEST.sha256(data).equals(hash)) {
             throw new IllegalArgumentException("the chunk's bytes do not have the hash " + hash);
         }
-        Require.that("J7", !stored.containsKey(hash) || !Conventions.areEnforced(), "An upload sent a chunk that was already stored.");
+        Require.that(
+                "J7",
+                !stored.containsKey(hash) || !Conventions.areEnforced(),
+                "An upload sent a chunk that was already stored.");
         attempt("putChunk " + hash);
         stored.put(hash, data.clone());
         Situation.CHUNK_SENT_AGAIN.reachedIf(!everStored.add(hash));

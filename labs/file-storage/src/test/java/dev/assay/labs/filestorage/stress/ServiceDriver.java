@@ -100,7 +100,8 @@ final class ServiceDriver {
             Require.that(
                     "commit",
                     inFlight.stream()
-                            .filter(one -> one.applied().getLast().getFirst() instanceof Committed || Conventions.areEnforced())
+                            .filter(one -> one.applied().getLast().getFirst() instanceof Committed
+                                    || Conventions.areEnforced())
                             .allMatch(one -> verdicts.value(
                                             Schema.OPERATIONS, one.request().opId())
                                     != null),
@@ -267,7 +268,8 @@ final class ServiceDriver {
         return at.instance().begin(inWords(commit), () -> {
             CommitResult result = PlainData.copy(retrying(() -> at.service().commit(who, request)));
             inFlight.removeIf(one -> one == commit);
-            List<CommitResult> allowed = commit.applied().stream().flatMap(List::stream).distinct().toList();
+            List<CommitResult> allowed =
+                    commit.applied().stream().flatMap(List::stream).distinct().toList();
             Committed known = verdicts.value(Schema.OPERATIONS, request.opId());
             // A file and its quota are read at different moments: a rival's commit may come in between.
             boolean isTorn = result instanceof CommitResult.QuotaExceeded
@@ -281,8 +283,11 @@ final class ServiceDriver {
                     "commit",
                     isRight,
                     FixedText.of(
-                            "commit() returned a result of the kind ", kindOf(result), " that did not match the tables. They last required ",
-                            kindOf(commit.applied().getLast().getFirst()), "."),
+                            "commit() returned a result of the kind ",
+                            kindOf(result),
+                            " that did not match the tables. They last required ",
+                            kindOf(commit.applied().getLast().getFirst()),
+                            "."),
                     inWords(commit) + " returned " + result + ", but the tables allowed only " + allowed
                             + ", and its opId is " + (known == null ? "not committed." : "stored as " + known + "."));
             return result;
@@ -304,7 +309,8 @@ final class ServiceDriver {
                                         .contains(change.after().value())),
                         FixedText.of(
                                 "commit() wrote a version that did not match the tables at that moment. They required a result of the kind ",
-                                kindOf(writers.getFirst().applied().getLast().getFirst()), "."),
+                                kindOf(writers.getFirst().applied().getLast().getFirst()),
+                                "."),
                         inWords(writers.getFirst()) + " was written as "
                                 + change.after().value() + " when its result" + " had to be "
                                 + writers.getFirst().applied().getLast().getFirst() + ".");
@@ -474,7 +480,10 @@ final class ServiceDriver {
             if (!call.port().equals(port)) {
                 return Faults.NONE;
             }
-            Require.that("answer", !Conventions.exceeds(++failed[0], 8, 32), "A request went on after its eighth failed port call.");
+            Require.that(
+                    "answer",
+                    !Conventions.exceeds(++failed[0], 8, 32),
+                    "A request went on after its eighth failed port call.");
             return new Fault.Refused();
         };
         CommitRequest last = Office.edit("last", 0, "a", "last", "last");

@@ -408,7 +408,10 @@ final class SyncStress {
         Require.that(
                 "agent",
                 gapSeconds <= maxGapSeconds + 1 && syncs.size() <= maxSyncs,
-                FixedText.of("A device that was ", state, syncs.size() > maxSyncs ? " synchronised too often." : " synchronised too seldom."),
+                FixedText.of(
+                        "A device that was ",
+                        state,
+                        syncs.size() > maxSyncs ? " synchronised too often." : " synchronised too seldom."),
                 "A device that was " + state + " synchronised " + syncs.size() + " times in " + millis / 1_000
                         + " s, with gaps of up to " + gapSeconds + " s. The limits are " + maxSyncs + " times and "
                         + maxGapSeconds + " s.");

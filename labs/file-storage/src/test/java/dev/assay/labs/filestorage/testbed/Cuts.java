@@ -56,7 +56,12 @@ public final class Cuts {
     /** Like {@link #partition}, for a content-defined chunker, whose exact bounds are a convention. */
     public static void contentPartition(String what, int[] cuts, int length, CdcParams params) {
         int factor = Conventions.areEnforced() ? 1 : 2;
-        partition(what, cuts, length, params.min() / factor, Math.clamp((long) params.max() * factor, 1, Integer.MAX_VALUE));
+        partition(
+                what,
+                cuts,
+                length,
+                params.min() / factor,
+                Math.clamp((long) params.max() * factor, 1, Integer.MAX_VALUE));
     }
 
     /** Random bytes. */

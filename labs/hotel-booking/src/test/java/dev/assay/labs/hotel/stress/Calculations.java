@@ -129,7 +129,9 @@ final class Calculations {
                     stays.price(nights, rooms));
         } else {
             Require.refused(
-                    "A price that overflows a long", call, ArithmeticException.class, 
+                    "A price that overflows a long",
+                    call,
+                    ArithmeticException.class,
                     () -> toleratingOtherTypes(() -> stays.price(nights, rooms), new ArithmeticException()));
         }
     }
@@ -173,7 +175,10 @@ final class Calculations {
     }
 
     static void refused(String call, Runnable run) {
-        Require.refused("A call with an invalid argument", call, IllegalArgumentException.class,
+        Require.refused(
+                "A call with an invalid argument",
+                call,
+                IllegalArgumentException.class,
                 () -> toleratingOtherTypes(run, new IllegalArgumentException()));
     }
 

@@ -125,9 +125,10 @@ public final class FrontDesk {
                                         + " stored. " + history(id, from)
                                         + (rooms.isEmpty() ? "" : " Rooms left in that time: " + rooms + "."))
                         .about(reply instanceof HoldReply.SoldOut ? null : id)
-                        .withHint("Answer a new request from the nights in the store, never from memory. Answer a repeated"
-                                + " one from its stored reservation, after comparing the whole request, also when a commit"
-                                + " has timed out.");
+                        .withHint(
+                                "Answer a new request from the nights in the store, never from memory. Answer a repeated"
+                                        + " one from its stored reservation, after comparing the whole request, also when a commit"
+                                        + " has timed out.");
             }
         });
     }
@@ -147,9 +148,7 @@ public final class FrontDesk {
                 already.status() != Status.PENDING_HOLD && own.anyMatch(row -> mayBeReportedAs(row, already.status()));
             case HoldReply.SoldOut soldOut -> !isRepeat && wasSoldOut(request, soldOut.night(), from);
             case HoldReply.Rejected rejected
-            when rejected.code() == HoldReply.Code.ID_REUSED ->
-                causes.hasNamesake(request)
-                        && !isRepeat;
+            when rejected.code() == HoldReply.Code.ID_REUSED -> causes.hasNamesake(request) && !isRepeat;
             case HoldReply.Rejected rejected ->
                 rejected.code() == HoldReply.Code.NOT_ON_SALE && !isRepeat && lacksNight;
         };

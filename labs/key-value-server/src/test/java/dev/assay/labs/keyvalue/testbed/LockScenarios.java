@@ -31,7 +31,8 @@ public final class LockScenarios {
         KeyValueSystem.Client second = system.client("b");
         Lock secondLock = second.lock(solution, "door");
         second.begin("waits for the lock", client -> holder.take(secondLock, client));
-        boolean isTaken = Pacing.awaitAfterPause(world, second.machine()::isIdle, heldMillis - HEAD_START_MILLIS + MAX_TAKE_MILLIS);
+        boolean isTaken = Pacing.awaitAfterPause(
+                world, second.machine()::isIdle, heldMillis - HEAD_START_MILLIS + MAX_TAKE_MILLIS);
         Require.that(
                 "patience",
                 isTaken,

@@ -39,6 +39,7 @@ public final class Pacing {
     private static boolean await(World world, BooleanSupplier condition, long limitMillis, long graceMillis) {
         long toleratedEndMillis = world.nowMillis() + limitMillis + graceMillis;
         return world.runUntilPure(condition, limitMillis)
-                || (!Conventions.areEnforced() && world.runUntilPure(condition, toleratedEndMillis - world.nowMillis()));
+                || (!Conventions.areEnforced()
+                        && world.runUntilPure(condition, toleratedEndMillis - world.nowMillis()));
     }
 }

@@ -35,7 +35,8 @@ public final class SentCommands {
             // An unused name for a new command costs only memory, which has its own test.
             boolean isSafe = isNew && takenNames.add(command.client());
             if (!isSafe || Conventions.areEnforced()) {
-                throw violation("Session.execute did not send all of a session's commands under one client name.", command);
+                throw violation(
+                        "Session.execute did not send all of a session's commands under one client name.", command);
             }
         } else if (isNew && command.number() <= previous.number()) {
             throw violation("A session's new command did not have a larger number than its previous one.", command);

@@ -187,14 +187,14 @@ final class CountingTest {
         for (int call = 1; call <= STORE_CALLS; call++) {
             int number = call;
             schedule.trial().runCase(() -> {
-            OneFault faults = new OneFault(fault);
-            Arena arena = arena(solution, schedule, faults);
-            arena.counting("a").restartAfter(() -> 500);
-            arena.world().runFor(500);
-            faults.callsLeft = number;
-            arena.win("e1", "ann", 5);
-            arena.world().runFor(9_000); // 3 s to reach the store, a timeout or restart, and 5 s to recover
-            Truth.of(arena).requireAtRest(arena, "9 s after one event, with a fault at " + faults.place);
+                OneFault faults = new OneFault(fault);
+                Arena arena = arena(solution, schedule, faults);
+                arena.counting("a").restartAfter(() -> 500);
+                arena.world().runFor(500);
+                faults.callsLeft = number;
+                arena.win("e1", "ann", 5);
+                arena.world().runFor(9_000); // 3 s to reach the store, a timeout or restart, and 5 s to recover
+                Truth.of(arena).requireAtRest(arena, "9 s after one event, with a fault at " + faults.place);
             });
         }
     }

@@ -53,7 +53,9 @@ final class PublishingTest {
                 arena.win("e4", "cid", 10);
                 arena.world().runUntil(() -> arena.frames().size() > before, Pushes.pushedAfter(arena));
                 arena.win("e5", "dan", 20);
-                for (int i = 0; i < 150 && Truth.ask(arena, server, "rank", service -> service.rank("2026-01", "dan")) != 1; i++) {
+                for (int i = 0;
+                        i < 150 && Truth.ask(arena, server, "rank", service -> service.rank("2026-01", "dan")) != 1;
+                        i++) {
                     arena.world().runFor(20);
                 }
                 requirePushed(arena, Pushes.shownAfter(arena), "a win that followed a push had reached the board");

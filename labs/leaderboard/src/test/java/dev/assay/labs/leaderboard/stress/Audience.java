@@ -119,7 +119,11 @@ final class Audience {
             }
             Long replaced = replacedAt.get(Arrays.asList(row.userId(), row.nickname()));
             if (!nickname(row.userId()).equals(row.nickname())
-                    && (replaced == null || Conventions.exceeds(frame.calledAt() - replaced, renameMillis(), renameMillis() + Pushes.shownAfter(arena)))) {
+                    && (replaced == null
+                            || Conventions.exceeds(
+                                    frame.calledAt() - replaced,
+                                    renameMillis(),
+                                    renameMillis() + Pushes.shownAfter(arena)))) {
                 throw Violation.of(
                                 "nickname",
                                 "publish() pushed a nickname that the user did not have within the last time to live + throttle + 1 s.",

@@ -47,7 +47,10 @@ final class Libraries {
     }
 
     private static void refused(String call, Runnable run) {
-        Require.refused("A call with an invalid argument", call, IllegalArgumentException.class,
+        Require.refused(
+                "A call with an invalid argument",
+                call,
+                IllegalArgumentException.class,
                 () -> toleratingOtherTypes(run, new IllegalArgumentException()));
     }
 

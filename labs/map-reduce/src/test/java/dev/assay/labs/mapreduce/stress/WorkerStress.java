@@ -53,7 +53,9 @@ final class WorkerStress {
         schedules.forEach(schedule -> {
             World.Setup setup = MapReduceSystem.setup(solution, schedule);
             Explorer.everyCase(schedule, largeJobs(), job -> {
-                MapReduceSystem system = system(solution, new World(setup), job).withGradedOrder().start("a");
+                MapReduceSystem system = system(solution, new World(setup), job)
+                        .withGradedOrder()
+                        .start("a");
                 if (job.inputs().size() + job.partitions() > 50) {
                     system.start("b", "c");
                 }

@@ -114,7 +114,8 @@ final class LibraryTest {
     @Check(id = "P29", title = "A playlist remembers its last fifty edits, oldest first")
     void recentOps(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            World world = new World(World.Setup.quiet(schedule, solution.getClass().getPackageName()));
+            World world =
+                    new World(World.Setup.quiet(schedule, solution.getClass().getPackageName()));
             PlaylistSite site = new PlaylistSite(solution, world, 1, () -> 0); // checks every revision
             Client client = new Client(world, 10, 200);
             for (int i = 0; i <= PlaylistService.MOST_RECENT_OPS; i++) {

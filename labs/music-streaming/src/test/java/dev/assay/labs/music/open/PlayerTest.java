@@ -41,7 +41,9 @@ final class PlayerTest {
         };
         Device device = device(solution, new FixedAbr(2, false), 4, weather).listen(MAX_MS);
         Require.that(
-                "fail", device.failure().isPresent(), "No rendition of segment 2 exists, but the player did not call fail.");
+                "fail",
+                device.failure().isPresent(),
+                "No rendition of segment 2 exists, but the player did not call fail.");
     }
 
     @Test
@@ -114,7 +116,10 @@ final class PlayerTest {
                 "The player must first ask abandon 500 ms after a fetch began. The values of elapsedMs were "
                         + askedAtMs + ".");
         Require.equal(
-                "abandon", "The number of onDownload calls for an abandoned fetch and its replacement", 2, downloads.size());
+                "abandon",
+                "The number of onDownload calls for an abandoned fetch and its replacement",
+                2,
+                downloads.size());
     }
 
     private static Device device(MusicSolution solution, Abr abr, int segments, Device.Weather weather) {

@@ -109,7 +109,8 @@ final class PublishingTest {
         List<Fault> pending = new ArrayList<>();
         World world = new World(World.Setup.quiet(schedule, solution.getClass().getPackageName())
                 .withFaults(call -> {
-                    boolean writesRow = call.port().equals("catalog") && !call.operation().contains("get ");
+                    boolean writesRow =
+                            call.port().equals("catalog") && !call.operation().contains("get ");
                     boolean isOvertaken = writesRow && call.instance().equals("w0") && !pending.isEmpty();
                     return isOvertaken ? pending.removeFirst() : Faults.NONE;
                 }));
@@ -142,7 +143,8 @@ final class PublishingTest {
                     "late",
                     world.calls().stream()
                             .skip(before)
-                            .noneMatch(call -> call.port().equals("blobs") && call.operation().startsWith("put")),
+                            .noneMatch(call -> call.port().equals("blobs")
+                                    && call.operation().startsWith("put")),
                     "handle() stored blobs for a revision that was ready, or for a song that is not in the catalogue.");
         });
     }

@@ -261,7 +261,11 @@ final class EdgeTraffic implements Origin, SegmentCache {
         return switch (fetch.answer().status()) {
             case 0 -> throw new Unavailable("fetch");
             case 1 -> throw new OutcomeUnknown("fetch");
-            case 304 -> omitsEtag ? new OriginResponse(200, fetch.result().body(), fetch.answer().maxAgeMs()) : fetch.answer();
+            case 304 ->
+                omitsEtag
+                        ? new OriginResponse(
+                                200, fetch.result().body(), fetch.answer().maxAgeMs())
+                        : fetch.answer();
             default -> fetch.answer();
         };
     }

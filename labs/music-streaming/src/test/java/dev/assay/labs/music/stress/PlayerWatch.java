@@ -208,9 +208,7 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
         long since = device.nowMs() - askedMs;
         boolean isLate = since > (device.isStrict() ? 500 + TOLERANCE_MS : 2_000);
         boolean isEarly = isAskedNow && since < (device.isStrict() ? 500 - TOLERANCE_MS : 100);
-        if (mayBeAbandoned()
-                && !device.mayBeLowest(current.rendition(), current.segment())
-                && (isLate || isEarly)) {
+        if (mayBeAbandoned() && !device.mayBeLowest(current.rendition(), current.segment()) && (isLate || isEarly)) {
             throw Violation.of(
                     "abandon",
                     "abandon was not asked every 500 ms, counted from the beginning of the fetch.",

@@ -160,7 +160,8 @@ final class ServiceStress {
         world.runToRest();
         boolean storesBlobs = world.calls().stream()
                 .skip(before)
-                .anyMatch(call -> call.port().equals("blobs") && call.operation().startsWith("put"));
+                .anyMatch(
+                        call -> call.port().equals("blobs") && call.operation().startsWith("put"));
         boolean breaksConvention = storesBlobs && Conventions.areEnforced();
         Require.that(
                 "late",

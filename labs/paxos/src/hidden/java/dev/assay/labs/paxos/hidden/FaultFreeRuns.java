@@ -61,7 +61,9 @@ final class FaultFreeRuns {
             }
             for (int size = 1; size <= 7; size++) {
                 if (schedule.includes("steady size", size)) {
-                    new SteadyState(new PaxosCluster(solution, size, schedule)).withGradedLatency().requireQuickDecisions(50);
+                    new SteadyState(new PaxosCluster(solution, size, schedule))
+                            .withGradedLatency()
+                            .requireQuickDecisions(50);
                 }
             }
         });

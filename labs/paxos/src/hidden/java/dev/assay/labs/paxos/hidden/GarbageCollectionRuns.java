@@ -71,8 +71,13 @@ final class GarbageCollectionRuns {
     private static long keptWithoutFaults(PaxosSolution solution, int size, Schedule schedule) {
         PaxosCluster cluster = new PaxosCluster(solution, size, schedule.part("no faults", size));
         Workloads.awaitSlots(cluster, "all servers booted", 40, cluster.everybody());
-        long applied = IntStream.range(0, size).mapToLong(id -> cluster.disk(id).applied()).min().orElseThrow();
+        long applied = IntStream.range(0, size)
+                .mapToLong(id -> cluster.disk(id).applied())
+                .min()
+                .orElseThrow();
         cluster.awaitGarbageCollection("a run without faults");
-        return IntStream.range(0, size).mapToLong(id -> applied - cluster.disk(id).discarded()).reduce(0, Math::max);
+        return IntStream.range(0, size)
+                .mapToLong(id -> applied - cluster.disk(id).discarded())
+                .reduce(0, Math::max);
     }
 }

@@ -73,8 +73,9 @@ public final class Absences {
             for (int messages : List.of(1, 2, 3, 4)) {
                 Schedule part = schedule.part(interruption.name(), messages);
                 for (Start start : Start.emptyAndDrawn(part)) {
-                    schedule.trial().runCase(() -> new Absences(new PaxosCluster(solution, 3, part), part, start)
-                            .interruptCatchUp(interruption, messages));
+                    schedule.trial()
+                            .runCase(() -> new Absences(new PaxosCluster(solution, 3, part), part, start)
+                                    .interruptCatchUp(interruption, messages));
                 }
             }
         });

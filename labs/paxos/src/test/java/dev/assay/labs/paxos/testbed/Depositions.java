@@ -66,8 +66,9 @@ public final class Depositions {
     }
 
     private static void runCase(PaxosSolution solution, Schedule schedule, Consumer<Depositions> faults) {
-        Start.emptyAndDrawn(schedule).forEach(start ->
-                schedule.trial().runCase(() -> faults.accept(new Depositions(solution, schedule, start))));
+        Start.emptyAndDrawn(schedule)
+                .forEach(start ->
+                        schedule.trial().runCase(() -> faults.accept(new Depositions(solution, schedule, start))));
     }
 
     /** The first leader learns that its command has lost its slot, and leads again with that vote still on its disk. */

@@ -219,8 +219,7 @@ final class Gateway {
                         new Fault.LateEffect(limit + 10_000),
                         new Fault.CrashBefore())
                 .get(kind);
-        String outcome = List.of(
-                        "was refused", "got no answer for 10 s", "got no answer for 10 s", "ended in a crash")
+        String outcome = List.of("was refused", "got no answer for 10 s", "got no answer for 10 s", "ended in a crash")
                 .get(kind);
         Shop.Plan plan = Inputs.plan(solution, schedule, config).instances(1 + random.nextInt(2));
         plan.trouble()

@@ -193,12 +193,12 @@ final class Outages {
 
     private static void workOff(PaymentSolution solution, Schedule schedule, Consumer<History> send) {
         schedule.trial().runCase(() -> {
-        Trouble trouble = new Trouble(schedule);
-        World world = new World(Shop.setup(solution, schedule, trouble));
-        trouble.whenever(call -> call.port().equals("psp") && world.nowMillis() < 10_000, new Fault.Refused());
-        History history = new History(solution, schedule, world, MAX_ATTEMPTS);
-        send.accept(history);
-        history.finish(false, 0);
+            Trouble trouble = new Trouble(schedule);
+            World world = new World(Shop.setup(solution, schedule, trouble));
+            trouble.whenever(call -> call.port().equals("psp") && world.nowMillis() < 10_000, new Fault.Refused());
+            History history = new History(solution, schedule, world, MAX_ATTEMPTS);
+            send.accept(history);
+            history.finish(false, 0);
         });
     }
 }

@@ -157,7 +157,8 @@ final class QuietDay {
                                 Refusal.isRejected(reply, PayReply.Code.ORDER_EXISTS),
                                 "pay() did not return Rejected with ORDER_EXISTS for a checkout that contains another"
                                         + " checkout's order.",
-                                "A checkout with another checkout's order must get ORDER_EXISTS, but got " + reply + ".");
+                                "A checkout with another checkout's order must get ORDER_EXISTS, but got " + reply
+                                        + ".");
                 List<OrderSpec> own = rival.orders().stream()
                         .filter(order -> !known.orders().contains(order))
                         .toList();
@@ -225,7 +226,10 @@ final class QuietDay {
                 + request.orders().size() + " orders made ";
         Require.that(
                 "cost",
-                !Conventions.exceeds(provider, maxProviderCalls, maxProviderCalls + 3L * request.orders().size()),
+                !Conventions.exceeds(
+                        provider,
+                        maxProviderCalls,
+                        maxProviderCalls + 3L * request.orders().size()),
                 "pay made more provider calls than the contract allows.",
                 what + provider + " provider calls; " + maxProviderCalls + " are allowed.");
         Require.that(

@@ -82,8 +82,12 @@ public final class LedgerChecks {
     /** Requires that a caller cannot change a ledger, which must have an entry, through the collections that it returns. */
     public static void requireProtected(Ledger ledger) {
         requireProtected(ledger, "entries()", () -> ledger.entries().clear());
-        requireProtected(ledger, "the legs of entries()", () -> ledger.entries().getFirst().legs().clear());
-        requireProtected(ledger, "trialBalance()", () -> ledger.trialBalance("USD").put("x", 1L));
+        requireProtected(
+                ledger,
+                "the legs of entries()",
+                () -> ledger.entries().getFirst().legs().clear());
+        requireProtected(
+                ledger, "trialBalance()", () -> ledger.trialBalance("USD").put("x", 1L));
     }
 
     private static void requireProtected(Ledger ledger, String what, Runnable change) {

@@ -303,7 +303,8 @@ public final class Settlement {
         Require.that("API", found != null, "reconcile returned null.");
         List<Item> items = Returned.list("The list of items", Item.class, found.items());
         if (!Conventions.areEnforced()) {
-            items = sorted(items.stream().map(Settlement::withoutUnusedDifference).toList());
+            items = sorted(
+                    items.stream().map(Settlement::withoutUnusedDifference).toList());
         }
         for (int i = 0; i < Math.max(expected.size(), items.size()); i++) {
             String wanted = i < expected.size() ? text(expected.get(i)) : "no further item";

@@ -352,7 +352,8 @@ final class PrimaryBackupTest {
     @Test
     @Check(id = "P27", title = "Operations are quick and need few messages while the view stays the same")
     void steadyCost(PrimaryBackupSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> SteadyCost.require(new ServerBench(solution, schedule).withPrimaryAndBackup(), 50));
+        schedules.forEach(
+                schedule -> SteadyCost.require(new ServerBench(solution, schedule).withPrimaryAndBackup(), 50));
     }
 
     /** Promotes the backup as soon as the view is acknowledged, and requires that it has every answered append. */

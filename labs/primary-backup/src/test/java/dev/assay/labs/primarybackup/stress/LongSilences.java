@@ -20,8 +20,9 @@ final class LongSilences {
                 String label = "silent " + silent + isAcknowledged;
                 schedule.trial().runCase(() -> {
                     if (schedule.includes(label)) {
-                        ViewBench bench =
-                                new ViewBench(solution, schedule).startPinging(1).runFor(200);
+                        ViewBench bench = new ViewBench(solution, schedule)
+                                .startPinging(1)
+                                .runFor(200);
                         bench.acknowledging(isAcknowledged).startPinging(2).runFor(200);
                         fallSilent(bench, Draw.shuffled(schedule.stream(label), silent));
                     }

@@ -201,11 +201,13 @@ public final class ClientBench {
         }
         int queries = viewQueries - queriesBefore;
         long millis = now() - startMillis;
-        long tolerated = allowance(TOLERATED_MESSAGES_PER_SECOND, millis) + (long) TOLERATED_VIEW_QUERIES_PER_OPERATION * count;
+        long tolerated =
+                allowance(TOLERATED_MESSAGES_PER_SECOND, millis) + (long) TOLERATED_VIEW_QUERIES_PER_OPERATION * count;
         if (Conventions.exceeds(queries, allowance(MAX_VIEW_QUERIES_PER_SECOND, millis), tolerated)) {
             String statement = "A client asked for the view more than 40 times per second while the primary answered.";
             throw Violation.of("retry", statement, statement + " S4 sent " + queries + " in " + millis + " ms.")
-                    .withHint("Keep the view from one operation to the next. Ask again only after silence or a refusal.");
+                    .withHint(
+                            "Keep the view from one operation to the next. Ask again only after silence or a refusal.");
         }
         return this;
     }

@@ -104,11 +104,12 @@ final class ClientRules implements Monitor<Record> {
         }
         if (primaries.isEmpty()) {
             throw Violation.of(
-                    "target",
-                    "A client sent a request to a server that is not the primary of a view that it has received, or"
-                            + " went back to an older view.",
-                    "The client S" + id + " sent a Request to S" + to + ", which is not the primary of any view that it"
-                            + " has received from view " + usedView + " on.")
+                            "target",
+                            "A client sent a request to a server that is not the primary of a view that it has received, or"
+                                    + " went back to an older view.",
+                            "The client S" + id + " sent a Request to S" + to
+                                    + ", which is not the primary of any view that it" + " has received from view "
+                                    + usedView + " on.")
                     .about(Deployment.name(id));
         }
         usedView = primaries.firstKey();

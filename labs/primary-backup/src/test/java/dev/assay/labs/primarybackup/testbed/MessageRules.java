@@ -30,11 +30,12 @@ final class MessageRules implements Monitor<Record> {
     public void sent(int from, int to, Record message) {
         if (!isAllowed(from, to, message)) {
             throw Violation.of(
-                    "message",
-                    "A node sent a kind of message that the contract does not allow between it and the receiver.",
-                    "S" + from + " sent " + message.getClass().getSimpleName() + " to S" + to
-                            + ", but the contract does not allow that message from " + role(from) + " to " + role(to)
-                            + ".")
+                            "message",
+                            "A node sent a kind of message that the contract does not allow between it and the receiver.",
+                            "S" + from + " sent " + message.getClass().getSimpleName() + " to S" + to
+                                    + ", but the contract does not allow that message from " + role(from) + " to "
+                                    + role(to)
+                                    + ".")
                     .about(Deployment.name(from), Deployment.name(to));
         }
         long now = nodes.cluster().nowMillis() / WINDOW_MILLIS;
@@ -44,9 +45,9 @@ final class MessageRules implements Monitor<Record> {
         }
         if (++sentInWindow[from] > MAX_MESSAGES_PER_WINDOW) {
             throw Violation.of(
-                    "flood",
-                    "A node sent more than 5,000 messages within 100 ms.",
-                    "S" + from + " sent more than 5,000 messages within 100 ms.")
+                            "flood",
+                            "A node sent more than 5,000 messages within 100 ms.",
+                            "S" + from + " sent more than 5,000 messages within 100 ms.")
                     .about(Deployment.name(from));
         }
     }

@@ -49,7 +49,12 @@ public final class Rejoins {
                     int number = ++scene;
                     schedule.trial().runCase(() -> {
                         if (schedule.includes("scene", number)) {
-                            play(new ServerBench(solution, schedule), route, loss, other, schedule.stream("scene", number));
+                            play(
+                                    new ServerBench(solution, schedule),
+                                    route,
+                                    loss,
+                                    other,
+                                    schedule.stream("scene", number));
                         }
                     });
                 }

@@ -103,7 +103,9 @@ public final class ViewBench {
 
     /** Lets time pass while the servers ping. A graded test also waits for a change of view that is overdue. */
     public ViewBench runFor(long millis) {
-        for (long passed = 0; passed < millis || (timing.isOverdue() && passed < millis + MAX_OVERTIME_MILLIS); passed += STEP_MILLIS) {
+        for (long passed = 0;
+                passed < millis || (timing.isOverdue() && passed < millis + MAX_OVERTIME_MILLIS);
+                passed += STEP_MILLIS) {
             nodes.cluster().runFor(STEP_MILLIS);
             for (int server = 1; server <= SERVERS; server++) {
                 if (periodMillis[server] != SILENT && nodes.cluster().nowMillis() >= nextPingMillis[server]) {

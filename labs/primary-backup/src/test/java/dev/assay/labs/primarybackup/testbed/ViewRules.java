@@ -117,7 +117,8 @@ final class ViewRules implements Monitor<Record> {
                     "View 1 must have the first server that pinged as its primary, and no backup.");
         } else {
             require(
-                    next.primary() != View.NONE && (next.primary() == view.primary() || next.primary() == view.backup()),
+                    next.primary() != View.NONE
+                            && (next.primary() == view.primary() || next.primary() == view.backup()),
                     next,
                     "The primary of a view must be the primary or the backup of the previous view.");
         }
@@ -135,9 +136,10 @@ final class ViewRules implements Monitor<Record> {
     private void require(boolean holds, View next, String statement) {
         if (!holds) {
             throw Violation.of(
-                    "view",
-                    statement,
-                    "S0 sent " + Deployment.describe(next) + " after " + Deployment.describe(view) + ". " + statement)
+                            "view",
+                            statement,
+                            "S0 sent " + Deployment.describe(next) + " after " + Deployment.describe(view) + ". "
+                                    + statement)
                     .about("S0");
         }
     }

@@ -46,19 +46,21 @@ final class Comebacks {
                 scenes.add(new Scene(2, missed + 2, missed, hearsLeader));
             }
         }
-        SituationLog.everyCase(scenes, scene -> schedule.trial().runCase(() -> {
-            int index = scenes.indexOf(scene);
-            if (schedule.includes("scene", index)) {
-                RandomStream random = schedule.stream("scene", index);
-                ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule.part("scene", index));
-                // The other scenes are graded with tests that a replica without snapshots can pass.
-                if (scene.missed() > 30 && schedule.isRevised("snapshots in comebacks")) {
-                    group.judgeSnapshots();
-                }
-                new Comebacks(group, StartingState.draw(schedule, index), random)
-                        .play(scene, random.nextInt(maxEarlierCommands + 1));
-            }
-        }));
+        SituationLog.everyCase(
+                scenes,
+                scene -> schedule.trial().runCase(() -> {
+                    int index = scenes.indexOf(scene);
+                    if (schedule.includes("scene", index)) {
+                        RandomStream random = schedule.stream("scene", index);
+                        ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule.part("scene", index));
+                        // The other scenes are graded with tests that a replica without snapshots can pass.
+                        if (scene.missed() > 30 && schedule.isRevised("snapshots in comebacks")) {
+                            group.judgeSnapshots();
+                        }
+                        new Comebacks(group, StartingState.draw(schedule, index), random)
+                                .play(scene, random.nextInt(maxEarlierCommands + 1));
+                    }
+                }));
     }
 
     /** Runs a comeback with a replaced entry, without any entry, and with a snapshot, from each starting state. */
@@ -69,10 +71,10 @@ final class Comebacks {
                 int index = scenes.indexOf(scene);
                 schedule.trial().runCase(() -> {
                     if (schedule.includes(start.name(), index)) {
-                        ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule.part(start.name(), index))
+                        ReplicaGroup<Plus, Long> group = RunningTotal.group(
+                                        solution, schedule.part(start.name(), index))
                                 .judgeSnapshots();
-                        new Comebacks(group, start, schedule.stream(start.name(), index))
-                                .play(scene, 4 * index);
+                        new Comebacks(group, start, schedule.stream(start.name(), index)).play(scene, 4 * index);
                     }
                 });
             }
@@ -81,17 +83,19 @@ final class Comebacks {
 
     /** Lets ever more requests wait, first at a leader that commits them, and then at one that is replaced. */
     static void runCrowds(RaftKeyValueSolution solution, Schedule schedule) {
-        SituationLog.everyCase(List.of(10, 70, 1_100), count -> schedule.trial().runCase(() -> {
-            if (schedule.includes("crowd", count)) {
-                ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule);
-                // Short delays let a replica that submits one request at a time finish soon.
-                group.network().options(LinkOptions.delay(1_000, 1_000));
-                new Comebacks(group, StartingState.draw(schedule, count), schedule.stream("crowd", count))
-                        .play(
-                                new Scene(1, count, 1, true),
-                                schedule.size("crowd of " + count, Math.min(count, MAX_COMMITTED_CROWD)));
-            }
-        }));
+        SituationLog.everyCase(
+                List.of(10, 70, 1_100),
+                count -> schedule.trial().runCase(() -> {
+                    if (schedule.includes("crowd", count)) {
+                        ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule);
+                        // Short delays let a replica that submits one request at a time finish soon.
+                        group.network().options(LinkOptions.delay(1_000, 1_000));
+                        new Comebacks(group, StartingState.draw(schedule, count), schedule.stream("crowd", count))
+                                .play(
+                                        new Scene(1, count, 1, true),
+                                        schedule.size("crowd of " + count, Math.min(count, MAX_COMMITTED_CROWD)));
+                    }
+                }));
     }
 
     private void play(Scene scene, int earlierCommands) {

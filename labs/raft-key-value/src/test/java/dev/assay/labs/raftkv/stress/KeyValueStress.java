@@ -194,8 +194,9 @@ final class KeyValueStress {
             for (int keys : List.of(2, 20, 150)) {
                 schedule.trial().runCase(() -> {
                     if (schedule.includes("random commands", keys)) {
-                        List<String> names =
-                                IntStream.range(0, keys).mapToObj(key -> "k" + key).toList();
+                        List<String> names = IntStream.range(0, keys)
+                                .mapToObj(key -> "k" + key)
+                                .toList();
                         new RandomCommands(solution, schedule.stream("random commands", keys), names)
                                 .run(600 / keys, schedule.size("commands", 2_000));
                     }

@@ -29,31 +29,36 @@ final class LargeStores {
     private LargeStores() {}
 
     static void run(RaftKeyValueSolution solution, Schedule schedule) {
-        SituationLog.everyCase(SIZES, size -> schedule.trial().runCase(() -> {
-            String text = Draw.text(schedule.stream("text"), "aZ09 ,;:=|%\\\"\t\r\n\0é€", size.textLength());
-            StateMachine<KeyCommand, KeyAnswer> source = solution.keyValues();
-            StateMachine<KeyCommand, KeyAnswer> target = solution.keyValues();
-            for (int version = 0; version < size.writesPerKey(); version++) {
-                for (int key = 0; key < size.keys(); key++) {
-                    source.apply(new Put(text + key, key + text, version));
-                }
-            }
-            target.restore(Snapshots.of(source));
-            Situation.LARGE_SNAPSHOT.reachedIf(size.keys() > 1_000);
-            for (int key = 0; key < size.keys(); key++) {
-                KeyAnswer expected = new KeyAnswer(new Versioned<>(size.writesPerKey(), key + text), false);
-                if (!expected.equals(target.apply(new Get(text + key)))) {
-                    String statement = "A machine that was restored from a large store lacks a key's value or version.";
-                    throw Violation.of(
-                                    "store",
-                                    statement,
-                                    statement + " It is key number " + (key + 1) + " of "
-                                            + size.keys() + ", with version " + size.writesPerKey() + " and a value of "
-                                            + (key + text).length() + " characters.")
-                            .withHint("Keep every written key, in the machine and in its snapshot. Keys and values can"
-                                    + " have any length and any characters.");
-                }
-            }
-        }));
+        SituationLog.everyCase(
+                SIZES,
+                size -> schedule.trial().runCase(() -> {
+                    String text = Draw.text(schedule.stream("text"), "aZ09 ,;:=|%\\\"\t\r\n\0é€", size.textLength());
+                    StateMachine<KeyCommand, KeyAnswer> source = solution.keyValues();
+                    StateMachine<KeyCommand, KeyAnswer> target = solution.keyValues();
+                    for (int version = 0; version < size.writesPerKey(); version++) {
+                        for (int key = 0; key < size.keys(); key++) {
+                            source.apply(new Put(text + key, key + text, version));
+                        }
+                    }
+                    target.restore(Snapshots.of(source));
+                    Situation.LARGE_SNAPSHOT.reachedIf(size.keys() > 1_000);
+                    for (int key = 0; key < size.keys(); key++) {
+                        KeyAnswer expected = new KeyAnswer(new Versioned<>(size.writesPerKey(), key + text), false);
+                        if (!expected.equals(target.apply(new Get(text + key)))) {
+                            String statement =
+                                    "A machine that was restored from a large store lacks a key's value or version.";
+                            throw Violation.of(
+                                            "store",
+                                            statement,
+                                            statement + " It is key number " + (key + 1) + " of "
+                                                    + size.keys() + ", with version " + size.writesPerKey()
+                                                    + " and a value of "
+                                                    + (key + text).length() + " characters.")
+                                    .withHint(
+                                            "Keep every written key, in the machine and in its snapshot. Keys and values can"
+                                                    + " have any length and any characters.");
+                        }
+                    }
+                }));
     }
 }

@@ -32,11 +32,13 @@ final class SimilarIds {
     private SimilarIds() {}
 
     static void run(RaftKeyValueSolution solution, Schedule schedule) {
-        SituationLog.everyCase(List.of(Ending.values()), ending -> schedule.trial().runCase(() -> {
-            if (schedule.includes("similar ids " + ending)) {
-                play(RunningTotal.group(solution, schedule), schedule, ending);
-            }
-        }));
+        SituationLog.everyCase(
+                List.of(Ending.values()),
+                ending -> schedule.trial().runCase(() -> {
+                    if (schedule.includes("similar ids " + ending)) {
+                        play(RunningTotal.group(solution, schedule), schedule, ending);
+                    }
+                }));
     }
 
     private static void play(ReplicaGroup<Plus, Long> group, Schedule schedule, Ending ending) {

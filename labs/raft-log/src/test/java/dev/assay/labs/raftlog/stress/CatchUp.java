@@ -128,7 +128,11 @@ final class CatchUp implements Monitor<RaftMessage> {
         });
         SituationLog.everyCase(
                 List.of(false, true),
-                isDown -> Sweep.runCase(schedule, "outage " + isDown, () -> new CatchUp(solution, schedule, stateLength, isDown ? 130 : 0).longOutage(isDown, schedule)));
+                isDown -> Sweep.runCase(
+                        schedule,
+                        "outage " + isDown,
+                        () -> new CatchUp(solution, schedule, stateLength, isDown ? 130 : 0)
+                                .longOutage(isDown, schedule)));
         Sweep.runCase(schedule, "long term", () -> {
             new CatchUp(solution, schedule.part("long term"), stateLength).reelectAfterLongTerm();
         });

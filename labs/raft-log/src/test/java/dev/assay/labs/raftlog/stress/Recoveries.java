@@ -63,7 +63,8 @@ final class Recoveries {
         }
         // If a snapshot is sent in pieces, this transfer outlasts every election timeout.
         Sweep.runCase(schedule, "long transfer", () -> {
-            new Recoveries(solution, schedule.part("long"), StartingState.SHORT_LOG, 3, 4 * stateLength).onSlowNetwork();
+            new Recoveries(solution, schedule.part("long"), StartingState.SHORT_LOG, 3, 4 * stateLength)
+                    .onSlowNetwork();
         });
     }
 

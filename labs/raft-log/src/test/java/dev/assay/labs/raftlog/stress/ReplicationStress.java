@@ -222,27 +222,30 @@ final class ReplicationStress {
     @Test
     @Check(id = "X7", title = "Logs and commands of very different lengths are replicated")
     void sizes(RaftSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> SituationLog.everyCase(List.of(17, 140, 1_100), size -> Sweep.runCase(schedule, "size " + size, () -> {
-            RandomStream random = schedule.stream("sizes", size);
-            long[] newer = new long[schedule.size("entries", size)];
-            long[] older = new long[newer.length / 2];
-            int shared = Draw.scaled(random, 0, older.length / 2);
-            Arrays.setAll(newer, i -> i < shared ? 1 : 200);
-            Arrays.setAll(older, i -> i < shared ? 1 : 2 + 12L * i / older.length);
-            HardState state = new HardState(200, RaftNode.NONE);
-            new CheckedFollower(new Bench(solution, 3, schedule, state, older))
-                    .send(1, Bench.append(200, 0, 0, newer.length, newer));
+        schedules.forEach(schedule -> SituationLog.everyCase(
+                List.of(17, 140, 1_100),
+                size -> Sweep.runCase(schedule, "size " + size, () -> {
+                    RandomStream random = schedule.stream("sizes", size);
+                    long[] newer = new long[schedule.size("entries", size)];
+                    long[] older = new long[newer.length / 2];
+                    int shared = Draw.scaled(random, 0, older.length / 2);
+                    Arrays.setAll(newer, i -> i < shared ? 1 : 200);
+                    Arrays.setAll(older, i -> i < shared ? 1 : 2 + 12L * i / older.length);
+                    HardState state = new HardState(200, RaftNode.NONE);
+                    new CheckedFollower(new Bench(solution, 3, schedule, state, older))
+                            .send(1, Bench.append(200, 0, 0, newer.length, newer));
 
-            RaftCluster cluster =
-                    new RaftCluster(solution, 3, schedule).disk(0, state, newer).disk(1, state, older);
-            Operator operator = new Operator(cluster, random);
-            int leader = operator.connect(0, 1).commit(1).awaitLeader();
-            // The shortest log gets the longest command and the largest burst.
-            for (String command : List.of(" ", "noop", "x".repeat(1_200_000 / size))) {
-                cluster.submit(leader, command);
-            }
-            operator.commit(1).connect(1, 2).commit(1).commit(schedule.size("burst", 2_400 / size));
-        })));
+                    RaftCluster cluster = new RaftCluster(solution, 3, schedule)
+                            .disk(0, state, newer)
+                            .disk(1, state, older);
+                    Operator operator = new Operator(cluster, random);
+                    int leader = operator.connect(0, 1).commit(1).awaitLeader();
+                    // The shortest log gets the longest command and the largest burst.
+                    for (String command : List.of(" ", "noop", "x".repeat(1_200_000 / size))) {
+                        cluster.submit(leader, command);
+                    }
+                    operator.commit(1).connect(1, 2).commit(1).commit(schedule.size("burst", 2_400 / size));
+                })));
     }
 
     @Test

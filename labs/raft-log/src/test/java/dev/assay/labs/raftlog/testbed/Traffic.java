@@ -32,7 +32,8 @@ public final class Traffic {
                 messages++;
                 if (message instanceof AppendEntries request) {
                     request.entries()
-                            .forEach(entry -> charactersTo[to] += entry.command().length());
+                            .forEach(
+                                    entry -> charactersTo[to] += entry.command().length());
                 } else if (message instanceof AppendEntriesReply reply && !reply.success()) {
                     refusals++;
                 }
@@ -83,10 +84,11 @@ public final class Traffic {
     public void requireFewRefusals() {
         if (refusals > MAX_REFUSALS) {
             throw Violation.of(
-                    "M10",
-                    "A leader needed more than eight refusals to find where a follower's log differs from its own.",
-                    "A follower refused " + refusals + " requests before the leader found where their logs diverge."
-                            + " The limit is " + MAX_REFUSALS + ".")
+                            "M10",
+                            "A leader needed more than eight refusals to find where a follower's log differs from its own.",
+                            "A follower refused " + refusals
+                                    + " requests before the leader found where their logs diverge." + " The limit is "
+                                    + MAX_REFUSALS + ".")
                     .withHint("Do not go back one entry at a time. Let the rejection name the index at which the"
                             + " conflicting term starts, or the end of the follower's log, and continue from there.");
         }

@@ -151,7 +151,7 @@ final class FleetStress {
                 }
             }
             edge.requireNoFlood();
-            });
+        });
     }
 
     @Test
@@ -315,6 +315,6 @@ final class FleetStress {
             edge.runFor(sync + 2);
             reports.requireReported();
             edge.requireNoFlood();
-            });
+        });
     }
 }

@@ -71,7 +71,8 @@ public final class Departures {
                         Math.abs((long) scheduled.waiting() - after(seen)) <= slack,
                         "offer() did not set waiting to the number of scheduled requests, including this one, that"
                                 + " depart after the current time.",
-                        what + " scheduled the request. The number of waiting requests in the result must be " + after(seen) + ", but is " + scheduled.waiting() + ".");
+                        what + " scheduled the request. The number of waiting requests in the result must be "
+                                + after(seen) + ", but is " + scheduled.waiting() + ".");
             }
             case Dropped dropped -> {
                 Require.that(

@@ -94,10 +94,12 @@ public final class EdgeMonitor {
                 throw Violation.of(
                                 "limit",
                                 "tryAcquire() admitted more requests for one key in one region and window than the limit.",
-                                call + " must return false, but returned true. This region alone had already reached the limit of "
+                                call
+                                        + " must return false, but returned true. This region alone had already reached the limit of "
                                         + limit + " in the window from " + begin + " ms.")
-                        .withHint("Admit only while the sum of the counts is below the limit. Clear the counts only when"
-                                + " the clock enters a new window, and never let receive() lower the region's own count.");
+                        .withHint(
+                                "Admit only while the sum of the counts is below the limit. Clear the counts only when"
+                                        + " the clock enters a new window, and never let receive() lower the region's own count.");
             }
             Require.that(
                     "fresh",

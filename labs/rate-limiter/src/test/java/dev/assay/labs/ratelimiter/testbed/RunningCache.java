@@ -105,7 +105,8 @@ public final class RunningCache {
                             "run() called load() more often than once per refresh interval.",
                             "run() must call load() once per refresh interval of " + refreshMs + " ms, but called it "
                                     + loads + " times in " + world.nowMillis() + " ms.")
-                    .withHint("In run(), sleep for refreshMs after every load, also if it failed or its list was invalid.");
+                    .withHint(
+                            "In run(), sleep for refreshMs after every load, also if it failed or its list was invalid.");
         }
     }
 }

@@ -93,9 +93,7 @@ public final class SharedHistory {
         int roundTrips = world.calls().size() - callsBefore;
         makesSeveralRoundTrips |= roundTrips > 1;
         Require.that(
-                "calls",
-                !Conventions.exceeds(roundTrips, 1, 3),
-                "check() made more than one round trip to the store.");
+                "calls", !Conventions.exceeds(roundTrips, 1, 3), "check() made more than one round trip to the store.");
         if (struck instanceof Fault.LostReply || struck instanceof Fault.CrashAfter) {
             definition.tryAcquire(asked.began(), cost);
             withLostReplies.add(caller);

@@ -102,7 +102,9 @@ final class ShardsStress {
     }
 
     @Test
-    @Check(id = "X6", title = "Snapshots restore replicas that have fallen behind, and large shards",
+    @Check(
+            id = "X6",
+            title = "Snapshots restore replicas that have fallen behind, and large shards",
             hint = "restore() replaces every shard's state, number and keys, whatever the replica had. A snapshot has"
                     + " all keys of a shard of any size, and a deleted shard keeps its number for ever.",
             hintFor = "group")

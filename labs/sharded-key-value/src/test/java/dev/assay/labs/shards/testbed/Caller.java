@@ -44,8 +44,7 @@ final class Caller {
             system.reject(() -> Violation.of(
                             "API",
                             "A clerk wrote a key of the store other than Configuration.KEY.",
-                            "The clerk " + name + " wrote the key \"" + key
-                                    + "\" of the store. It may only read.")
+                            "The clerk " + name + " wrote the key \"" + key + "\" of the store. It may only read.")
                     .withHint("Only controllers write to the store. A clerk sends each put to a group.")
                     .about(name));
         }

@@ -37,12 +37,11 @@ public final class GroupAnswers {
             written.values().removeIf(new Versioned<>(0, "")::equals);
             return written.equals(wanted.data()) && !Conventions.areEnforced();
         }
-        boolean isHarmless =
-                switch (operation) {
-                    case Install _, Delete _ -> answer instanceof Applied || answer instanceof NotHere;
-                    case Freeze _ -> answer instanceof NotHere;
-                    case Get _, Put _ -> false;
-                };
+        boolean isHarmless = switch (operation) {
+            case Install _, Delete _ -> answer instanceof Applied || answer instanceof NotHere;
+            case Freeze _ -> answer instanceof NotHere;
+            case Get _, Put _ -> false;
+        };
         return expected instanceof Refused && isHarmless && !Conventions.areEnforced() && isUnchanged.getAsBoolean();
     }
 }

@@ -98,10 +98,11 @@ final class IsolationChecks {
             for (int callMillis : List.of(10, 20, 40)) {
                 Deployment deployment =
                         Deployment.of(solution).withLatency(Latency.millis(callMillis / 2, callMillis / 2));
-                schedule.trial().runCase(() -> TransactionSystem.run(schedule, deployment, system -> {
-                    competeForTwoKeys(system);
-                    retryEarly(system, callMillis);
-                }));
+                schedule.trial()
+                        .runCase(() -> TransactionSystem.run(schedule, deployment, system -> {
+                            competeForTwoKeys(system);
+                            retryEarly(system, callMillis);
+                        }));
             }
         });
     }

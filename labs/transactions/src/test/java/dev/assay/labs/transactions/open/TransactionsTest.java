@@ -280,8 +280,11 @@ final class TransactionsTest {
         }
         schedules.forEach(schedule -> {
             if (schedule.includes("outage")) {
-                TransactionSystem.run(schedule, Deployment.of(solution), system ->
-                        ProgressLimits.requireRecoveryFromOutage(system, update("red", "a"), new Fault.Refused(), 1));
+                TransactionSystem.run(
+                        schedule,
+                        Deployment.of(solution),
+                        system -> ProgressLimits.requireRecoveryFromOutage(
+                                system, update("red", "a"), new Fault.Refused(), 1));
             }
         });
     }

@@ -195,7 +195,9 @@ public final class Execution {
         long toleratedEndMillis = system.world().nowMillis() + toleratedFactor * limitMillis;
         boolean isInTime = system.world().runUntilPure(this::hasEnded, limitMillis);
         if (!isInTime && toleratedFactor > 1 && !Conventions.areEnforced()) {
-            system.world().runUntilPure(this::hasEnded, toleratedEndMillis - system.world().nowMillis());
+            system.world()
+                    .runUntilPure(
+                            this::hasEnded, toleratedEndMillis - system.world().nowMillis());
         }
         if (!hasEnded()) {
             throw Violation.of(

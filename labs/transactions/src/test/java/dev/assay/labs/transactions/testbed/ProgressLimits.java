@@ -102,7 +102,9 @@ public final class ProgressLimits {
         TransactionSystem.run(schedule.part("idle system"), deployment, system -> {
             for (int shard = 0; shard < deployment.owners().size(); shard++) {
                 long began = system.world().nowMillis();
-                system.client("teller" + shard).begin(update("red", keyIn(shard, 0))).await();
+                system.client("teller" + shard)
+                        .begin(update("red", keyIn(shard, 0)))
+                        .await();
                 slowestMillis[0] = Math.max(slowestMillis[0], system.world().nowMillis() - began);
             }
         });
