@@ -16,7 +16,8 @@ public interface KeyValueSolution {
      * attempts, and asks the server for every read.
      *
      * <p>Conventions: Between two attempts it sleeps 10 to 1,000 ms; after a timeout it may skip the sleep. If its first
-     * call gets a reply, each of its methods calls the server once.
+     * call gets a reply, each of its methods calls the server once. Sleeping longer gains nothing: the calls of a clerk
+     * that does so can arrive more than a second late.
      *
      * @param server the connection to the server, which may not be your implementation
      */

@@ -12,6 +12,7 @@ import dev.assay.kit.port.PutResult;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
+import dev.assay.labs.keyvalue.testbed.LateAttempt;
 import dev.assay.labs.keyvalue.testbed.StartingState;
 import dev.assay.labs.keyvalue.testbed.Trouble;
 import dev.assay.simulator.FixedText;
@@ -145,6 +146,7 @@ final class Clerk {
                     });
                 }
             }
+            LateAttempt.run(schedule, Submission.reference(KeyValueSolution.class), solution);
         });
     }
 

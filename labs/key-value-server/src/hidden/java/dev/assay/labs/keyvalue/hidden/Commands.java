@@ -119,6 +119,14 @@ final class Commands {
                     system.await(Clerk.OUTAGE_MILLIS + 2_500);
                 });
             }
+            if (schedule.includes("duplicates at the end")) {
+                Explorer.tryOne(schedule, () -> {
+                    World world = new World(KeyValueSystem.setup(solution, schedule));
+                    CommandSystem system = new CommandSystem(world, schedule, solution, 0).repeatingAtEnd();
+                    system.begin("a", 3);
+                    system.await(10_000);
+                });
+            }
         });
     }
 

@@ -11,6 +11,7 @@ import dev.assay.labs.keyvalue.Session;
 import dev.assay.labs.keyvalue.testbed.FailedAttempts;
 import dev.assay.labs.keyvalue.testbed.Inputs;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
+import dev.assay.labs.keyvalue.testbed.LateAttempt;
 import dev.assay.labs.keyvalue.testbed.ObservedSession;
 import dev.assay.labs.keyvalue.testbed.SentCommands;
 import dev.assay.labs.keyvalue.testbed.Situation;
@@ -86,6 +87,7 @@ final class RetryStress {
                             schedule,
                             StartingState.FRESH,
                             new Case(FailedAttempts.longestOutage(), operation, List.of())));
+            LateAttempt.run(schedule, solution, solution);
         });
     }
 

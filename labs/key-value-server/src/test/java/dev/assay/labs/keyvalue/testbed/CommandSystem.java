@@ -41,8 +41,10 @@ public final class CommandSystem {
     private final List<Request<?>> running = new ArrayList<>();
     private final Map<String, String> senders = new HashMap<>();
     private final Set<String> names = new HashSet<>();
+    private final List<Runnable> duplicates = new ArrayList<>();
     private final boolean isRevised;
     private boolean checksRetries;
+    private boolean repeatsAtEnd;
 
     /**
      * A system without clients.
@@ -69,6 +71,12 @@ public final class CommandSystem {
         return this;
     }
 
+    /** Every command arrives again when all clients are done, so that no pause of a session outlasts it. */
+    public CommandSystem repeatingAtEnd() {
+        repeatsAtEnd = true;
+        return this;
+    }
+
     /** One client's way to the server. */
     private final class Calls implements CommandServer {
         private final String client;
@@ -88,15 +96,20 @@ public final class CommandSystem {
             }
             if (repetitions.chance(repeatedPermille)) {
                 long late = LEAST_LATE_MILLIS + repetitions.nextLong(0, MOST_LATE_MILLIS - LEAST_LATE_MILLIS);
-                world.after(late, () -> {
-                    int before = appended.size();
-                    server.execute(command);
-                    world.mention(() -> "duplicate from " + client + ": " + command + " is "
-                            + (appended.size() > before ? "executed" : "not executed"));
-                });
+                world.after(late, () -> repeat(command));
+            }
+            if (repeatsAtEnd) {
+                duplicates.add(() -> repeat(command));
             }
             return retries.call("execute",
                     () -> world.call(wire, "execute " + command, TIMEOUT_MILLIS, () -> server.execute(command)));
+        }
+
+        private void repeat(Command command) {
+            int before = appended.size();
+            server.execute(command);
+            world.mention(() -> "duplicate from " + client + ": " + command + " is "
+                    + (appended.size() > before ? "executed" : "not executed"));
         }
     }
 
@@ -180,6 +193,7 @@ public final class CommandSystem {
     public void await(long mostMillis) {
         Pacing.awaitEnd(world, () -> KeyValueSystem.haveEnded(running), mostMillis);
         running.forEach(one -> KeyValueSystem.requireEnded(world, one, mostMillis));
+        duplicates.forEach(duplicate -> world.after(0, duplicate));
         world.runFor(MOST_LATE_MILLIS + TIMEOUT_MILLIS);
         for (String text : wanted) {
             int times = Collections.frequency(appended, text);

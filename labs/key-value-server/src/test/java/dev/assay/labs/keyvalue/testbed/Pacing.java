@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 
 /** The conventions for pauses and polls, and how far graded tests let a client exceed them. */
 public final class Pacing {
-    private static final long MAX_PAUSE_MILLIS = 1_000;
+    static final long MAX_PAUSE_MILLIS = 1_000;
     private static final long TOLERATED_EXCESS_MILLIS = 1_500;
     private static final long TOLERATED_RATE_FACTOR = 3;
 
