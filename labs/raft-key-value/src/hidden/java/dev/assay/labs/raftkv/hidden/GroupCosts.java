@@ -55,7 +55,15 @@ final class GroupCosts {
             hintFor = {"speed"})
     void speed(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Costs.requireSpeed(judged(RunningTotal.group(solution, schedule), schedule), ONE_WAY_MILLIS, Plus::new);
+            ReplicaGroup<Plus, Long> group = judged(RunningTotal.group(solution, schedule), schedule);
+            Costs.requireSpeed(group, ONE_WAY_MILLIS, Plus::new);
+            // Even the longest tolerated interval must lead to a snapshot.
+            if (schedule.includes("late snapshot")) {
+                int leader = group.awaitLeader();
+                for (int number = 1; number <= 30; number++) {
+                    group.execute(leader, new Plus(number));
+                }
+            }
         });
     }
 

@@ -42,6 +42,9 @@ public final class ClerkBench {
     /** A day. Tries and pauses are limited one by one, so only a clerk that sleeps for ever meets this. */
     private static final long PATIENCE_MILLIS = 86_400_000;
 
+    private static final List<TryOutcome> READ_FAILURES =
+            List.of(TryOutcome.ELSEWHERE, TryOutcome.UNAVAILABLE, TryOutcome.SILENT_DROPPED);
+
     private final RaftKeyValueSolution solution;
     private final StateMachine<KeyCommand, KeyAnswer> machine;
     private final World world;
@@ -147,6 +150,7 @@ public final class ClerkBench {
         private final KeyValues clerk;
         private final Map<String, Long> seenVersions = new HashMap<>();
         private ClerkOperation operation;
+        private int failedReads;
         private int lastLeader = ClerkOperation.NOBODY;
         /** The attempts on the way to the starting state, which the script does not decide. */
         private final Deque<TryOutcome> earlierTries = new ArrayDeque<>();
@@ -195,12 +199,16 @@ public final class ClerkBench {
             operations.add(operation);
         }
 
-        /** Leaves the script alone, so that its failures still strike the write. */
+        /** Leaves the script alone, so that its failures still strike the write. Each write's first read fails. */
         private ServerReply<KeyAnswer> readAside(ClerkOperation write, int server, KeyCommand read) {
             long beganMillis = world.nowMillis();
+            String what = "get " + read.key();
+            if (write.beginsFirstRead()) {
+                nextFault = READ_FAILURES.get(failedReads++ % READ_FAILURES.size()).fault();
+                return world.call(servers.get(server), what, TIMEOUT_MILLIS, ServerReply::elsewhere);
+            }
             nextFault = Faults.NONE;
-            KeyAnswer found =
-                    world.call(servers.get(server), "get " + read.key(), TIMEOUT_MILLIS, () -> machine.apply(read));
+            KeyAnswer found = world.call(servers.get(server), what, TIMEOUT_MILLIS, () -> machine.apply(read));
             write.extraReadEnded(read.key(), found, world.nowMillis() - beganMillis);
             return ServerReply.done(found);
         }
@@ -210,12 +218,17 @@ public final class ClerkBench {
             if (present == null) {
                 throw Violation.of("tries", "A clerk asks a server before it has been given an operation.");
             }
+            present.excuseFailedRead();
             if (present.toleratesRead(command)) {
                 return readAside(present, server, command);
             }
             present.tries(server, command);
             if (isRevised) {
                 present.requireNoRecursion();
+            }
+            if (present.releasesLateAttempt()) {
+                world.mention(() -> "the delayed attempt arrives: " + command);
+                serve(present, command, TryOutcome.SILENT_LATE);
             }
             TryOutcome outcome = earlierTries.isEmpty() ? script.apply(server) : earlierTries.remove();
             nextFault = outcome.fault();

@@ -41,6 +41,11 @@ final class ClerkOperation {
 
     private int tries;
     private int extraReads;
+    private boolean hasTriedRead;
+    /** When the failed additional read began; null once the clerk has moved on. */
+    private Long failedReadMillis;
+
+    private boolean hasLateAttempt;
     private long idleSinceMillis;
     private int triesWithoutPause;
     private long pausedMillis;
@@ -99,6 +104,29 @@ final class ClerkOperation {
                 && !Conventions.exceeds(extraReads + 1, 0, TOLERATED_READS + tries);
     }
 
+    /** Notes an additional read, and returns whether it is the first one. */
+    boolean beginsFirstRead() {
+        if (hasTriedRead) {
+            return false;
+        }
+        hasTriedRead = true;
+        failedReadMillis = world.nowMillis();
+        return true;
+    }
+
+    /** A failed read and one pause after it do not count towards the pause between attempts. */
+    void excuseFailedRead() {
+        if (failedReadMillis != null) {
+            idleSinceMillis += Math.min(world.nowMillis() - failedReadMillis, TOLERATED_PAUSE_MILLIS);
+            failedReadMillis = null;
+        }
+    }
+
+    /** If the clerk reads during a write, a delayed attempt arrives just before the next one, too late for any read. */
+    boolean releasesLateAttempt() {
+        return hasLateAttempt && hasTriedRead;
+    }
+
     void extraReadEnded(String key, KeyAnswer found, long tookMillis) {
         extraReads++;
         idleSinceMillis += tookMillis;
@@ -148,6 +176,7 @@ final class ClerkOperation {
 
     void tryEnded(TryOutcome outcome) {
         isInDoubt |= outcome.leavesDoubt();
+        hasLateAttempt = outcome == TryOutcome.SILENT_LATE;
         idleSinceMillis = world.nowMillis();
         if (outcome.leavesDoubt() && !outcome.fault().equals(Faults.NONE)) {
             pausedMillis += SHORTEST_PAUSE_MILLIS; // to wait for a timeout is pause enough
@@ -165,6 +194,7 @@ final class ClerkOperation {
     }
 
     void endsWith(PutResult result) {
+        excuseFailedRead();
         if (answer == null) {
             answer = mismatch; // Such a read says as much as a refusal.
         }
