@@ -91,9 +91,17 @@ final class WholeJobs {
             points = 5, schedules = 5,
             keeps = "Only here is a task slow on every worker, so that several attempts of it always run together.")
     void stragglers(MapReduceSolution solution, Schedules schedules) {
-        Workload workload = growingLines(5, 3, 3)
-                .withMillis(line -> line.equals("1:0") ? 14_000 : 300, word -> word.equals("w2") ? 14_000 : 0);
-        schedules.forEach(schedule -> computed(solution, new World(varyingLatency(solution, schedule)), workload));
+        schedules.forEach(schedule -> {
+            computed(solution, new World(varyingLatency(solution, schedule)), withStragglers(14_000));
+            if (schedule.includes("tasks that outlast a tolerated timeout")) {
+                computed(solution, new World(varyingLatency(solution, schedule)), withStragglers(28_000));
+            }
+        });
+    }
+
+    private static Workload withStragglers(long millis) {
+        return growingLines(5, 3, 3)
+                .withMillis(line -> line.equals("1:0") ? millis : 300, word -> word.equals("w2") ? millis : 0);
     }
 
     @Test

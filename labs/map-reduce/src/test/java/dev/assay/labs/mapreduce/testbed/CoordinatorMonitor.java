@@ -19,7 +19,9 @@ final class CoordinatorMonitor {
     private static final long EARLIEST_MILLIS = 5_000;
     private static final long LATEST_MILLIS = 10_000;
     private static final long TOLERATED_EARLIEST_MILLIS = 2_000;
-    private static final long TOLERATED_LATEST_MILLIS = 30_000;
+    /** A longer timeout would outlast the pauses of workers, so that no task had two attempts at once. */
+    private static final long TOLERATED_LATEST_MILLIS = 20_000;
+
     private static final int TOLERATED_NEEDLESS_WAITS = 2;
 
     private final World world;
