@@ -98,6 +98,9 @@ final class StepCheck {
                         new VerifyReport.Result(Role.STEPS, steps.get(done - 1).id(), Optional.empty(), passes));
             }
         }
+        if (lab.overrides().isEmpty()) {
+            checkMistakes(findings);
+        }
         return results;
     }
 
@@ -141,15 +144,25 @@ final class StepCheck {
                 "must pass the tests of the steps so far, but fails those below. If a test needs a method of a"
                         + " later step, move the method or the test.",
                 findings);
-        if (lab.overrides().isEmpty()) {
-            solutions.withMistake(step, inOrder.sources()).ifPresent(mistake -> checkMistake(step, mistake, findings));
+    }
+
+    private void checkMistakes(VerifyFindings findings) {
+        solutions.strayMistakes().forEach(place -> findings.warnings.add(place + ": is not checked; name it ID.edit, after a step"));
+        for (Step step : steps) {
+            try {
+                solutions.withMistake(step).ifPresent(mistake -> checkMistake(step, mistake, findings));
+            } catch (Overlay.Invalid e) {
+                findings.problems.add(e.getMessage());
+            } catch (IOException e) {
+                throw new UncheckedIOException("the mistake of a step cannot be read", e);
+            }
         }
     }
 
     private void checkMistake(Step step, Overlay mistake, VerifyFindings findings) {
-        String with = "with %s ".formatted(mistake.place());
+        String place = mistake.place() + ": ";
         String named = mistake.caughtBy().getFirst();
-        build(mistake.submission(), with, findings).ifPresent(built -> {
+        build(mistake.submission(), place, findings).ifPresent(built -> {
             Lab open = lab.withPublicTests();
             List<String> failed = runAsStudent(open, test -> step.tests().contains(test.id()), built, findings).stream()
                     .filter(new WorkOrder(open.manifest(), built.unwritten())::isBug)
@@ -157,9 +170,9 @@ final class StepCheck {
                     .filter(step.tests()::contains)
                     .toList();
             if (failed.isEmpty()) {
-                findings.problems.add(with + "fails none of the step's public tests; add one that shows this mistake");
+                findings.problems.add(place + "fails none of the step's public tests; add one that shows this mistake");
             } else if (!failed.contains(named)) {
-                findings.problems.add(with
+                findings.problems.add(place
                         + "fails %s of the step's public tests, but its `caught by` line names %s"
                                 .formatted(String.join(", ", failed), named));
             }

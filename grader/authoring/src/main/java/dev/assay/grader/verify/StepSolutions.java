@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Derives what a student has written after each step of a lab, from the reference solution and the skeleton. */
 public final class StepSolutions {
@@ -61,13 +62,25 @@ public final class StepSolutions {
     /**
      * The solution of a step with that step's main mistake, if the lab has one.
      *
-     * @throws Overlay.Invalid if the mistake does not apply to {@code solution}
+     * @throws Overlay.Invalid if the mistake does not apply to the step's solution
      */
-    Optional<Overlay> withMistake(Step step, SubmittedSources solution) throws IOException, Overlay.Invalid {
+    Optional<Overlay> withMistake(Step step) throws IOException, Overlay.Invalid {
         String place = "solutions/%s/mistakes/%s.edit".formatted(lab.id(), step.id());
         return Files.exists(checkout.resolve(place))
-                ? Optional.of(Overlay.read(checkout.resolve(place), place, Overlay.Kind.MISTAKE, solution))
+                ? Optional.of(Overlay.read(checkout.resolve(place), place, Overlay.Kind.MISTAKE, after(lab.guidance().steps().indexOf(step) + 1)))
                 : Optional.empty();
+    }
+
+    /** The files in the folder of mistakes that are not named after a step, as paths from the checkout. */
+    List<String> strayMistakes() {
+        String folder = "solutions/%s/mistakes/".formatted(lab.id());
+        List<String> expected = lab.guidance().steps().stream().map(step -> step.id() + ".edit").toList();
+        return Stream.ofNullable(checkout.resolve(folder).toFile().list())
+                .flatMap(Stream::of)
+                .filter(name -> !name.startsWith(".") && !expected.contains(name))
+                .sorted()
+                .map(folder::concat)
+                .toList();
     }
 
     /** The sources with the skeleton's body in these methods, which are named as in a step. */

@@ -71,7 +71,8 @@ class StepsIT {
         Files.writeString(
                 pack.file(mistake),
                 "Forgets the total.\ncaught by: P1\n=== tally/Counter.java\n<<<<\n+= number\n====\n= number\n>>>>\n");
-        expect(1, "verify tally --only steps", "mistakes/1.edit fails none of the step's public tests");
+        Files.copy(pack.file(mistake), pack.file(mistake).resolveSibling("9.edit"));
+        expect(1, "verify tally --only steps", "3 of 3 steps", "mistakes/1.edit: fails none of the step's public tests", "mistakes/9.edit: is not checked");
         Files.delete(pack.file(mistake));
 
         Files.delete(pack.file(SteppedPack.EDIT));
@@ -104,7 +105,7 @@ class StepsIT {
                 Checkout.root().resolve("solutions/rate-limiter/reference").toString();
         String second =
                 assay.run("check", "rate-limiter", solution, "--part", "A.2").out();
-        assertTrue(second.contains("4 of 4 passed, 5 not run") && second.contains("All 4 selected tests"), second);
+        assertTrue(second.contains("4 of 4 passed, 5 not run") && second.contains("4 of 4 selected tests"), second);
         assertTrue(second.contains("task A.3 (Sliding counter and GCRA)") && second.contains("--part A.3"), second);
         assertFalse(second.contains("✓ A "), second);
         String last =
