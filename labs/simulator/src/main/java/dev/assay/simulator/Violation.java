@@ -96,7 +96,7 @@ public final class Violation extends AssertionError implements Uncatchable {
      * @param details the same with values, for the sentence
      */
     public Violation during(String kind, String details) {
-        String extended = statement.isEmpty() || FixedText.orEmpty(kind).isEmpty()
+        String extended = statement.isEmpty() || FixedText.orEmpty(kind).isEmpty() || statement.contains("(" + kind + ")")
                 ? statement
                 : withAside(statement, kind).intern();
         // After an indented list, the circumstances would seem to belong to its last item.

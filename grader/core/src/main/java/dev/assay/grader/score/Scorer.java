@@ -205,13 +205,22 @@ public final class Scorer {
                 new Hints(lab).of(test, outcome),
                 outcome.trace().map(run -> TRACES + test.id() + ".json"),
                 Stream.concat(test.needs().stream(), present(outcome.unmetNeed()).stream()).distinct().toList(),
-                isHidden(test) && (!hasPassed || lab.goal(test.id()).isPresent()) ? present(outcome.statement()) : Optional.empty(),
+                statement(test, outcome),
                 startHere,
                 order.isNotStarted(outcome),
                 order.stubOf(outcome).map(UnwrittenCode::method),
                 outcome.observations().measurement(),
                 hasPassed && isHidden(test) ? TestOutput.NONE : outcome.observations().output(),
                 order.cause(outcome));
+    }
+
+    /** A public failure keeps its statement in a lab with steps, so that reports can recognize failures with one cause. */
+    private Optional<String> statement(LabManifest.Test test, Outcome outcome) {
+        boolean groupsFailures = lab.has(Capability.SIMULATED_SERVERS) && !lab.guidance().steps().isEmpty();
+        boolean isKept = isHidden(test)
+                ? !outcome.hasPassed() || lab.goal(test.id()).isPresent()
+                : groupsFailures && outcome.status() == Outcome.Status.FAILED && outcome.line() == 0;
+        return present(outcome.statement()).filter(_ -> isKept);
     }
 
     private TestScore ungraded(LabManifest.Test test) {

@@ -78,7 +78,8 @@ public final class TraceText {
             return List.of();
         }
         Optional<Event> failing = run.event(run.verdict().event().orElse(-1));
-        Event event = failing.orElse(run.events().getLast());
+        Event event = failing.or(() -> run.events().reversed().stream().filter(one -> !isInTestCode(one)).findFirst())
+                .orElse(run.events().getLast());
         Event previous = run.events().get(Math.max(0, run.events().indexOf(event) - 1));
         TraceText steps = new TraceText(run, style);
         boolean showsBoth = !isLocated(event) && isLocated(previous) && steps.actor(previous).equals(steps.actor(event));
@@ -87,6 +88,11 @@ public final class TraceText {
         lines.addAll(showsBoth ? steps.brief(previous, width) : List.of());
         lines.addAll(steps.brief(event, width));
         return lines;
+    }
+
+    /** A journal has the student's lines in brackets, and those of a test in parentheses. */
+    private static boolean isInTestCode(Event event) {
+        return isLocated(event) && event.journal().stream().noneMatch(line -> line.matches("(?s).*\\.java:\\d+(]| <).*"));
     }
 
     private static boolean isLocated(Event event) {

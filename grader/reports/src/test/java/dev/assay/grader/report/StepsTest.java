@@ -137,6 +137,14 @@ class StepsTest {
     }
 
     @Test
+    @DisplayName("public and hidden failures with the same rule and statement have one cause")
+    void oneCause() {
+        Scorecard card = card(LAB, List.of(), failed("P2", "size"), failed("P3", "owner"), failed("A1", "size"));
+
+        assertEquals(2, Failures.byCause(card).size());
+    }
+
+    @Test
     @DisplayName("with open tests, a step's example is the failure to start with")
     void exampleBeforeOpenTest() {
         LabManifest.Test opened = new LabManifest.Test(

@@ -81,14 +81,13 @@ final class SlotStress {
                 Matcher tag = TAG.matcher(key);
                 String hashed = tag.matches() ? tag.group(1) : key;
                 Situation.BLANK_TAG.reachedIf(tag.matches() && hashed.isBlank());
-                int slot = slots.slot(key);
                 Require.matches(
                         "slot",
                         "slot() did not hash the right part of a key: its tag, or the whole key if the tag is missing"
                                 + " or empty.",
                         "The slot of \"" + key + "\", of which \"" + hashed + "\" is hashed,",
                         checksum(slots, hashed),
-                        slot);
+                        slots.slot(key));
             }
         });
     }

@@ -25,7 +25,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.platform.commons.JUnitException;
+import org.opentest4j.MultipleFailuresError;
 
 /**
  * Explains why a test of a JUnit lab has failed. A verdict's message has the values of the test. Its statement, which
@@ -65,6 +67,16 @@ final class JUnitVerdicts {
         this.statements = statements;
         this.entries = entries;
         this.byteBudget = byteBudget;
+    }
+
+    /** The first failed assertion of an {@code assertAll}, or else the failure itself. */
+    private Throwable firstFailure(Throwable thrown) {
+        return thrown.getClass() == MultipleFailuresError.class
+                ? Stream.of(thrown.getSuppressed())
+                        .filter(one -> one instanceof AssertionError && !startsInSubmission(one))
+                        .findFirst()
+                        .orElse(thrown)
+                : thrown;
     }
 
     /** The verdict with which every test starts. */
@@ -183,7 +195,7 @@ final class JUnitVerdicts {
                             .skip(1)
                             .flatMap(cause -> FaultAttribution.studentFrame(cause).stream())
                             .findFirst(),
-                    statements.statementOf(message));
+                    statements.statementOf(text(firstFailure(thrown))));
         }
         String what = ExceptionMessages.plain(thrown.getClass().getName())
                 + (text(thrown).isEmpty() ? path.startsWith(",") ? "" : "." : ": " + text(thrown))

@@ -58,7 +58,7 @@ final class ThreadVerdicts {
             return result.saying(result.message() + list);
         }
         String text =
-                "The test was still waiting when a timer, or a loop that sleeps, had used up the instruction budget.";
+                "The test was still waiting when a timer, or a loop that sleeps or spins, had used up the instruction budget.";
         Site site = waits.get().site();
         return TestResult.failed(
                 result.testId(),
