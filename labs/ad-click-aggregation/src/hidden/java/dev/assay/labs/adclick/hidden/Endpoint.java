@@ -337,14 +337,13 @@ final class Endpoint {
             }
             world.runFor(23 * 3_600_000); // tokens are good for a day
             for (int i = 0; i < 10; i++) {
-                long soonAfter = entrance.logged("imp-" + i);
                 entrance.judged(entrance.handle(1, entrance.click("imp-" + i, "ad-4")), "imp-" + i, "ad-4");
                 Require.matches(
                         "appends",
                         "Without any fault, handle() did not append a repeatedly clicked impression exactly once.",
                         "The number of appends for an impression without any fault",
                         1L,
-                        Conventions.areEnforced() ? entrance.logged("imp-" + i) : soonAfter);
+                        entrance.logged("imp-" + i));
             }
             entrance.cache().forget();
             Request<ClickResponse> again =

@@ -22,6 +22,7 @@ import dev.assay.labs.adclick.Tier;
 import dev.assay.labs.adclick.testbed.Compared;
 import dev.assay.labs.adclick.testbed.Oracle;
 import dev.assay.labs.adclick.testbed.StateSize;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.service.PlainData;
 import java.util.ArrayList;
@@ -365,29 +366,36 @@ final class Windows {
                 "Records cost more than 32,000 instructions on average. A record must not look at every remembered"
                         + " impression.",
                 "A record costs " + work.steps() / records + " instructions on average, but at most 32,000 are allowed.");
-        List<Result> rest = aggregator
-                .accept(new LogEntry<>(
-                        0,
-                        records,
-                        null,
-                        new Heartbeat(HOUR + records * 500L + 1_000_000),
-                        HOUR + records * 500L + 1_000_000))
-                .results();
+        ClickAggregator restored = solution.restored(SMALL, 0, PlainData.copy(aggregator.snapshot()));
+        List<Result> rest = aggregator.accept(lateHeartbeat(records)).results();
         long left = rest.stream().filter(result -> result instanceof Row row && row.tier() == Tier.FINAL).count();
         Require.that(
                 "rows",
                 left > 0 && rest.getLast() instanceof Progress,
                 "A heartbeat far ahead did not yield the FINAL rows of the open windows, followed by a Progress.",
                 "The last heartbeat closes " + left + " windows.");
+        requireDrained(aggregator, records, "A snapshot");
+        restored.accept(lateHeartbeat(records));
+        requireDrained(restored, records, "The snapshot of a restored aggregator");
+    }
+
+    private static LogEntry<LogEvent> lateHeartbeat(int offset) {
+        long now = HOUR + offset * 500L + 1_000_000;
+        return new LogEntry<>(0, offset, null, new Heartbeat(now), now);
+    }
+
+    private static void requireDrained(ClickAggregator aggregator, int lastOffset, String subject) {
         if (StateSize.of(aggregator.snapshot()) > 64 && !Conventions.areEnforced()) {
             for (int i = 1; i <= 2_000; i++) { // an aggregator may clean up only periodically
-                long now = HOUR + (records + i) * 500L + 1_000_000;
-                aggregator.accept(new LogEntry<>(0, records + i, null, new Heartbeat(now), now));
+                aggregator.accept(lateHeartbeat(lastOffset + i));
             }
         }
-        Require.that("state", StateSize.of(aggregator.snapshot()) <= 64,
-                "A snapshot held more than 64 elements when every window was closed and every impression past the"
-                + " horizon.");
+        Require.that(
+                "state",
+                StateSize.of(aggregator.snapshot()) <= 64,
+                FixedText.of(
+                        subject,
+                        " held more than 64 elements when every window was closed and every impression past the horizon."));
     }
 
     @Test
