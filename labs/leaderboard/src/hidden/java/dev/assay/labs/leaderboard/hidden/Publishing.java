@@ -33,6 +33,7 @@ import dev.assay.simulator.service.Server;
 import dev.assay.simulator.service.World;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -328,6 +329,7 @@ final class Publishing {
         arena.win("e1", "u1", 9);
         arena.win("e2", "u0", 1);
         arena.world().runFor(700);
+        awaitRowsOrFault(arena);
         List<PortCall> calls = arena.world().calls();
         arena.world().runFor(restart + more + pushedAfter(arena));
         requireOrderly(arena, when);
@@ -341,6 +343,15 @@ final class Publishing {
                 when + ", publish() pushed nothing after the restart. The first push after a start is due even if"
                         + " nothing has changed.");
         return calls;
+    }
+
+    /** Waits for a late publisher, so that the sweep of crashes also covers its first push of rows. */
+    private static void awaitRowsOrFault(Arena arena) {
+        BooleanSupplier isOver = () -> !arena.world().injectedFaults().isEmpty()
+                || arena.frames().stream().anyMatch(frame -> !frame.snapshot().rows().isEmpty());
+        if (!isOver.getAsBoolean() && !Conventions.areEnforced()) {
+            arena.world().runUntil(isOver, 2 * shownAfter(arena));
+        }
     }
 
     @Test
