@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
 /** Clerks of the submission, with the reference's groups and controllers. */
 @Part(id = "D", title = "Clerks")
 final class ClerkChecks {
+    /** How late a call can arrive, according to the contract. */
+    private static final long MAX_DELAY_MILLIS = 4_000;
     /** Of the shard that {@link #WITHOUT_GROUP_ONE} moves first. */
     private static final String KEY = ShardKeys.in(0, "k");
     private static final Configuration WITHOUT_GROUP_ONE = new Configuration(2, List.of(40, 40, 2, 2, 3, 3));
@@ -117,7 +119,30 @@ final class ClerkChecks {
     @Check(id = "D2", title = "Attempts of a write fail while its shard moves or stays", points = 5)
     @AlsoRuns(stress = "ShardsStress#clerkPauses", schedules = 1, submitted = "clerk")
     void doubtMovesAlong(ShardsSolution solution, Schedules schedules) {
-        ShardedRuns.ofClerks(solution, schedules, runs -> runs.sweep(START, 5, (start, cases) -> {
+        ShardedRuns.ofClerks(solution, schedules, runs -> {
+            sweepFailedWrites(runs);
+            if (runs.schedule().includes("attempt just before its retry")) {
+                long[] retryMillis = {0};
+                ShardedSystem.run(runs.schedule(), runs.deployment(),
+                        system -> retryMillis[0] = millisUntilRetry(system, new Fault.LostRequest()));
+                Fault late = new Fault.LateEffect(Math.clamp(retryMillis[0], 1, MAX_DELAY_MILLIS));
+                runs.run(system -> millisUntilRetry(system, late));
+            }
+        });
+    }
+
+    /** Runs a write whose first attempt fails, and returns the time between its first two attempts. */
+    private static long millisUntilRetry(ShardedSystem system, Fault fault) {
+        long[] sentMillis = new long[2];
+        firstClient(system)
+                .failAt("put", fault, () -> sentMillis[0] = system.world().nowMillis())
+                .failAt("put", Faults.NONE, () -> sentMillis[1] = system.world().nowMillis())
+                .run("put", clerk -> clerk.put(KEY, "two", 1));
+        return sentMillis[1] - sentMillis[0];
+    }
+
+    private static void sweepFailedWrites(ShardedRuns runs) {
+        runs.sweep(START, 5, (start, cases) -> {
             for (Fault first : ShardedSystem.LOSSES) {
                 for (Fault second : List.of(Faults.NONE, new Fault.Refused(), new Fault.LostReply())) {
                     for (ShardMove move : ShardMove.values()) {
@@ -126,7 +151,7 @@ final class ClerkChecks {
                     }
                 }
             }
-        }));
+        });
     }
 
     private static void writeWithFaults(
