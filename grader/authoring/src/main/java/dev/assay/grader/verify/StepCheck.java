@@ -147,7 +147,9 @@ final class StepCheck {
     }
 
     private void checkMistakes(VerifyFindings findings) {
-        solutions.strayMistakes().forEach(place -> findings.warnings.add(place + ": is not checked; name it ID.edit, after a step"));
+        solutions
+                .strayMistakes()
+                .forEach(place -> findings.warnings.add(place + ": is not checked; name it ID.edit, after a step"));
         for (Step step : steps) {
             try {
                 solutions.withMistake(step).ifPresent(mistake -> checkMistake(step, mistake, findings));

@@ -67,14 +67,19 @@ public final class StepSolutions {
     Optional<Overlay> withMistake(Step step) throws IOException, Overlay.Invalid {
         String place = "solutions/%s/mistakes/%s.edit".formatted(lab.id(), step.id());
         return Files.exists(checkout.resolve(place))
-                ? Optional.of(Overlay.read(checkout.resolve(place), place, Overlay.Kind.MISTAKE, after(lab.guidance().steps().indexOf(step) + 1)))
+                ? Optional.of(Overlay.read(
+                        checkout.resolve(place),
+                        place,
+                        Overlay.Kind.MISTAKE,
+                        after(lab.guidance().steps().indexOf(step) + 1)))
                 : Optional.empty();
     }
 
     /** The files in the folder of mistakes that are not named after a step, as paths from the checkout. */
     List<String> strayMistakes() {
         String folder = "solutions/%s/mistakes/".formatted(lab.id());
-        List<String> expected = lab.guidance().steps().stream().map(step -> step.id() + ".edit").toList();
+        List<String> expected =
+                lab.guidance().steps().stream().map(step -> step.id() + ".edit").toList();
         return Stream.ofNullable(checkout.resolve(folder).toFile().list())
                 .flatMap(Stream::of)
                 .filter(name -> !name.startsWith(".") && !expected.contains(name))

@@ -72,7 +72,12 @@ class StepsIT {
                 pack.file(mistake),
                 "Forgets the total.\ncaught by: P1\n=== tally/Counter.java\n<<<<\n+= number\n====\n= number\n>>>>\n");
         Files.copy(pack.file(mistake), pack.file(mistake).resolveSibling("9.edit"));
-        expect(1, "verify tally --only steps", "3 of 3 steps", "mistakes/1.edit: fails none of the step's public tests", "mistakes/9.edit: is not checked");
+        expect(
+                1,
+                "verify tally --only steps",
+                "3 of 3 steps",
+                "mistakes/1.edit: fails none of the step's public tests",
+                "mistakes/9.edit: is not checked");
         Files.delete(pack.file(mistake));
 
         Files.delete(pack.file(SteppedPack.EDIT));
