@@ -19,11 +19,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Chunks in memory. Each distinct call fails up to three times, without effect, before it works. In grading, B4 and B5
+ * Chunks in memory. Each distinct call may fail several times, without effect, before it works. In grading, B4 and B5
  * charge for repeated chunks and the number of attempts, so this class does not.
  */
 final class FlakyDataPlane implements DataPlane {
     private static final int TRIES = 3;
+    /** A call that fails three times also outlasts the further attempts that grading tolerates. */
+    private static final int FAILURES_IN_OUTAGE = 64;
 
     private final RandomStream random;
     private final Map<String, byte[]> stored = new TreeMap<>();
@@ -53,7 +55,7 @@ final class FlakyDataPlane implements DataPlane {
     }
 
     boolean hasFailedThrice() {
-        return failed.containsValue(TRIES);
+        return failed.values().stream().anyMatch(failures -> failures >= TRIES);
     }
 
     private void attempt(String call) {
@@ -62,7 +64,8 @@ final class FlakyDataPlane implements DataPlane {
                 "upload",
                 failures < TRIES || !Conventions.areEnforced(),
                 "A call that had failed three times was tried again.");
-        if (failures < planned.computeIfAbsent(call, any -> Draw.oneOf(random, 0, 0, 0, 0, 1, 2, 2, maxFailures))) {
+        int drawn = planned.computeIfAbsent(call, any -> Draw.oneOf(random, 0, 0, 0, 0, 1, 2, 2, maxFailures));
+        if (failures < (drawn == TRIES ? FAILURES_IN_OUTAGE : drawn)) {
             failed.put(call, failures + 1);
             throw random.chance(500) ? new Unavailable(call) : new OutcomeUnknown(call);
         }

@@ -154,7 +154,7 @@ public final class PlaylistSite {
     private static String newOp(Playlist before, Playlist after) {
         List<String> added = new ArrayList<>(after.recentOps());
         before.recentOps().forEach(added::remove);
-        List<String> candidates = added.isEmpty() || Conventions.areEnforced() ? after.recentOps() : added;
+        List<String> candidates = added.isEmpty() ? after.recentOps() : added;
         return candidates.isEmpty() ? "" : candidates.getLast();
     }
 
