@@ -150,13 +150,16 @@ public final class Failures {
                 .map(Finished::withoutCalls)
                 .map(all ->
                         ignoresValues ? throwingFrameOrMessage(all) : hasSpecificMessages ? withoutNumbers(all) : all);
+        // With one statement, a public test may report a slip that a hidden test tolerates, and the hidden test a bug.
         Optional<String> statement = statement(test).filter(_ -> hasSpecificMessages);
         return of(card).stream()
                 .takeWhile(earlier -> !earlier.id().equals(test.id()))
                 .filter(earlier -> earlier.rule().equals(test.rule()))
                 .filter(earlier -> place.isEmpty() || place(card, earlier).equals(place))
                 .filter(earlier -> text.apply(earlier).equals(text.apply(test))
-                        || (statement.isPresent() && statement(earlier).equals(statement)))
+                        || (statement.isPresent()
+                                && earlier.isHidden() == test.isHidden()
+                                && statement(earlier).equals(statement)))
                 .findFirst()
                 .map(earlier -> sameAs(card, earlier).orElse(earlier));
     }

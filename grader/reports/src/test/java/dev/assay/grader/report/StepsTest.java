@@ -137,9 +137,9 @@ class StepsTest {
     }
 
     @Test
-    @DisplayName("public and hidden failures with the same rule and statement have one cause")
+    @DisplayName("failures with the same statement have one cause, unless only one of them is hidden")
     void oneCause() {
-        Scorecard card = card(LAB, List.of(), failed("P2", "size"), failed("P3", "owner"), failed("A1", "size"));
+        Scorecard card = card(LAB, List.of(), failed("P2", "size"), failed("P3", "size"), failed("A1", "size"));
 
         assertEquals(2, Failures.byCause(card).size());
     }
