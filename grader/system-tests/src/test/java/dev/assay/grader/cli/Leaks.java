@@ -104,7 +104,8 @@ final class Leaks {
         if (LIBRARY.matcher(name).matches()) {
             found.add("%s is a class of the JDK or made of one: %s".formatted(place, name));
         }
-        Optional<String> solved = studentPackages.stream().filter(pupil -> name.startsWith(pupil + "/") && !name.startsWith(pupil + "/open/")).findFirst();
+        // The public and stress tests of a JUnit lab are below the students' package.
+        Optional<String> solved = studentPackages.stream().filter(pupil -> name.startsWith(pupil + "/") && !name.matches(pupil + "/(open|stress)/.*")).findFirst();
         solved.ifPresent(pupil -> found.add("%s is a compiled solution: %s".formatted(place, name)));
         List<String> texts = new ArrayList<>();
         for (PoolEntry entry : type.constantPool()) {

@@ -52,7 +52,7 @@ class NewLabIT {
         String output = run(4, "verify broken two-clocks register wallet --strict");
         assertContains(output, "LogicalClock.java:13: cannot find symbol", "broken was not verified");
         assertEquals(3, output.split("all checks passed", -1).length - 1, output);
-        assertFalse(output.contains("advice") || output.contains("lab.json") || output.contains("skeletons/"), output);
+        assertFalse(output.contains("advice") || output.contains("warning") || output.contains("lab.json") || output.contains("skeletons/"), output);
         assertContains(Files.readString(folder.resolve("pack/handouts/wallet.md")), "The balance is 1000");
 
         run(0, "grade two-clocks pack/solutions/two-clocks/reference --fail-under 100");
