@@ -139,7 +139,7 @@ public final class Intake {
                 files.putAll(contained(path, () -> IntakeAudit.contents(
                         UploadList.read(Path.of(path)).isEmpty() ? List.of(alone(Path.of(path))) : List.of())));
             }
-            return new Received(Optional.empty(), new IntakeReport(List.of(rejected.getMessage()), List.of(), List.of(), files));
+            return new Received(Optional.empty(), new IntakeReport(List.of(rejected.getMessage()), List.of(), List.of(), files, "", List.of(), false));
         }
     }
 

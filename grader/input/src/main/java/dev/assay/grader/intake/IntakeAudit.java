@@ -90,7 +90,7 @@ final class IntakeAudit {
             notes.add("left out: " + String.join(", ", rest.subList(0, Math.min(rest.size(), MAX_ITEMS)))
                     + (rest.size() > MAX_ITEMS ? " and %d more".formatted(rest.size() - MAX_ITEMS) : ""));
         }
-        return new IntakeReport(List.copyOf(doubts), unwritten, notes, contents(suspects));
+        return new IntakeReport(List.copyOf(doubts), unwritten, notes, contents(suspects), "", List.of(), taken.stream().allMatch(lab::isSkeleton));
     }
 
     private void checkCopy(Source copy) {

@@ -6,13 +6,28 @@ import java.util.SortedMap;
 /**
  * What became of a submission's files. All texts are safe to print.
  *
- * @param doubts the reasons to think that some of the work is not among the graded sources, or out of the tests' reach
+ * @param doubts the reasons to think that some of the work was not tested, where grading a copy cannot settle it
  * @param unwritten the assigned classes of which the submission has no trace
  * @param notes which files were renamed or left out
- * @param leftOut the contents of the ungraded files that the doubts concern, by path; at most {@link #MAX_KEPT_BYTES}
+ * @param leftOut the ungraded files that the doubts and copies concern, by path; at most {@link #MAX_KEPT_BYTES}
+ * @param upload identifies the names and bytes of the student's files, in 64 hexadecimal digits; empty for git
+ * @param copies other versions of the work, at most {@link #MAX_COPIES}
+ * @param isStarter whether every graded source has the skeleton's code
  */
 public record IntakeReport(
-        List<String> doubts, List<String> unwritten, List<String> notes, SortedMap<String, byte[]> leftOut) {
+        List<String> doubts,
+        List<String> unwritten,
+        List<String> notes,
+        SortedMap<String, byte[]> leftOut,
+        String upload,
+        List<Copy> copies,
+        boolean isStarter) {
     /** How much of one submission's ungraded files is kept for staff. */
     public static final int MAX_KEPT_BYTES = 4 << 20;
+
+    /** An upload that is reported with this many copies may have more. */
+    public static final int MAX_COPIES = 6;
+
+    /** The graded sources, with the files of the copy at {@code place} substituted for their counterparts. */
+    public record Copy(String place, SubmittedSources sources) {}
 }
