@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param files the site's files; not to be published while there are problems
  * @param problems what has to be mended in the sources first, a sentence each, with file and line; empty if all is well
- * @param warnings what an imported handout has that its page shows only as text, with file and line
+ * @param warnings what a handout has that its page shows only as text, with its place
  * @param withoutHandout ids of labs that have no handout; they are left out unless the site is for a course
  */
 public record HandoutSite(Bundle files, List<String> problems, List<String> warnings, List<String> withoutHandout) {
@@ -139,6 +139,7 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
             LabManifest lab = one.lab();
             Page page = handouts.get(one.name()).page("Lab", map, lab.has(Capability.IMPORTED_MATERIALS) ? warnings : problems)
                     .with("offline", one.download());
+            handouts.get(one.name()).formulaWarning().ifPresent(warnings::add);
             labPages.put(one.name(), lab.has(Capability.CONTRACT) ? page.with("contract", ApiReference.fileOf(lab.contract())) : page);
         }
         course.ifPresent(all -> all.released()

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -41,6 +42,8 @@ final class MarkdownDocument {
                     .nodeRendererFactory(StepCard.Renderer::new).build();
     private static final Pattern COMMENT = Pattern.compile("<!--.*?-->", Pattern.DOTALL);
 
+    /** A price such as "$5 to $10" and a name such as Outer$Inner$1 do not match. */
+    private static final Pattern FORMULA = Pattern.compile("\\$\\$|(?<!\\w)\\$[^\\s$](?:[^$]*[^\\s$])?\\$(?!\\w)");
     private static final Pattern LONG_NAME = Pattern.compile("\\S{24}");
 
     private final String path;
@@ -105,6 +108,15 @@ final class MarkdownDocument {
         return rendered().select("[id]:not(h1)").stream().map(Element::id).collect(Collectors.toSet());
     }
 
+    /** A warning if the text has TeX formulas, which a page shows as they are typed. */
+    Optional<String> formulaWarning() {
+        Element prose = rendered();
+        prose.select("code.language-math").forEach(block -> block.before("$$"));
+        prose.select("code").remove();
+        return FORMULA.matcher(prose.text()).results().findFirst().map(formula ->
+                "%s: formulas such as %s are not typeset; use `backticks` or an image".formatted(path, formula.group()));
+    }
+
     /** The text in HTML, as it stands. */
     Element rendered() {
         return Jsoup.parseBodyFragment(RENDERER.render(document)).body();
@@ -128,6 +140,10 @@ final class MarkdownDocument {
         StepCard.foldRelatedTypes(body);
         StepCard.linkTypes(body);
         body.select("pre > code.language-java").forEach(JavaHighlighter::applyTo);
+        // On paper, the style sheet adds the address.
+        body.select("a[href~=^https?://]").stream()
+                .filter(link -> !link.text().equals(link.attr("href")))
+                .forEach(link -> link.addClass("external"));
         for (Element table : body.select("table")) {
             table.wrap("<div class=\"wide\"></div>");
             table.select("td").forEach(MarkdownDocument::letBreak);
