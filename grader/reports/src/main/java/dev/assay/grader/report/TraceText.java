@@ -37,6 +37,7 @@ public final class TraceText {
     /** So far stand the further lines of an event to the right of its first. */
     private static final int HANG = 2;
     private static final int PARTS_PER_END = 3;
+    private static final int MIN_COUNTED_MESSAGES = 25;
     private static final String QUESTION = "asked by the tests";
 
     private final FailedRun run;
@@ -69,7 +70,22 @@ public final class TraceText {
     /** The {@link #failingStep} as a paragraph above the steps; empty if there is none. */
     public static String opening(FailedRun run, Style style) {
         List<String> lines = failingStep(run, style, Math.clamp(style.width(), LEAST_WIDTH, MOST_WIDTH));
-        return lines.isEmpty() ? "" : WorkflowCommands.inert(String.join("\n", lines) + "\n\n");
+        return lines.isEmpty() ? "" : WorkflowCommands.inert(String.join("\n", lines) + "\n\n" + messageCounts(run, style));
+    }
+
+    /** Summarizes the traffic in a cluster's long trace, the commonest type of message first. */
+    private static String messageCounts(FailedRun run, Style style) {
+        if (run.messages().size() < MIN_COUNTED_MESSAGES || ServiceEvents.isOfServices(run)) {
+            return "";
+        }
+        // A label in parentheses may follow the type.
+        Map<String, Long> byType = run.messages().stream().collect(Collectors.groupingBy(
+                message -> safe(message.type()).replaceFirst(" \\(.*", ""), TreeMap::new, Collectors.counting()));
+        String sentence = byType.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .map(type -> type.getValue() + " " + type.getKey())
+                .collect(Collectors.joining(", ", "Messages in the steps below: ", "."));
+        return String.join("\n", Cells.wrap(sentence, Math.clamp(style.width(), LEAST_WIDTH, MOST_WIDTH))) + "\n\n";
     }
 
     /** The step in which a run failed, or else its last. If only its node's step just before has a source line, both. */

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -81,6 +82,20 @@ class TraceTextTest {
         String text = TraceText.render(run, TerminalCard.Style.DEFAULT);
         assertTrue(text.chars().noneMatch(c -> c == 0x1b || c == 0x202e || c == '\r'), text);
         assertTrue(text.lines().noneMatch(line -> line.startsWith("::")), text);
+    }
+
+    @Test
+    @DisplayName("opens with counts by message type if it has many messages")
+    void messageCounts() {
+        FailedRun few = SampleTraces.of("two-step-save-D2").run();
+        List<Traced.Message> messages = IntStream.range(0, 30)
+                .mapToObj(id -> new Traced.Message(id, 0, 1, id < 4 ? "Ack" : "Gossip (m" + id + ")", List.of(),
+                        OptionalInt.empty(), 0, Traced.Fate.ARRIVED, false))
+                .toList();
+        FailedRun many = new FailedRun(few.verdict(), few.lanes(), messages, few.events(), 0, Optional.empty());
+
+        assertTrue(TraceText.opening(many, WIDE).endsWith("Messages in the steps below: 26 Gossip, 4 Ack.\n\n"));
+        assertFalse(TraceText.opening(few, WIDE).contains("Messages"));
     }
 
     @Test
