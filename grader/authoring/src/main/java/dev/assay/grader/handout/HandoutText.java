@@ -172,7 +172,7 @@ final class HandoutText {
     /** Replaces the list below the comment, which ends at the next empty line. Keeps the author's goal. */
     private int stepList(int at, Matcher comment) throws IOException, MalformedHandout {
         String stepId = comment.group(1);
-        List<String> types = List.of(comment.group(2).split(" "));
+        List<String> types = List.of(comment.group(2).split("[, ]+"));
         Optional<Hours> hours = Hours.of(comment);
         if (hours.isPresent() && hours.get().min().compareTo(hours.get().max()) > 0) {
             throw malformed(at, "invalid range of hours; write the smaller number first");

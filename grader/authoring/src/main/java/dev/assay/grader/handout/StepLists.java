@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class StepLists {
     /** The comment before a step's list, with the step's id, its types, and optionally its minimum and maximum hours. */
     public static final Pattern STEP = Pattern.compile(
-            "<!-- step: ([\\w.-]+), (\\w+(?: \\w+)*)" + "(?:; hours: (\\d+(?:\\.\\d+)?)-(\\d+(?:\\.\\d+)?))? -->");
+            "<!-- step: ([\\w.-]+), (\\w+(?:[, ]+\\w+)*)" + "(?:; hours: (\\d+(?:\\.\\d+)?)-(\\d+(?:\\.\\d+)?))? -->");
 
     /** The comment before a block or a section that is published only with all these steps. */
     public static final Pattern WITH_STEPS = Pattern.compile("<!-- with steps: ([\\w.-]+(?: [\\w.-]+)*) -->");

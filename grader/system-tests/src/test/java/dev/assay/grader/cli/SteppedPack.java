@@ -117,7 +117,7 @@ final class SteppedPack {
             >>>>
             """,
             "handouts/tally.md",
-            "# Tally\n<!-- step: 1, Tally -->\n\n<!-- step: 2, Tally -->\n\n<!-- step: 3, Tally TallySolution -->\n");
+            "# Tally\n<!-- step: 1, Tally -->\n\n<!-- step: 2, Tally -->\n\n<!-- step: 3, Tally, TallySolution -->\n");
 
     private final Path root;
 
