@@ -149,6 +149,7 @@ class PracticeIT {
         Program installed = new Program(folder);
         Program.Result check = installed.run("check", "in/ada", "--no-own-tests");
         assertTrue(check.out().contains("1 of 1 passed") && !check.out().contains("differ"), check.toString());
+        assertTrue(check.out().matches("(?s).*did\\s+not\\s+run:\\s+P2, .*"), check.out());
         assertTrue(check.err().contains("added contract/Mine.java"), check.err());
 
         // Step A is worth 8 points in the whole lab, and 100 in the project's manifest.

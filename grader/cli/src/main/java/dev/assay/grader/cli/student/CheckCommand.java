@@ -211,6 +211,7 @@ public final class CheckCommand extends LabCommand {
 
     private void advise(Scorecard card, Subject subject) throws IOException {
         subject.notice().besideVerdict(terminal);
+        ProjectLab.omittedTests(subject.program(), subject.lab()).ifPresent(terminal.out()::println);
         if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
             terminal.out().println(subject.lab().manifest().has(Capability.PUBLIC_POINTS)
                     ? "These are the points of the tests that you have. Your course may grade with more tests."

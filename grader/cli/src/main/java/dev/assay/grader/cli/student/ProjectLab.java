@@ -66,6 +66,23 @@ final class ProjectLab {
                 .orElse(lab);
     }
 
+    /** A sentence that names the public tests which {@link #assigned} has left out; empty if there are none. */
+    static Optional<String> omittedTests(Installation program, Lab assigned) throws IOException {
+        if (program.root().isEmpty()) {
+            return Optional.empty();
+        }
+        LabManifest whole = program.labFolders().lab(assigned.manifest().id()).manifest();
+        List<String> omitted = whole.withPublicTests().tests().stream()
+                .map(LabManifest.Test::id)
+                .filter(id -> assigned.manifest().test(id).isEmpty())
+                .toList();
+        return omitted.isEmpty()
+                ? Optional.empty()
+                : Optional.of(("The installed lab has public tests that this project does not list, so they did not run: %s."
+                                + " If they are assigned, update the project.")
+                        .formatted(String.join(", ", omitted)));
+    }
+
     /** The labs of the project that contains the path. A project's launcher keeps to its own. */
     private static Optional<Path> labs(Installation program, String path) throws IOException {
         Optional<Path> project = StudentProject.around(path);
