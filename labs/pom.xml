@@ -4,7 +4,8 @@
      src/test/java    the public tests: published; becomes public.jar
      src/hidden/java  the hidden tests: never published; becomes hidden.jar
      src/run/java     optional: how `assay run` hosts a solution; published compiled; becomes run.jar
-     These and lab.json make a lab pack in target/pack, from which the grader takes it. The reference solution is compiled
+     These, lab.json and the skeleton's sources make a lab pack in target/pack, from which the grader takes it.
+     The reference solution is compiled
      against them, so that a change that breaks it is seen at once. Where tests ask for it (Submission.reference), a lab's
      pom sets assay.reference.packed to true, and it becomes reference.jar. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
@@ -172,6 +173,23 @@
                 <zip if:true="${assay.reference.packed}" destfile="${pack}/reference.jar"
                      basedir="${project.build.directory}/reference-classes"
                      modificationtime="${project.build.outputTimestamp}"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>pack-skeleton</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="${project.build.directory}/pack/skeleton"/>
+                <!-- A new lab is built before its skeleton is generated. -->
+                <copy todir="${project.build.directory}/pack/skeleton">
+                  <fileset dir="${project.basedir}/../../skeletons/${lab.id}/src/main/java" includes="**/*.java"
+                           erroronmissingdir="false"/>
+                </copy>
               </target>
             </configuration>
           </execution>

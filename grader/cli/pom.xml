@@ -4,7 +4,7 @@
      box/        the child JVM's jars
      junit/      the test libraries of JUnit labs
      run/        the further jars of `assay run`
-     labs/<id>/  lab.json, contract.jar, public.jar, hidden.jar, and in some labs run.jar
+     labs/<id>/  lab.json, contract.jar, public.jar, hidden.jar, skeleton/, and in some labs run.jar
      built       carries the time at which the build began; the launcher compares sources with it
      built-*     the same for the parts of a partial build; the launcher writes these -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
@@ -244,7 +244,7 @@
                 <mirror from="${next}" to="${assay.home}" excludes="cache/** labs/** built*"/>
                 <sequential unless:set="assay.partial">
                   <copy todir="${next}/labs">
-                    <fileset dir="${labs}" includes="*/target/pack/*"/>
+                    <fileset dir="${labs}" includes="*/target/pack/**"/>
                     <regexpmapper from="^([^/]+)/target/pack/(.+)$$" to="\1/\2" handledirsep="true"/>
                   </copy>
                   <mirror from="${next}/labs" to="${assay.home}/labs"/>

@@ -5,24 +5,17 @@ import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.ReferenceSolution;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
-import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.Intake;
-import dev.assay.grader.intake.LabClasses;
 import dev.assay.grader.intake.Rejected;
-import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
-import dev.assay.grader.io.JavaLexer;
 import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** Reads, compiles and checks a student's code, for every command that runs it. Safe for use by several threads. */
 public final class SubmissionBuilder {
@@ -64,42 +57,11 @@ public final class SubmissionBuilder {
     }
 
     Intake intake(Lab lab) {
-        return LabIntake.of(lab, installation);
+        return LabIntake.of(lab);
     }
 
-    /** Adds the skeleton's files that the submission lacks, if it does not compile or cannot be tested without them. */
     private Compiled compile(Lab lab, SubmittedSources program) {
-        Compiler.Contract contract = Compiler.Contract.of(lab, installation);
-        Compiled alone = compiler.compile(program, contract);
-        if (alone instanceof Compiled.Classes classes
-                && classes.bytes().keySet().containsAll(contract.testedClasses())) {
-            return alone;
-        }
-        LabClasses expected = intake(lab).expected();
-        Set<String> used = new HashSet<>(contract.testedClasses());
-        used.removeAll(expected.assigned());
-        // The skeleton's entry class must not take the place of one that the student has renamed.
-        String solution = contract.solution().substring(contract.solution().lastIndexOf('.') + 1);
-        if (program.files().stream()
-                .noneMatch(file -> JavaLexer.words(file.text()).anyMatch(solution::equals))) {
-            used.add(contract.entry());
-        }
-        if (alone instanceof Compiled.Classes classes
-                && used.stream()
-                        .noneMatch(type -> expected.all().contains(type)
-                                && !classes.bytes().containsKey(type))) {
-            return alone;
-        }
-        List<SourceFile> lacked = expected.lackedBy(
-                Stream.concat(program.files().stream(), contract.given().stream())
-                        .toList(),
-                used);
-        Compiled completed = lacked.isEmpty() ? alone : compiler.compile(program.withSkeleton(lacked), contract);
-        boolean isSkeletonBroken = completed instanceof Compiled.Diagnostics(List<Diagnostic> errors)
-                && errors.stream()
-                        .anyMatch(error -> error.severity() == Diagnostic.Severity.ERROR
-                                && lacked.stream().map(SourceFile::path).anyMatch(error.file()::equals));
-        return isSkeletonBroken ? alone : completed;
+        return new SkeletonCompletion(lab, Compiler.Contract.of(lab, installation), compiler).compile(program);
     }
 
     SortedMap<String, byte[]> reference(Lab lab) {

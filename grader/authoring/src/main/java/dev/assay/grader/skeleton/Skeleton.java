@@ -8,8 +8,10 @@ import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.LabPack;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.PackFiles;
+import dev.assay.grader.pack.SkeletonCopy;
 import dev.assay.grader.stub.Stripper;
 import java.io.IOException;
 import java.io.InputStream;
@@ -221,7 +223,7 @@ public final class Skeleton {
     }
 
     /**
-     * Writes the project, and takes away what is no longer part of it.
+     * Writes the project, and takes away what is no longer part of it. If the lab is built, its copy is updated too.
      *
      * @return paths from the checkout of all files that were written, changed or deleted; empty if all was right
      *     already
@@ -243,6 +245,11 @@ public final class Skeleton {
                 Files.delete(folder().resolve(path));
                 changed.add(place(path));
             }
+        }
+        Path built = installation.packOf(labId).map(LabPack::built).orElse(installation.labs());
+        Path project = installation.checkout(labId);
+        if (built.startsWith(project) && Files.isDirectory(built.resolve(labId))) {
+            new SkeletonCopy(project, built, labId).update();
         }
         return changed;
     }

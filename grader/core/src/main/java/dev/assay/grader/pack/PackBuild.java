@@ -75,11 +75,14 @@ public final class PackBuild {
             }
         }
         List<LabBuild> stale = new ArrayList<>();
+        List<SkeletonCopy> skeletons = new ArrayList<>();
         List<String> named = ids.stream().filter(wanted::contains).toList();
         for (String id : named.isEmpty() ? ids : named) {
             LabBuild lab = new LabBuild(program, project, id, built.resolve(id), poms, checksums);
-            if (lab.isStale()) {
+            SkeletonCopy skeleton = new SkeletonCopy(project, built, id);
+            if (lab.isStale() || skeleton.isStale()) {
                 stale.add(lab);
+                skeletons.add(skeleton);
             }
         }
         List<String> removed = LabPack.labsIn(built).stream()
@@ -98,6 +101,10 @@ public final class PackBuild {
                 if (lab.isStale()) {
                     lab.run(compiler, announce);
                 }
+            }
+            // This comes last, because a build with Maven empties the lab's folder.
+            for (SkeletonCopy skeleton : skeletons) {
+                skeleton.update();
             }
         }
     }

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 
 /**
  * What a grade depends on besides the submission. The same submission under the same identity gets the same score.json,
- * to the byte, so these three and the submission's digest are the key under which a grade may be remembered.
+ * to the byte, so these inputs and the submission's digest are the key under which a grade may be remembered.
  *
  * @param labDigest SHA-256 over the lab (manifest, names and bytes of its classes) and over the chance that its tests
  *     are run under, 64 hexadecimal digits; the root seed cannot be learned from it
@@ -30,8 +30,10 @@ import java.util.TreeMap;
  * @param jdk version of the Java runtime and who built it: {@code 25.0.3+9-LTS (Eclipse Adoptium)}; the child's and
  *     ours are the same
  * @param overrides what the instructor wants otherwise than the lab states it, for people; part of the lab's digest
+ * @param skeletonDigest see {@link Lab#skeletonDigest}; empty for a score of Assay 0.7.0 or earlier
  */
-public record GradeInputs(String labDigest, String graderVersion, String jdk, Optional<String> overrides) {
+public record GradeInputs(
+        String labDigest, String graderVersion, String jdk, Optional<String> overrides, Optional<String> skeletonDigest) {
     private static final int VERSION_DIGITS = 12;
     private static final String OURS = "assay-";
     private static final String CORE = "assay-grader-core";
@@ -42,7 +44,19 @@ public record GradeInputs(String labDigest, String graderVersion, String jdk, Op
 
     /** The identity of an examination in a lab as it states itself. */
     public GradeInputs(String labDigest, String graderVersion, String jdk) {
-        this(labDigest, graderVersion, jdk, Optional.empty());
+        this(labDigest, graderVersion, jdk, Optional.empty(), Optional.empty());
+    }
+
+    /** The inputs that were stored under this {@link #labKey}, without the description of the overrides. */
+    public static GradeInputs ofKey(String labKey, String graderVersion, String jdk) {
+        String[] digests = labKey.split("/", 2);
+        Optional<String> skeleton = digests.length == 2 ? Optional.of(digests[1]) : Optional.empty();
+        return new GradeInputs(digests[0], graderVersion, jdk, Optional.empty(), skeleton);
+    }
+
+    /** The digests of the lab and of its skeleton as one text, under which scores are stored and work is queued. */
+    public String labKey() {
+        return labDigest + skeletonDigest.map(digest -> "/" + digest).orElse("");
     }
 
     /**
@@ -56,7 +70,8 @@ public record GradeInputs(String labDigest, String graderVersion, String jdk, Op
                 labDigest(request.lab(), request.rootSeed(), request.seedFactor()),
                 graderVersion,
                 "%s (%s)".formatted(System.getProperty("java.runtime.version"), System.getProperty("java.vendor")),
-                request.lab().overrides().map(Overrides::words));
+                request.lab().overrides().map(Overrides::words),
+                Optional.of(request.lab().skeletonDigest()));
     }
 
     /** The digest of a lab under the chance of every examination for which nobody states another. */
@@ -106,11 +121,14 @@ public record GradeInputs(String labDigest, String graderVersion, String jdk, Op
         return release + "+" + HexFormat.of().formatHex(digest.digest()).substring(0, VERSION_DIGITS);
     }
 
-    /** What is another one in a grade made with {@code newer}, in words: the lab, the grader, Java; empty if nothing is. */
+    /** Which inputs are known to differ in {@code newer}, such as "the lab, Java"; empty if none does. */
     public String differenceTo(GradeInputs newer) {
         List<String> others = new ArrayList<>();
         if (!labDigest.equals(newer.labDigest)) {
             others.add("the lab");
+        }
+        if (skeletonDigest.isPresent() && !skeletonDigest.equals(newer.skeletonDigest)) {
+            others.add("the lab's skeleton");
         }
         if (!graderVersion.equals(newer.graderVersion)) {
             others.add("the grader");

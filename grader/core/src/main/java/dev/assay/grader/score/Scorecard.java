@@ -110,7 +110,7 @@ public record Scorecard(
             newTests.replaceAll(test -> test.part().equals(part.id()) ? test.outOf(ofTests.next()) : test);
         }
         return new Scorecard(
-                new LabName(lab.id(), title, lab.version(), lab.digest(), lab.overrides(), lab.runtime()), grader, submission,
+                new LabName(lab.id(), title, lab.version(), lab.digest(), lab.overrides(), lab.runtime(), lab.skeletonDigest()), grader, submission,
                 status, Points.scaled(score, points), points, newParts, newTests, diagnostics, refusals, unwritten, steps, missedLines);
     }
 
@@ -172,9 +172,10 @@ public record Scorecard(
      *
      * @param digest see {@link GradeInputs#labDigest}
      * @param overrides what the instructor wants otherwise than the lab states it; empty if nothing
+     * @param skeletonDigest see {@link GradeInputs#skeletonDigest}
      */
     public record LabName(String id, String title, String version, String digest, Optional<String> overrides,
-            Optional<String> runtime) {
+            Optional<String> runtime, Optional<String> skeletonDigest) {
 
         /** Whether the same submission can get another result, because it ran with real threads, time and randomness. */
         public boolean canVary() {
@@ -188,7 +189,7 @@ public record Scorecard(
 
         /** A lab that is not a JUnit lab, and therefore names no runtime. */
         public LabName(String id, String title, String version, String digest, Optional<String> overrides) {
-            this(id, title, version, digest, overrides, Optional.empty());
+            this(id, title, version, digest, overrides, Optional.empty(), Optional.empty());
         }
     }
 

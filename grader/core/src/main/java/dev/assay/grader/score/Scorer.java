@@ -147,7 +147,7 @@ public final class Scorer {
         return new Scorecard(
                 new Scorecard.LabName(
                         lab.id(), lab.title(), lab.version(), identity.labDigest(), identity.overrides(),
-                        lab.junit().map(junit -> junit.setup().runtime().word())),
+                        lab.junit().map(junit -> junit.setup().runtime().word()), identity.skeletonDigest()),
                 new Scorecard.Grader(identity.graderVersion(), identity.jdk()),
                 nameOf(submission),
                 status,

@@ -101,6 +101,23 @@ class PackBuildTest {
     }
 
     @Test
+    void theBuiltLabFollowsItsSkeletonAndTakesOnlyItsSources() throws IOException {
+        String root = "skeletons/one/src/main/java/";
+        write(root + "one/Old.java", "class Old {}");
+        write(root + "one/Cart.java", "class Cart {}");
+        write(root + "notes.txt", "private");
+        build();
+        assertTrue(Files.exists(built("skeleton/one/Old.java")));
+        assertFalse(Files.exists(built("skeleton/notes.txt")));
+
+        Files.delete(pack.resolve(root + "one/Old.java"));
+        write(root + "one/Cart.java", "class Cart { int total; }");
+        build();
+        assertFalse(Files.exists(built("skeleton/one/Old.java")));
+        assertEquals("class Cart { int total; }", Files.readString(built("skeleton/one/Cart.java")));
+    }
+
+    @Test
     void aLabThatDoesNotCompileCannotBeUsedButOthersCan() throws IOException {
         build();
         write("labs/two/lab.json", "{}");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.SampleLab;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,6 +98,19 @@ class GradeInputsTest {
         assertEquals(version, GradeInputs.graderVersion(stage));
         Files.move(home.resolve("lib/gson-2.15.0.jar"), home.resolve("lib/gson-2.16.0.jar"));
         assertNotEquals(version, GradeInputs.graderVersion(stage));
+    }
+
+    @Test
+    void theSkeletonHasItsOwnDigestWhichIgnoresLineEnds() throws IOException {
+        var request = ExaminationRequest.of(new Lab(SampleLab.MANIFEST, home), new TreeMap<>());
+        GradeInputs without = GradeInputs.of("1", request);
+        Path file = Files.createDirectories(home.resolve(Lab.SKELETON)).resolve("Cart.java");
+        Files.writeString(file, "class Cart {}\n");
+        GradeInputs with = GradeInputs.of("1", request);
+        assertEquals("the lab's skeleton", without.differenceTo(with));
+        assertEquals(with, GradeInputs.ofKey(with.labKey(), "1", with.jdk()));
+        Files.writeString(file, "class Cart {}\r\n");
+        assertEquals(with, GradeInputs.of("1", request));
     }
 
     @Test

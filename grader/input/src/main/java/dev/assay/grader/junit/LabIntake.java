@@ -5,25 +5,17 @@ import dev.assay.grader.intake.LabClasses;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Guidance;
-import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
-import dev.assay.grader.lab.TextFile;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Sets up the intake for a built lab, which knows more than its manifest about what a submission must contain. */
 public final class LabIntake {
@@ -34,9 +26,9 @@ public final class LabIntake {
      *
      * @throws InvalidLab if its contract jar or its skeleton cannot be read
      */
-    public static Intake of(Lab lab, Installation installation) {
+    public static Intake of(Lab lab) {
         LabManifest manifest = lab.manifest();
-        NavigableMap<String, SourceFile> skeleton = skeleton(lab, installation);
+        NavigableMap<String, SourceFile> skeleton = skeleton(lab);
         Guidance guidance = manifest.guidance();
         Set<String> ofSteps = guidance.methodsOfFirstSteps(guidance.steps().size()).stream()
                 .map(method -> method.replaceFirst("\\..*", ""))
@@ -66,22 +58,11 @@ public final class LabIntake {
                 .expecting(new LabClasses(all, assigned.isEmpty() ? all : assigned, skeleton));
     }
 
-    private static NavigableMap<String, SourceFile> skeleton(Lab lab, Installation installation) {
+    /** The files of {@link Lab#skeleton}, by the qualified name of their class. */
+    public static NavigableMap<String, SourceFile> skeleton(Lab lab) {
         NavigableMap<String, SourceFile> files = new TreeMap<>();
-        installation.skeleton(lab).ifPresent(root -> {
-            try (Stream<Path> paths = Files.walk(root)) {
-                for (Path file : paths.filter(Files::isRegularFile).toList()) {
-                    String path = root.relativize(file).toString().replace('\\', '/');
-                    if (path.matches("[\\p{javaJavaIdentifierPart}/]+\\.java")) {
-                        files.put(
-                                path.replaceFirst("\\.java$", "").replace('/', '.'),
-                                SourceFile.of(path, TextFile.read(file).text().replace("\r\n", "\n")));
-                    }
-                }
-            } catch (IOException | UncheckedIOException e) {
-                throw new InvalidLab(List.of("%s cannot be read (%s); run `assay skeleton`".formatted(root, e)));
-            }
-        });
+        lab.skeleton().forEach((path, text) ->
+                files.put(path.replaceFirst("\\.java$", "").replace('/', '.'), SourceFile.of(path, text)));
         return files;
     }
 }

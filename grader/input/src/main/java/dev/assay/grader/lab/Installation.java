@@ -24,9 +24,6 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     /** The folder of the {@link #testLibraries()} in the program's folder. */
     public static final String TEST_LIBRARIES = "junit";
 
-    /** The folder beside a lab's jars in which a package for a grading platform has the skeleton's sources. */
-    public static final String PACKED_SKELETON = "skeleton";
-
     /** The file in {@link #labs()} that marks a program that was published without labs. */
     public static final String NO_LABS = "no-labs.txt";
 
@@ -153,15 +150,6 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
      */
     public Optional<Path> sources(String labId) {
         return packOf(labId).map(LabPack::sources).orElse(root);
-    }
-
-    /** The source root of a lab's skeleton; empty if the lab has come without it. */
-    public Optional<Path> skeleton(Lab lab) {
-        String id = lab.manifest().id();
-        return Optional.of(lab.folder().resolve(PACKED_SKELETON))
-                .filter(Files::isDirectory)
-                .or(() -> sources(id).map(folder -> folder.resolve("skeletons/" + id + "/src/main/java")))
-                .filter(Files::isDirectory);
     }
 
     /** The pack that a lab comes from; empty for a built-in lab. */

@@ -2,6 +2,7 @@ package dev.assay.grader.lab;
 
 import dev.assay.grader.io.Sha256;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,11 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * A built lab: its manifest and the jars beside it.
+ * A built lab: its manifest, and the jars and the skeleton beside it.
  *
  * @param manifest the lab as it is graded
  * @param folder where lab.json and the jars lie
@@ -51,6 +53,9 @@ public record Lab(
 
     /** The file name of {@link #runJar}. */
     public static final String RUN = "run.jar";
+
+    /** The folder beside the manifest that has the {@link #skeleton}. */
+    public static final String SKELETON = "skeleton";
 
     /** A lab as it states itself. */
     public Lab(LabManifest manifest, Path folder) {
@@ -135,6 +140,37 @@ public record Lab(
     /** In a lab with a bug goal, the compiled correct and buggy solutions. A student's installation has no such file. */
     public Path versionsJar() {
         return folder.resolve(VERSIONS);
+    }
+
+    /**
+     * The starter code, by path below its source root, with LF line ends. Empty in a student's installation.
+     *
+     * @throws InvalidLab if it cannot be read
+     */
+    public SortedMap<String, String> skeleton() {
+        SortedMap<String, String> files = new TreeMap<>();
+        Path root = folder.resolve(SKELETON);
+        try (Stream<Path> paths = Files.isDirectory(root) ? Files.walk(root) : Stream.empty()) {
+            for (Path file : paths.filter(Files::isRegularFile).toList()) {
+                String path = root.relativize(file).toString().replace('\\', '/');
+                if (path.matches("[\\p{javaJavaIdentifierPart}/]+\\.java")) {
+                    files.put(path, TextFile.read(file).text().replace("\r\n", "\n"));
+                }
+            }
+        } catch (IOException | UncheckedIOException e) {
+            throw new InvalidLab(List.of("%s cannot be read (%s); rebuild the lab".formatted(root, e)));
+        }
+        return files;
+    }
+
+    /** A SHA-256 over the paths and texts of the {@link #skeleton}, which {@link #digest()} does not cover. */
+    public String skeletonDigest() {
+        MessageDigest digest = Sha256.newDigest();
+        skeleton().forEach((path, text) -> {
+            update(digest, path.getBytes(StandardCharsets.UTF_8));
+            update(digest, text.getBytes(StandardCharsets.UTF_8));
+        });
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     /**

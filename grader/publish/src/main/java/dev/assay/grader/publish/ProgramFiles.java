@@ -127,15 +127,7 @@ public record ProgramFiles(Bundle bundle, String prefix) {
         ThirdPartyNotices.addTo(bundle, prefix + "THIRD-PARTY.txt");
     }
 
-    /** Like {@link #addWhole}, with the skeleton's sources, which complete a submission that lacks some files. */
-    public void addForGrading(Installation installation, Lab lab) {
-        addWhole(lab);
-        installation.skeleton(lab)
-                .filter(root -> !root.startsWith(lab.folder()))
-                .ifPresent(root -> bundle.addAll(folder(lab) + Installation.PACKED_SKELETON + "/", root));
-    }
-
-    /** Adds a lab with its hidden tests: for packages that only instructors can read. */
+    /** Adds a lab with its hidden tests and its skeleton: for packages that only instructors can read. */
     public void addWhole(Lab lab) {
         bundle.addAll(folder(lab), lab.folder());
         addCheckstyleNotice(lab);

@@ -87,6 +87,7 @@ public final class ScoreJson {
                 .put("title", lab.title())
                 .put("version", lab.version())
                 .put("digest", lab.digest());
+        lab.skeletonDigest().ifPresent(digest -> json.put("skeletonDigest", digest));
         lab.runtime().ifPresent(runtime -> json.put("runtime", runtime));
         // Most courses take a lab as it is, and their files have no such field.
         return lab.overrides().isEmpty() ? json : json.put("overrides", lab.overrides().map(ScoreJson::bounded));

@@ -34,7 +34,7 @@ final class ScoreReader {
         return new Scorecard(
                 new Scorecard.LabName(
                         text(lab, "id"), text(lab, "title"), text(lab, "version"), text(lab, "digest"),
-                        maybe(lab, "overrides"), maybe(lab, "runtime")),
+                        maybe(lab, "overrides"), maybe(lab, "runtime"), maybe(lab, "skeletonDigest")),
                 new Scorecard.Grader(text(grader, "version"), text(grader, "jdk")),
                 new Scorecard.SubmissionName(
                         maybe(submission, "digest"),

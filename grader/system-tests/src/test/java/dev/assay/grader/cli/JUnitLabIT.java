@@ -199,7 +199,7 @@ class JUnitLabIT {
         assertContains(
                 json(card),
                 "The tests expect the method `String label()` in Account, which does not have it.",
-                "The tests expect the class Money");
+                "was not submitted, so the skeleton's file was used");
     }
 
     @Test

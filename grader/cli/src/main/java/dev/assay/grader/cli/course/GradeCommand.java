@@ -290,7 +290,7 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
                 Optional<ReportContent> later =
                         afterDueDate ? Optional.of(full(whole, lab, sources, all)) : Optional.empty();
                 ReportContent content = new ReportContent(
-                        card, sources, traces, audience, sourceRoot(LabIntake.of(lab, program)), classroom50, later,
+                        card, sources, traces, audience, sourceRoot(LabIntake.of(lab)), classroom50, later,
                         lab.manifest().tests());
                 ReportContent shown = courseFile == null ? content : new ReportContent(
                         assignment().shown(labId, lab.manifest(), card), sources, traces, audience, content.sourceRoot(), classroom50, later, content.labTests());

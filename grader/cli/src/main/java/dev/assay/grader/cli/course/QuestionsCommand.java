@@ -89,7 +89,7 @@ public final class QuestionsCommand extends LabCommand {
         ProgressLine line = new ProgressLine(terminal, false);
         QuestionSheet sheet;
         try (Questioner questioner = new Questioner(program, lab, line::announce)) {
-            SubmittedSources submission = LabIntake.of(lab, program).read(path);
+            SubmittedSources submission = LabIntake.of(lab).read(path);
             line.show("recording the public tests");
             String key = QuestionsOption.secret(lab) + '\n' + student;
             sheet = withAllTests

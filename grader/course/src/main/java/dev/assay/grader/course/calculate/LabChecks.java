@@ -20,6 +20,7 @@ import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.io.Shell;
+import dev.assay.grader.score.GradeInputs;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -63,12 +64,13 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                 .flatMap(List::stream)
                 .filter(one -> one.graded().wasRead())
                 .toList();
-        List<String> digests = read.stream()
-                .map(one -> one.grade().key().identity().labDigest())
+        List<GradeInputs> inputs = read.stream().map(one -> one.grade().key().identity()).distinct().toList();
+        SkeletonVersions skeletons = new SkeletonVersions(ledger, labId);
+        List<String> versions = inputs.stream()
+                .map(one -> firstVersion(one.labDigest()) + skeletons.suffix(one.skeletonDigest()))
                 .distinct()
+                .sorted()
                 .toList();
-        List<String> versions =
-                digests.stream().map(this::firstVersion).distinct().sorted().toList();
         if (read.stream().anyMatch(one -> ledger.isOutdated(labId, one))) {
             problems.add(ProblemType.OTHER_SETTINGS, labId, "", "", Released.VALUE.of(""));
         } else if (versions.size() > 1) {
@@ -76,9 +78,9 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                     ProblemType.MIXED_VERSIONS, labId, "", versions.size() + " versions", Released.VALUE.of(versions));
         } else if (versions.size() == 1) {
             ledger.setting(labId, Setting.LAB_DIGEST)
-                    .filter(latest -> !digests.equals(List.of(latest)))
+                    .filter(latest -> !inputs.stream().allMatch(one -> one.labDigest().equals(latest) && skeletons.isLatest(one)))
                     .ifPresent(latest -> {
-                        String version = firstVersion(latest);
+                        String version = firstVersion(latest) + skeletons.latestSuffix();
                         if (versions.contains(version)) {
                             problems.add(ProblemType.CHANGED_HINTS, labId, "", "", Evidence.of(latest));
                         } else {

@@ -59,14 +59,14 @@ public final class GradingQueue {
      * By what a submission has to be graded.
      *
      * @param labId which lab it is for
-     * @param labDigest see {@link GradeInputs#labDigest}; so are the others
+     * @param labKey see {@link GradeInputs#labKey}; so are the others
      */
-    public record Kind(String labId, String labDigest, String graderVersion, String jdk) {
+    public record Kind(String labId, String labKey, String graderVersion, String jdk) {
         private static final String BETWEEN = " | ";
 
         /** The kind of work that a lab is for those who have this version of everything. */
         static Kind of(String labId, GradeInputs identity) {
-            return new Kind(labId, identity.labDigest(), identity.graderVersion(), identity.jdk());
+            return new Kind(labId, identity.labKey(), identity.graderVersion(), identity.jdk());
         }
 
         private static Optional<Kind> named(String task) {
@@ -77,11 +77,11 @@ public final class GradingQueue {
         }
 
         private String task() {
-            return String.join(BETWEEN, labId, labDigest, graderVersion, jdk);
+            return String.join(BETWEEN, labId, labKey, graderVersion, jdk);
         }
 
         GradeInputs identity() {
-            return new GradeInputs(labDigest, graderVersion, jdk);
+            return GradeInputs.ofKey(labKey, graderVersion, jdk);
         }
     }
 

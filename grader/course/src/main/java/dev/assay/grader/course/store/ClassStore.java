@@ -12,6 +12,8 @@ import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.score.GradeInputs;
 import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +80,7 @@ public final class ClassStore implements AutoCloseable {
     /** The key of an unreadable submission's score, which cannot be computed again. */
     public Optional<GradeKey> keyOfUnreadable(String digest) {
         return database.query("select lab_digest, grader, jdk from grade where submission = ?",
-                        row -> new GradeKey(digest, new GradeInputs(row.getString(1), row.getString(2), row.getString(3))),
+                        row -> new GradeKey(digest, inputs(row)),
                         digest)
                 .stream()
                 .findFirst();
@@ -92,7 +94,7 @@ public final class ClassStore implements AutoCloseable {
                         order by score_digest""",
                         row -> StoreCheck.score(database, row),
                         key.submission(),
-                        key.identity().labDigest(),
+                        key.identity().labKey(),
                         key.identity().graderVersion(),
                         key.identity().jdk());
     }
@@ -109,10 +111,10 @@ public final class ClassStore implements AutoCloseable {
         // Before the grade: who finds one finds all of it.
         chains.forEach((test, chain) -> database.update(
                 "insert into failure values (?, ?, ?, ?, ?, ?) on conflict do nothing",
-                key.submission(), identity.labDigest(), identity.graderVersion(), identity.jdk(), test, chain));
+                key.submission(), identity.labKey(), identity.graderVersion(), identity.jdk(), test, chain));
         database.update(
                 "insert into grade values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing",
-                key.submission(), identity.labDigest(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson),
+                key.submission(), identity.labKey(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson),
                 scoreJson, cost.millis(), cost.fuel());
         List<byte[]> all = scores(key);
         return all.size() == 1 || all.stream().filter(json -> !StoredScore.read(json).dependsOnMachine()).count() < 2;
@@ -158,7 +160,7 @@ public final class ClassStore implements AutoCloseable {
         database.update(
                 "insert into handin values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing",
                 labId, student, key.submission(), time,
-                identity.labDigest(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson));
+                identity.labKey(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson));
     }
 
     /** Notes which grade counts from now on for a submission of a student, whenever it was handed in. */
@@ -168,13 +170,19 @@ public final class ClassStore implements AutoCloseable {
                 """
                 update handin set lab_digest = ?, grader = ?, jdk = ?, score_digest = ?
                 where lab = ? and student = ? and submission = ? and score_digest <> ?""",
-                identity.labDigest(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson),
+                identity.labKey(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson),
                 labId, studentId, key.submission(), Sha256.hex(scoreJson));
     }
 
     /** The versions of a lab that have scored any attempt, including attempts that no longer count. */
     public List<String> labDigests(String labId) {
-        return database.query("select distinct lab_digest from handin where lab = ?", row -> row.getString(1), labId);
+        return database.query("select distinct lab_digest, grader, jdk from handin where lab = ?", ClassStore::inputs, labId)
+                .stream().map(GradeInputs::labDigest).distinct().toList();
+    }
+
+    /** In every table, the column lab_digest holds a {@link GradeInputs#labKey}. */
+    private static GradeInputs inputs(ResultSet row) throws SQLException {
+        return GradeInputs.ofKey(row.getString(1), row.getString(2), row.getString(3));
     }
 
     /** All that final grades are calculated from, as of now. */

@@ -22,7 +22,7 @@ public final class Recordings {
             database.update(
                     "insert into recordings values (?, ?, ?, ?, ?) on conflict do nothing",
                     key.submission(),
-                    key.identity().labDigest(),
+                    key.identity().labKey(),
                     key.identity().graderVersion(),
                     key.identity().jdk(),
                     Zips.pack(traces.keySet(), test -> test, test -> TraceJson.bytes(traces.get(test))));
@@ -36,7 +36,7 @@ public final class Recordings {
                 "select traces from recordings where submission = ? and lab_digest = ? and grader = ? and jdk = ?",
                 row -> Zips.unpack(row.getBytes(1)),
                 key.submission(),
-                key.identity().labDigest(),
+                key.identity().labKey(),
                 key.identity().graderVersion(),
                 key.identity().jdk())) {
             for (Map.Entry<String, byte[]> file : files.entrySet()) {

@@ -114,7 +114,7 @@ final class SnapshotLoader {
                     Submission.Key key =
                             new Submission.Key(row.getString(1), row.getString(2), StoreDatabase.time(row.getLong(3)));
                     GradeInputs identity = inputs.computeIfAbsent(
-                            new GradeInputs(row.getString(4), row.getString(5), row.getString(6)), same -> same);
+                            GradeInputs.ofKey(row.getString(4), row.getString(5), row.getString(6)), same -> same);
                     GradeId id = new GradeId(new GradeKey(key.digest(), identity), row.getString(7));
                     if (!grades.containsKey(id)) {
                         byte[] json = StoreCheck.score(database, row);

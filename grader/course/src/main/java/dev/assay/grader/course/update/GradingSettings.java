@@ -1,5 +1,6 @@
 package dev.assay.grader.course.update;
 
+import dev.assay.grader.course.calculate.SkeletonVersions;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Setting;
@@ -106,6 +107,14 @@ public record GradingSettings(String overrides, String courseKey) {
             book.history().record(labId, shared, first);
             book.history().record(labId, Setting.firstVersion(labDigest), first);
         }
+    }
+
+    /** Records the digest of the skeleton with which a lab is about to be graded. */
+    public static void recordSkeleton(Gradebook book, String labId, String digest) {
+        if (book.history().setting(labId, SkeletonVersions.FIRST).isEmpty()) {
+            book.history().record(labId, SkeletonVersions.FIRST, digest);
+        }
+        book.history().record(labId, SkeletonVersions.LATEST, digest);
     }
 
     /** Records whether a lab has goals. If that has changed, all that is stored so far has to be read again. */

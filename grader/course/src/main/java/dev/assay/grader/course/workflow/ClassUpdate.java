@@ -5,6 +5,7 @@ import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.SkeletonVersions;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.github.GitHub;
 import dev.assay.grader.course.github.LabRepositories;
@@ -30,6 +31,7 @@ import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabPack;
+import dev.assay.grader.score.GradeInputs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -250,10 +253,12 @@ public record ClassUpdate(
         }
         say.accept("regrading %s, because the lab has changed".formatted(labId));
         String digest = grader.identity(lab).labDigest();
+        SkeletonVersions skeletons = new SkeletonVersions(grades.ledger(), labId);
+        Predicate<GradeInputs> isCurrent = score -> score.labDigest().equals(digest) && skeletons.isLatest(score);
         List<Result> work = grades.ledger().submissions(labId).values().stream()
                 .flatMap(List::stream)
                 .filter(one -> one.graded().wasRead()
-                        && !one.grade().key().identity().labDigest().equals(digest))
+                        && !isCurrent.test(one.grade().key().identity()))
                 .map(one -> Result.stored(one.graded()))
                 .distinct()
                 .toList();
@@ -273,6 +278,7 @@ public record ClassUpdate(
         Lab lab = assignment.lab();
         GradingSettings.recordGoals(grades, labId, !lab.manifest().goals().isEmpty());
         String digest = grader.identity(lab).labDigest();
+        GradingSettings.recordSkeleton(grades, labId, lab.skeletonDigest());
         GradingSettings.recordVersion(grades, labId, digest, lab::digestWithoutHints);
         GradingSettings.of(lab).record(grades, labId, digest);
         if (course.flatMap(file -> file.lab(labId)).isPresent()) {

@@ -75,7 +75,7 @@ public record GitHubRepositories(Installation installation) {
         Bundle bundle = new Bundle();
         ProgramFiles program = new ProgramFiles(bundle, PROGRAM + "/");
         program.addAllJars(installation);
-        labs.forEach(lab -> program.addForGrading(installation, lab));
+        labs.forEach(program::addWhole);
         String launcher = Launcher.forProgram(
                 "assay", Files.readString(installation.checkout().resolve("assay")), "\n");
         String minutes = IntStream.iterate(MINUTE_OFFSET % intervalMinutes, at -> at < 60, at -> at + intervalMinutes)

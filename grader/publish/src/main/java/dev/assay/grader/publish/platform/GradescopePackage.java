@@ -37,7 +37,7 @@ public final class GradescopePackage {
     public Bundle of(Lab lab, List<String> gradeOptions) throws IOException {
         Bundle bundle = new Bundle();
         lab.overrides().ifPresent(overrides -> bundle.add("overrides.json", overrides.json()));
-        new BuiltProgram(installation).addTo(bundle, BuiltProgram.FOLDER, List.of(lab)).addForGrading(installation, lab);
+        new BuiltProgram(installation).addTo(bundle, BuiltProgram.FOLDER, List.of(lab)).addWhole(lab);
         java.addTo(bundle, BuiltProgram.FOLDER + "jdk/", lab.manifest().has(Capability.LINKED_TESTS));
         if (lab.manifest().has(Capability.IMPORTED_MATERIALS)) {
             // Imported starter code need not compile, and any class will do to start the tests.

@@ -62,7 +62,7 @@ public final class PrairieLearnCourse {
         bundle.addProgram(
                 SHARED + "grade.sh", PackageTemplate.script(PackageTemplate.text("prairielearn-grade.sh"), gradeOptions));
         for (Lab lab : labs) {
-            program.addForGrading(installation, lab);
+            program.addWhole(lab);
         }
         for (String id : assigned.keySet()) {
             Lab lab = assigned.get(id);
