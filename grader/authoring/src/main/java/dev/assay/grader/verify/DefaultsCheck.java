@@ -4,6 +4,7 @@ import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.solution.SolutionExaminer;
 import dev.assay.grader.solution.SolutionResult;
@@ -39,12 +40,13 @@ final class DefaultsCheck {
      * @return the highest score; empty if the skeleton or the reference does not compile, which other checks report
      */
     static Optional<VerifyReport.Result> run(
-            LabManifest lab,
+            Lab built,
             Solutions solutions,
             SolutionExaminer examiner,
             int skeletonScore,
             UnaryOperator<ExaminationRequest> request,
             List<String> findings) {
+        LabManifest lab = built.manifest();
         Optional<Compiled> skeleton = solutions.all().stream()
                 .filter(one -> one.role() == Role.SKELETON)
                 .findFirst()
@@ -95,7 +97,12 @@ final class DefaultsCheck {
                                     || KnownSolution.notPassed(examined.outcomes())
                                             .isEmpty());
                     if (score > lab.skeletonFloor() && !isExempt && reported.add(passed)) {
-                        messages.add(earned(subject, score, passed));
+                        boolean earnsMost = 2 * score > lab.tests().stream().mapToInt(LabManifest.Test::points).sum();
+                        List<String> helpers = earnsMost && lab.has(Capability.IMPORTED_MATERIALS)
+                                ? new EmptiedHelpers(stubs, programs.get(i), reference)
+                                        .find(built, program -> failsAssertion(examiner.examine(examiner.prepare(program), request), passed))
+                                : List.of();
+                        messages.add(earned(subject, score, passed, helpers));
                     }
                     if (i < defaultsCount) {
                         scores.add(score);
@@ -108,7 +115,20 @@ final class DefaultsCheck {
                 Role.DEFAULTS, Role.DEFAULTS.word(), scores.stream().max(Integer::compare), messages.isEmpty()));
     }
 
-    private static String earned(String subject, int score, List<LabManifest.Test> passed) {
+    private static boolean failsAssertion(SolutionResult result, List<LabManifest.Test> tests) {
+        return result instanceof SolutionResult.Examined examined
+                && examined.outcomes().stream()
+                        .filter(outcome -> outcome.rule().equals("assertion"))
+                        .anyMatch(outcome -> tests.stream().anyMatch(test -> test.id().equals(outcome.testId())));
+    }
+
+    private static String earned(String subject, int score, List<LabManifest.Test> passed, List<String> helpers) {
+        if (!helpers.isEmpty()) {
+            return ("%s earns %s points, because tests rely on code that the skeleton leaves empty: %s. If students"
+                            + " must write that code, put the expected values into the tests. If the course provides it,"
+                            + " import again with --update --supplied %s")
+                    .formatted(subject, VerifyReport.points(score), String.join(", ", helpers), String.join(" --supplied ", helpers));
+        }
         return ("%s earns %s points in %s. Make each of these tests also require a result that takes work, or list"
                         + " such an earlier test in its `needs`")
                 .formatted(

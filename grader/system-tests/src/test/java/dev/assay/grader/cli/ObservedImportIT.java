@@ -214,6 +214,7 @@ class ObservedImportIT {
                 //// src/main/java/Audit.java
                 import java.lang.reflect.*;
                 public class Audit {
+                    static Object untested() throws Exception { return new java.net.ServerSocket(); }
                     static <T> T of(Class<T> type, T target, java.util.List<String> calls) {
                         if (type.getMethods().length == 0) { throw new IllegalArgumentException(); }
                         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
@@ -248,6 +249,31 @@ class ObservedImportIT {
             assertTrue(imported.out().contains("might forge a result"), imported.out());
             assertEquals(options, "--runtime standard --allow " + String.join(",", setup().libraryClasses()));
         }
+    }
+
+    @Test
+    void theOptionsInAWarningSupplyTheClassesThatHoldTheExpectedValues() throws Exception {
+        String project = """
+                //// src/main/java/Till.java
+                class Till { static String greet() { return Messages.welcome(); } }
+                //// src/main/java/Messages.java
+                class Messages { static String welcome() { return Style.loud("hello"); } }
+                //// src/main/java/Style.java
+                class Style { static String loud(String text) { return text + "!"; } }
+                //// src/test/java/TillTest.java
+                class TillTest {
+                    @org.junit.jupiter.api.Test void greets() {
+                        org.junit.jupiter.api.Assertions.assertEquals(Messages.welcome(), Till.greet());
+                    }
+                }
+                """;
+        String options = "--update --supplied Messages.java --supplied Style.java";
+        String warned = importProject(project).out();
+        assertTrue(warned.lines().anyMatch(line -> line.contains("earns 100 points") && line.endsWith(options)), warned);
+
+        Program.Result supplied = importProject(project, options.split(" "));
+        assertEquals(0, supplied.exitCode(), supplied.out() + supplied.err());
+        assertFalse(supplied.out().contains("earns"), supplied.out());
     }
 
     private JUnitSetup setup() throws IOException {

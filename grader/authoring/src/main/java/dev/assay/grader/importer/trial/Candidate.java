@@ -112,14 +112,13 @@ public final class Candidate {
                 old.classes(), old.fuel(), old.runWithClass(), old.timeoutFactors(), old.skipped(), setup));
     }
 
-    /** The lab's manifest with further {@code libraryClasses}. */
-    LabManifest allowing(Collection<String> further) {
+    /** This lab with the tests and budgets of {@code manifest}, and with further {@code libraryClasses}. */
+    Lab allowing(LabManifest manifest, Collection<String> further) {
         JUnitSetup old = sources.setup();
         List<String> all =
                 Stream.concat(old.libraryClasses().stream(), further.stream()).toList();
-        return withSetup(
-                lab.manifest(),
-                new JUnitSetup(old.runtime(), old.release(), old.supplied(), all, old.threads(), old.project()));
+        var setup = new JUnitSetup(old.runtime(), old.release(), old.supplied(), all, old.threads(), old.project());
+        return new Lab(withSetup(manifest, setup), lab.folder());
     }
 
     public JUnitRuntime runtime() {
@@ -167,8 +166,7 @@ public final class Candidate {
                             .formatted(MAX_CLASSES_AND_TESTS));
             return Optional.empty();
         }
-        SortedMap<String, byte[]> reference = new TreeMap<>(admitted.classes());
-        reference.put(ExaminationOrder.IS_REFERENCE, new byte[0]);
+        SortedMap<String, byte[]> reference = asReference(admitted);
         Function<LabManifest, ReferenceRun> grade = manifest -> ReferenceRun.of(
                 new Lab(manifest, lab.folder()),
                 manifest.tests(),
@@ -178,6 +176,12 @@ public final class Candidate {
                         plain::fails,
                         test -> !skipsFailing && !plain.isOptional(test, tests)));
         return Optional.of(ReferenceRaces.tolerate(lab.manifest(), grade, raceNotes));
+    }
+
+    static SortedMap<String, byte[]> asReference(Admission.Admitted solution) {
+        SortedMap<String, byte[]> reference = new TreeMap<>(solution.classes());
+        reference.put(ExaminationOrder.IS_REFERENCE, new byte[0]);
+        return reference;
     }
 
     Compiled.Classes compile(Installation program, Compiler compiler) {

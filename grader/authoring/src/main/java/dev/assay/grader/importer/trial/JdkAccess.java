@@ -5,6 +5,9 @@ import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.junit.ClassReferences;
@@ -15,12 +18,14 @@ import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -63,8 +68,8 @@ public record JdkAccess(Candidate candidate, Predicate<String> isNeeded, Install
                         : "`libraryClasses` in lab.json allows these JDK classes, so %s: %s".formatted(RISK, names));
     }
 
-    /** The options that allow all that the tested files of the solution need; empty if no JDK class would help. */
-    Optional<String> advice() {
+    /** The options that allow what the tests reach in the solution; empty if no JDK class would help. */
+    Optional<String> advice(RuntimeChoice.Tried tried, Function<ExaminationRequest, ExaminationResult> examine) {
         Compiled.Classes all = candidate.compile(program, compiler);
         // The standard runtime does not check the course's files, so those that no test loads count as such.
         Set<String> unchecked = new HashSet<>(all.sources().values());
@@ -84,6 +89,10 @@ public record JdkAccess(Candidate candidate, Predicate<String> isNeeded, Install
         List<Refusal> remaining = refusals(solution, named);
         Set<String> needed = new TreeSet<>(named);
         dropNeedless(named, needed, fewer -> refusals(solution, fewer).equals(remaining));
+        // Without a comparison run there may be no sandbox, so nothing runs that the instructor has not allowed.
+        if (!needed.isEmpty() && tried.plain().isPresent()) {
+            dropUnreached(needed, all, tried, examine);
+        }
         if (needed.isEmpty()) {
             return Optional.empty();
         }
@@ -91,6 +100,36 @@ public record JdkAccess(Candidate candidate, Predicate<String> isNeeded, Install
         return Optional.of(
                 "If students need the JDK classes that the solution uses, add these options. Warning: %s.\n--runtime standard --allow %s"
                         .formatted(RISK, String.join(",", needed)));
+    }
+
+    /** Finds the failed tests that pass with all these classes, and drops each class that they can do without. */
+    private void dropUnreached(
+            Set<String> classes,
+            Compiled.Classes solution,
+            RuntimeChoice.Tried tried,
+            Function<ExaminationRequest, ExaminationResult> examine) {
+        List<LabManifest.Test> tests = new ArrayList<>(tried.run().orElseThrow().failures().keySet());
+        Lab widest = candidate.allowing(candidate.lab.manifest(), classes);
+        if (!(admit(widest, solution) instanceof Admission.Admitted whole)) {
+            return;
+        }
+        ReferenceRun run = ReferenceRun.of(
+                widest, tests, Candidate.asReference(whole), new Repeats(examine, tried::failsPlainly, _ -> true));
+        tests.removeAll(run.failures().keySet());
+        for (String name : List.copyOf(classes)) {
+            classes.remove(name);
+            Lab lab = candidate.allowing(run.manifest(), classes);
+            boolean passes = admit(lab, solution) instanceof Admission.Admitted admitted
+                    && ReferenceRun.run(lab, tests, Candidate.asReference(admitted), examine).values().stream()
+                            .allMatch(Outcome::hasPassed);
+            if (!passes) {
+                classes.add(name);
+            }
+        }
+    }
+
+    private Admission admit(Lab lab, Compiled.Classes solution) {
+        return AdmissionCheck.of(lab, program, compiler).admit(solution);
     }
 
     /** Bisects, because one refusal hides the others of its line, and each admission takes time. */
@@ -106,8 +145,7 @@ public record JdkAccess(Candidate candidate, Predicate<String> isNeeded, Install
     }
 
     private List<Refusal> refusals(Compiled.Classes solution, Collection<String> further) {
-        var lab = new Lab(candidate.allowing(further), candidate.lab.folder());
-        return switch (AdmissionCheck.of(lab, program, compiler).admit(solution)) {
+        return switch (admit(candidate.allowing(candidate.lab.manifest(), further), solution)) {
             case Admission.Admitted admitted -> admitted.trapped();
             case Admission.Refused refused -> refused.refusals();
         };

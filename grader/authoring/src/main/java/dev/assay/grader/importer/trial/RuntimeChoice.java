@@ -225,7 +225,7 @@ public final class RuntimeChoice {
         if (best.run().filter(run -> run.failures().isEmpty()).isEmpty() && last.isStoppedByAllowList()) {
             progress.accept("looking for the JDK classes that the solution needs");
             new JdkAccess(last.candidate(), needed(plain), program, compiler)
-                    .advice()
+                    .advice(last, request -> examiner.examine(request, ExaminationProgress.NONE))
                     .ifPresent(notes::addCause);
         }
         if (best.run().isEmpty()) {
