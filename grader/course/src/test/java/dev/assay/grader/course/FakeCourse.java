@@ -159,8 +159,13 @@ public final class FakeCourse implements AutoCloseable {
         return new Imports(book, lab, new Intake().forPackage("kv"), this::receive);
     }
 
-    /** Does what {@code class update} does with course.json, and returns the lines about changed grades. */
+    /** Does what {@code class update --verbose} does with course.json, and returns the lines about changed grades. */
     public List<String> update() throws Exception {
+        return update(true);
+    }
+
+    /** The same with or without {@code --verbose}. */
+    public List<String> update(boolean isVerbose) throws Exception {
         CourseFile course = CourseJson.read(folder.resolve(CourseFile.NAME));
         CourseFolder files = new CourseFolder(course, book, remarks::add);
         UpdateReport report = new UpdateReport(book, List.of(LAB));
@@ -171,7 +176,7 @@ public final class FakeCourse implements AutoCloseable {
         }
         List<String> lines = new ArrayList<>();
         if (scoresBeforeInterruption == Integer.MAX_VALUE) {
-            report.printChanges(lines::add);
+            report.printChanges(isVerbose, lines::add);
         }
         return lines;
     }

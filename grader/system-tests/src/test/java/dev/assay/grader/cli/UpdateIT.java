@@ -51,18 +51,21 @@ class UpdateIT {
                                         .replace('\'', '"'),
                         "in/ada/store.txt", store,
                         "in/bo/VersionedStore.java", store.replace("package keyvalue", "package example")));
-        assertContains("declares VersionedStore in package example", run(1, "update"));
+        assertContains("the upload is unusual (store.txt", run(1, "update --dry-run --verbose"));
+        String first = run(1, "update");
+        assertContains("declares VersionedStore in package example", first);
+        assertFalse(first.contains("store.txt"), first);
         assertContains("store.txt was graded as keyvalue/VersionedStore.java", run(0, "explain ada"));
         assertContains("ada: 100 of 100", run(0, "explain ada"));
 
         JUnitProject.write(
                 folder.resolve("repairs/kv/bo"),
                 Map.of("code/src/main/java/VersionedStore.java", store, "repair.json", "{\"deduction\": 5}"));
-        assertContains("bo  0 -> 95", run(0, "update"));
+        assertContains("bo's grade changes from 0 to 95", run(0, "update"));
         assertContains("-package example;", Files.readString(folder.resolve("feedback/kv/students/bo/feedback.txt")));
         Files.writeString(folder.resolve("repairs/kv/bo/repair.json"), "{\"deduction\": 6}");
         assertContains("no update has applied its latest edit", run(1, "export"));
-        assertContains("bo  95 -> 0", run(0, "undo 1"));
+        assertContains("bo's grade changes from 95 to 0", run(0, "undo 1"));
         run(2, "update --repair kv/nobody");
     }
 
@@ -85,13 +88,14 @@ class UpdateIT {
                                 "{\"schema\": \"assay/overrides/v1\", \"lab\": \"%s\", \"off\": [\"D3\"]}"
                                         .formatted(LAB)));
         run(2, "export");
-        assertContains("ada  - -> 52", run(1, "update --dry-run"));
+        assertContains("ada  - -> 52", run(1, "update --dry-run --verbose"));
         assertFalse(Files.exists(folder.resolve("class.db")) || Files.exists(folder.resolve("feedback")));
 
         Matcher problem = Pattern.compile("--accept \\w+").matcher(run(1, "update"));
         assertTrue(problem.find());
         String export = run(1, "export --into canvas.csv");
         assertContains(",ada,\nBo Lind,2,bo,8\n", export);
+        assertContains("above the lab's maximum (1 case)", export);
         assertFalse(export.contains("{a}"), export);
         Path feedback = folder.resolve("feedback/" + LAB + "/students/ada/feedback.txt");
         assertContains("not available yet", Files.readString(feedback));
@@ -100,8 +104,8 @@ class UpdateIT {
         assertContains("points for report: 12 -> 52 (rubric.csv, row 2)", run(0, "explain ada"));
         assertContains("not confirmed", run(2, "erase bo --reason Request."));
 
-        assertContains("bo  8 -> 28", run(0, "correct bo --lab " + LAB + " --points 50 --reason Typo."));
-        assertContains("bo  28 -> 8", run(0, "undo 2"));
+        assertContains("bo's grade changes from 8 to 28", run(0, "correct bo --lab " + LAB + " --points 50 --reason Typo."));
+        assertContains("bo's grade changes from 28 to 8", run(0, "undo 2"));
 
         course(", \"overrides\": \"off.json\"");
         assertContains("have changed since grading", run(1, "export"));

@@ -158,7 +158,7 @@ final class ClassExportCommand extends LabCommand {
                 MarksOption.requireLab(store, term, labId);
             }
             List<String> labs = labId == null ? term.labs() : List.of(labId);
-            term.warnings(labId == null ? term.problems().stream().map(Problem::labId).toList() : labs).forEach(store::say);
+            warn(term, labId == null ? term.problems().stream().map(Problem::labId).toList() : labs);
             // A lab whose submissions were never read has no grades that could be withheld.
             isIncomplete = labId == null && term.problems().stream()
                     .anyMatch(problem -> problem.type() == ProblemType.UNREAD_SUBMISSIONS && !labs.contains(problem.labId()));
@@ -190,6 +190,15 @@ final class ClassExportCommand extends LabCommand {
             throw usage("--into " + unfit.getMessage());
         }
         return isIncomplete ? ExitCode.DOES_NOT_HOLD : ExitCode.HOLDS;
+    }
+
+    /** Shortens the problems that {@code class update} lists, except for stale data, which may be news. */
+    private void warn(Term term, List<String> labs) {
+        Map<String, String> summaries = term.problems().stream()
+                .filter(problem -> problem.isBlocking() && !problem.isStale())
+                .filter(problem -> term.settings(problem.labId()).namesSubmissions())
+                .collect(Collectors.toMap(Problem::describe, Problem::summary));
+        term.warnings(labs).forEach(warning -> store.say(summaries.getOrDefault(warning, warning)));
     }
 
     private static Map<String, Integer> parts(Mark mark, Gradebook grades) {

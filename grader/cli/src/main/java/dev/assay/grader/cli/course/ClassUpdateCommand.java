@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
         description = {
             "Bring all grades up to date with the course's files.",
             "It reads the files that course.json names, grades what is new, and writes feedback to feedback/LAB. It"
-                    + " prints each changed final grade with its cause, and the problems that need your attention.",
+                    + " prints the number and median of first grades, each changed grade with its cause, and the"
+                    + " problems that need your attention. With --verbose, it lists every first grade and unusual upload too.",
             "Run it after every download or edit. After Ctrl-C or a crash, run it again to resume."
         },
         exitCodeList = {
@@ -156,7 +157,7 @@ final class ClassUpdateCommand extends LabCommand {
                 return ExitCode.TROUBLE;
             }
             ClassUpdate.Grading grading = (lab, work) -> execution.grade(lab, work, threads, false, line);
-            return switch (new ClassUpdate(request, program, grader, grading, store::say, this::print)
+            return switch (new ClassUpdate(request, program, grader, grading, store::say, this::print, execution.isVerbose)
                     .run(place, store::connect)) {
                 case UP_TO_DATE -> ExitCode.HOLDS;
                 case BLOCKED -> ExitCode.DOES_NOT_HOLD;

@@ -31,10 +31,10 @@ final class GradeEffect {
     }
 
     private Set<ReportedGrade.Key> printChanges(Term term) {
-        SortedMap<ReportedGrade.Key, String> lines = GradeChanges.between(
+        SortedMap<ReportedGrade.Key, GradeChanges.Change> changes = GradeChanges.between(
                 store.ledger().course().map(course -> course.renamed(before)).orElse(before), GradeChanges.of(term));
-        lines.values().forEach(line -> options.say("final grade: " + line));
-        return lines.keySet();
+        changes.values().forEach(change -> options.say(change.sentence()));
+        return changes.keySet();
     }
 
     /**

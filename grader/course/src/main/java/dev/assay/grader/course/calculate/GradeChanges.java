@@ -22,7 +22,51 @@ import java.util.stream.Stream;
 
 /** Says which final grades differ between two states of a term, and why. */
 public final class GradeChanges {
-    private static final ReportedGrade NONE = new ReportedGrade("-", Map.of());
+    static final String NO_GRADE = "-";
+    private static final ReportedGrade NONE = new ReportedGrade(NO_GRADE, Map.of());
+
+    /**
+     * A final grade that has changed.
+     *
+     * @param whyGone present if the term no longer has this student or lab
+     */
+    public record Change(ReportedGrade.Key key, ReportedGrade old, ReportedGrade now, Optional<String> whyGone) {
+        /** Whether the student had no grade, and has points. */
+        public boolean isFirst() {
+            return old.value().equals(NO_GRADE) && isNumber(now.value());
+        }
+
+        /** Whether the grade is the 0 for missing work. */
+        public boolean isForMissingWork() {
+            return isNumber(now.value()) && now.inputs().containsKey(Step.MISSING);
+        }
+
+        /** Every step that differs, as in "chat  bo  48 -> 44  points for report: 9 -> 5 (reports.csv, row 7)". */
+        public String details() {
+            return Wording.oneLine("%s  %s  %s -> %s  %s"
+                    .formatted(key.labId(), key.studentId(), old.value(), now.value(), whyGone.orElseGet(() -> cause(old, now))));
+        }
+
+        /** For example "chat: bo's grade changes from 48 to 44, because the score is 44 instead of 48." */
+        public String sentence() {
+            String change = old.value().equals(NO_GRADE)
+                    ? "is " + now.value()
+                    : "changes from %s to %s".formatted(shown(old), shown(now));
+            List<String> reasons = whyGone.map(List::of).orElseGet(() -> new ChangeReasons(old, now).clauses());
+            StringBuilder text = new StringBuilder("%s: %s's grade %s".formatted(key.labId(), key.studentId(), change));
+            for (int i = 0; i < reasons.size(); i++) {
+                text.append(i == 0 ? ", because " : i == reasons.size() - 1 ? ", and " : ", ").append(reasons.get(i));
+            }
+            return Wording.oneLine(text + ".");
+        }
+
+        private String shown(ReportedGrade grade) {
+            if (old.value().equals(now.value()) && grade.inputs().containsKey("maxPoints")) {
+                return grade.value() + "/" + grade.inputs().get("maxPoints").value();
+            }
+            return grade.value().equals(NO_GRADE) ? "none" : grade.value();
+        }
+    }
 
     private GradeChanges() {}
 
@@ -44,10 +88,10 @@ public final class GradeChanges {
         return grades;
     }
 
-    /** A line for each changed grade, such as "chat  bo  48 -> 44  points for report: 9 -> 5 (reports.csv, row 7)". */
-    public static SortedMap<ReportedGrade.Key, String> between(
+    /** The changed grades, by lab and then by student. */
+    public static SortedMap<ReportedGrade.Key, Change> between(
             Map<ReportedGrade.Key, ReportedGrade> before, Map<ReportedGrade.Key, ReportedGrade> after) {
-        SortedMap<ReportedGrade.Key, String> lines = new TreeMap<>(
+        SortedMap<ReportedGrade.Key, Change> changes = new TreeMap<>(
                 Comparator.comparing(ReportedGrade.Key::labId).thenComparing(ReportedGrade.Key::studentId));
         Stream.concat(before.keySet().stream(), after.keySet().stream())
                 .distinct()
@@ -60,24 +104,23 @@ public final class GradeChanges {
                                     && !now.inputs()
                                             .get("maxPoints")
                                             .equals(old.inputs().get("maxPoints")))) {
-                        lines.put(
-                                key,
-                                Wording.oneLine("%s  %s  %s -> %s  %s"
-                                        .formatted(
-                                                key.labId(),
-                                                key.studentId(),
-                                                old.value(),
-                                                now.value(),
-                                                after.containsKey(key)
-                                                        ? cause(old, now)
-                                                        : after.keySet().stream()
-                                                                        .anyMatch(other -> other.labId()
-                                                                                .equals(key.labId()))
-                                                                ? "dropped, joined with another id, or no longer in any file"
-                                                                : "the lab has no submissions or was removed")));
+                        changes.put(key, new Change(key, old, now, whyGone(key, after.keySet())));
                     }
                 });
-        return lines;
+        return changes;
+    }
+
+    private static Optional<String> whyGone(ReportedGrade.Key key, Set<ReportedGrade.Key> present) {
+        if (present.contains(key)) {
+            return Optional.empty();
+        }
+        return Optional.of(present.stream().anyMatch(other -> other.labId().equals(key.labId()))
+                ? "the student is dropped, joined with another id, or no longer in any file"
+                : "the lab has no submissions or was removed");
+    }
+
+    static boolean isNumber(String value) {
+        return value.matches("-?[0-9.]+");
     }
 
     /** The changed grades of the students who spend another number of free days on the same attempt and deadline. */

@@ -64,6 +64,16 @@ public record Problem(ProblemType type, String labId, List<Case> cases, Set<Stri
                         .toList();
     }
 
+    /** The lab, the doubt and the number of cases, without the remedy. */
+    public String summary() {
+        return "%s%s (%s)".formatted(prefix(), type.text.replaceFirst(";.*", ""), Wording.count(cases.size(), "case"));
+    }
+
+    /** Whether it says that something has changed since the grades were computed. */
+    public boolean isStale() {
+        return type.kind == ProblemType.Kind.STALE;
+    }
+
     /** The same with only some cases. */
     public String describe(Predicate<Case> isShown) {
         String all = cases.stream()

@@ -257,10 +257,6 @@ public final class LabSubmissions {
                     notes.add(
                             "could not be read (%s)".formatted(one.message()),
                             one.submission().origin());
-                } else if (one.status() == Status.RECEIVED && !one.message().isEmpty()) {
-                    notes.add(
-                            "the upload is unusual (%s)".formatted(one.message()),
-                            one.student().label());
                 }
             }
             notes.notes().forEach(note -> say.accept(labId + ": " + note));

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.update;
 
+import dev.assay.grader.course.calculate.GradeChanges.Change;
 import dev.assay.grader.course.calculate.GradeChanges;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Problem;
@@ -9,13 +10,17 @@ import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
+import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.Wording;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,23 +56,56 @@ public final class UpdateReport {
         return term;
     }
 
-    /** Prints a line for each changed grade and returns their number. If it is interrupted, the next update prints them. */
-    public int printChanges(Consumer<String> print) {
+    /**
+     * Prints the changed grades and returns their number. If it is interrupted, the next update prints them.
+     *
+     * @param isVerbose whether each grade gets a line with all its steps; otherwise a lab's first grades share one line
+     */
+    public int printChanges(boolean isVerbose, Consumer<String> print) {
         Map<ReportedGrade.Key, ReportedGrade> now = GradeChanges.of(term());
         Map<ReportedGrade.Key, ReportedGrade> reported =
                 book.store().reportedGrades().read();
-        SortedMap<ReportedGrade.Key, String> lines = GradeChanges.between(reported, now);
-        lines.putAll(GradeChanges.between(
-                ledger.course().map(course -> course.renamed(atStart)).orElse(atStart), now));
-        term.marks()
-                .forEach(mark -> lines.computeIfPresent(
-                        new ReportedGrade.Key(mark.labId(), mark.student().id()),
-                        (_, line) -> mark.points().isPresent() && term.isWithheld(mark) ? line + "; withheld" : line));
-        lines.values().forEach(print);
+        SortedMap<ReportedGrade.Key, Change> changes = GradeChanges.between(reported, now);
+        // A grade that was absent only between two updates has changed, and must not pass for a first one.
+        GradeChanges.between(ledger.course().map(course -> course.renamed(atStart)).orElse(atStart), now)
+                .forEach((key, own) -> changes.merge(key, own, (earlier, _) -> own.isFirst() && !isVerbose ? earlier : own));
+        Map<ReportedGrade.Key, Mark> marks = term.marks().stream()
+                .filter(mark -> mark.points().isPresent())
+                .collect(Collectors.toMap(mark -> new ReportedGrade.Key(mark.labId(), mark.student().id()), mark -> mark));
+        Predicate<Change> isWithheld = one -> marks.containsKey(one.key()) && term.isWithheld(marks.get(one.key()));
+        if (isVerbose) {
+            changes.values().forEach(one -> print.accept(one.details() + (isWithheld.test(one) ? "; withheld" : "")));
+        } else {
+            changes.values().stream()
+                    .filter(Change::isFirst)
+                    .collect(Collectors.groupingBy(one -> one.key().labId(), TreeMap::new, Collectors.toList()))
+                    .forEach((labId, first) -> print.accept(labId + ": " + summary(first, marks)));
+            changes.values().stream()
+                    .filter(one -> !one.isFirst())
+                    .forEach(one -> print.accept(one.sentence() + (isWithheld.test(one) ? " It is withheld." : "")));
+        }
         if (!reported.equals(now)) {
             book.store().reportedGrades().write(now);
         }
-        return lines.size();
+        return changes.size();
+    }
+
+    /** The count and median of at least one first grade in a lab, including those that are withheld. */
+    private String summary(List<Change> first, Map<ReportedGrade.Key, Mark> marks) {
+        List<Mark> all = first.stream().map(one -> marks.get(one.key())).toList();
+        int[] points = all.stream().mapToInt(mark -> mark.points().orElseThrow()).sorted().toArray();
+        int median = Math.ceilDiv(points[(points.length - 1) / 2] + points[points.length / 2], 2);
+        String subject = all.size() == 1
+                ? Wording.oneLine(all.getFirst().student().id()) + " has a first grade"
+                : all.size() + " students have a first grade, with a median";
+        return "%s of %s out of %s.".formatted(subject, StoredScore.points(median), StoredScore.points(all.getFirst().lab().maxPoints()))
+                + share(first.stream().filter(Change::isForMissingWork).count(), all.size(), "0 for missing work")
+                + share(all.stream().filter(term::isWithheld).count(), all.size(), "withheld");
+    }
+
+    private static String share(long count, int total, String state) {
+        String subject = total == 1 ? "It" : "Of these, " + count;
+        return count == 0 ? "" : " %s %s %s.".formatted(subject, count == 1 ? "is" : "are", state);
     }
 
     /** Prints the forbidden calls that tests reached in the attempts that count for a lab. */

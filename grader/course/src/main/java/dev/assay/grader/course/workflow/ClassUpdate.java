@@ -26,6 +26,7 @@ import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
 import dev.assay.grader.course.update.RepairFolder;
 import dev.assay.grader.course.update.UpdateReport;
+import dev.assay.grader.course.write.SkippedStudents;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
@@ -46,7 +47,8 @@ import java.util.stream.Collectors;
 
 /**
  * One run of {@code class update}: reads the course's files, grades what is new, and reports what has changed.
- * {@code say} receives warnings and progress, and {@code print} the lines of the result.
+ * {@code say} receives warnings and progress, and {@code print} the lines of the result. A verbose update lists
+ * every new grade with its steps, and the files that were renamed or left out of each upload.
  */
 public record ClassUpdate(
         Request request,
@@ -54,7 +56,14 @@ public record ClassUpdate(
         Grader grader,
         Grading execution,
         Consumer<String> say,
-        Consumer<String> print) {
+        Consumer<String> print,
+        boolean isVerbose) {
+    /** An update that is not verbose. */
+    public ClassUpdate(
+            Request request, Installation program, Grader grader, Grading execution, Consumer<String> say, Consumer<String> print) {
+        this(request, program, grader, execution, say, print, false);
+    }
+
     /**
      * What to update.
      *
@@ -164,7 +173,7 @@ public record ClassUpdate(
                 isValid &= accept(id, found, grades);
             }
             Term term = report.term();
-            print.accept(Wording.count(report.printChanges(print), "final grade")
+            print.accept(Wording.count(report.printChanges(isVerbose, print), "final grade")
                     + (request.isDryRun() ? " would change; nothing was stored" : " changed"));
             FeedbackFolder feedback = new FeedbackFolder(request.course(), grades, say);
             for (String id : term.labs()) {
@@ -216,7 +225,7 @@ public record ClassUpdate(
         recordSettings(Optional.of(request.course()), grades, assignment, grader, program, say);
         ClassGrading grading = new ClassGrading(assignment, grader, grades.store());
         Imports imports =
-                new Imports(grades, labId, grader.intake(lab), uploads -> grading.receive(uploads, request.threads()));
+                new Imports(grades, labId, grader.intake(lab), uploads -> described(labId, grading.receive(uploads, request.threads())));
         boolean isRead = folder.submissions(labId).read(imports);
         LabRepositories repositories = request.repositories().get(labId);
         boolean isFetched = repositories == null
@@ -288,6 +297,18 @@ public record ClassUpdate(
                     .record(pack.map(
                             root -> root.resolve("labs").resolve(lab.manifest().id())));
         }
+    }
+
+    /** Returns the uploads, after saying what is unusual about them if the update is verbose. */
+    private List<Result> described(String labId, List<Result> uploads) {
+        if (isVerbose) {
+            SkippedStudents notes = new SkippedStudents();
+            uploads.stream()
+                    .filter(one -> one.status() == Status.RECEIVED && !one.message().isEmpty())
+                    .forEach(one -> notes.add("the upload is unusual (%s)".formatted(one.message()), one.student().label()));
+            notes.notes().forEach(note -> say.accept(labId + ": " + note));
+        }
+        return uploads;
     }
 
     /** Returns false if a request failed. */
