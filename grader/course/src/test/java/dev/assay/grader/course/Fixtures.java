@@ -53,7 +53,9 @@ public final class Fixtures {
                 Optional.empty(),
                 List.of(corrections),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                "",
+                Map.of());
     }
 
     public static Submission submission(Student student, String digest, Optional<Instant> time) {

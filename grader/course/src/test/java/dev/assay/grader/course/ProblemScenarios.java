@@ -12,6 +12,7 @@ import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.UploadIdentity;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.GradingSettings;
@@ -321,6 +322,15 @@ record ProblemScenarios(FakeCourse course) {
                 };
             case NOT_TESTED -> () -> receipt(List.of("Calc.rar was left out"), List.of());
             case NOT_WRITTEN -> () -> receipt(List.of(), List.of("kv.Lock"));
+            case UNTOUCHED_STARTER -> () -> receipt(List.of(), List.of(), List.of(), true);
+            case DOUBTFUL_COPY -> () -> receipt(List.of(), List.of(), List.of(new Receipt.Copy("old/", "old")), false);
+            case BROKEN_COPY -> this::brokenCopy;
+            case PARTIAL_RESUBMISSION ->
+                () -> {
+                    receipt(List.of(), List.of());
+                    roster(ON_TIME + "bo,partial,2020-10-09 23:58");
+                    receipt(List.of(), List.of("kv.Lock"));
+                };
             case UNREAD_REPAIR ->
                 () -> {
                     update();
@@ -604,19 +614,32 @@ record ProblemScenarios(FakeCourse course) {
     }
 
     private void receipt(List<String> doubts, List<String> unwritten) throws Exception {
+        receipt(doubts, unwritten, List.of(), false);
+    }
+
+    private void receipt(List<String> doubts, List<String> unwritten, List<Receipt.Copy> copies, boolean isStarter)
+            throws Exception {
         update();
-        Fact fact = new Receipt(course.latest("bo").digest(), "", doubts, unwritten, List.of(), "").fact("bo");
+        Submission row = course.book.ledger().counted("kv", "bo").getLast().stored();
+        Fact fact = new Receipt(
+                        row.digest(), "", doubts, unwritten, List.of(), "", UploadIdentity.UNKNOWN, copies, isStarter)
+                .fact("bo");
         Imports.add(
                 course.book,
-                new Reading(
-                        Source.of("kv", Source.Role.COMMAND, "more", course.zone),
-                        List.of(fact),
-                        List.of(course.book
-                                .ledger()
-                                .counted("kv", "bo")
-                                .getLast()
-                                .stored())),
+                new Reading(Source.of("kv", Source.Role.COMMAND, "more", course.zone), List.of(fact), List.of(row)),
                 false);
+    }
+
+    private void brokenCopy() throws Exception {
+        Receipt.Copy copy = new Receipt.Copy("old/", "old");
+        receipt(List.of(), List.of(), List.of(copy), false);
+        Attempt attempt = course.book.ledger().counted("kv", "bo").getLast();
+        GradeKey key = new GradeKey(copy.sources(), attempt.grade().key().identity());
+        byte[] json = new String(FakeCourse.score(0), StandardCharsets.UTF_8)
+                .replace("\"graded\"", "\"ungradable\"")
+                .getBytes(StandardCharsets.UTF_8);
+        course.store.keep(key, json, attempt.grade().cost(), Map.of());
+        course.store.note("kv", Submission.ofCopy(attempt.stored(), copy), key, json);
     }
 
     private void rescore(String labDigest, String status, String testStatus, String... students) throws Exception {

@@ -46,11 +46,7 @@ final class SubmissionOption {
         Decision.SubmissionRef reference() {
             boolean isOwn = person.accounts().stream()
                     .anyMatch(one -> one.key().equals(submission.stored().account()));
-            return new Decision.SubmissionRef(
-                    labId,
-                    isOwn ? submission.stored().account() : person.key(),
-                    submission.digest(),
-                    submission.storedAt());
+            return submission.reference(labId, isOwn ? submission.stored().account() : person.key());
         }
 
         String describe() {
@@ -99,9 +95,9 @@ final class SubmissionOption {
     }
 
     /** What the members of a group have in common when they share a submission. */
-    private record Version(String digest, Optional<Instant> time) {
+    private record Version(String digest, Optional<Instant> time, String upload) {
         static Version of(Attempt attempt) {
-            return new Version(attempt.digest(), attempt.storedAt());
+            return new Version(attempt.digest(), attempt.storedAt(), attempt.upload());
         }
     }
 

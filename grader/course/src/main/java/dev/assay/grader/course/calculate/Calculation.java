@@ -401,9 +401,9 @@ public final class Calculation {
                                                         : ", due"))));
     }
 
-    /** Whether a final grade would be higher if one of its attempts had full points. */
-    static boolean couldRaise(Policy policy, Mark mark, Attempt attempt, int freeDaysLeft) {
-        Standing best = mark.basis().standing().withFullScore(attempt);
+    /** Whether a final grade would be higher if one of its attempts were replaced. */
+    static boolean wouldRise(Policy policy, Mark mark, Attempt attempt, Attempt replacement, int freeDaysLeft) {
+        Standing best = mark.basis().standing().replacing(attempt, replacement);
         return new Calculation(policy, "", mark.student(), mark.labId(), best)
                         .mark(freeDaysLeft)
                         .points()

@@ -56,7 +56,7 @@ public record Problem(ProblemType type, String labId, List<Case> cases, Set<Stri
 
     /** The same for a terminal. Untested work takes a line for each student, because each has another reason. */
     public List<String> lines() {
-        return type != ProblemType.NOT_TESTED
+        return type != ProblemType.NOT_TESTED && type != ProblemType.DOUBTFUL_COPY
                 ? List.of(describe())
                 : Stream.concat(
                                 Stream.of(describe(_ -> false)),

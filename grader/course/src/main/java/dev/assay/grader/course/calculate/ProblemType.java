@@ -34,6 +34,11 @@ public enum ProblemType {
             Reach.ATTEMPTS,
             "this work was not tested; fix the student's copy in repairs/ and run `assay class update`, or accept the problem"
                     + " to release the grades as they are"),
+    DOUBTFUL_COPY(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "the upload has another version of the work that may deserve a higher grade; to count it, put it into the"
+                    + " student's code in repairs/ and run `assay class update`, or accept the problem to keep the grades"),
     UNREAD_REPAIR(
             Kind.STALE,
             Reach.ATTEMPTS,
@@ -368,6 +373,9 @@ public enum ProblemType {
             + " timeZone or --time-zone and grade again"),
     NO_DEADLINE("there is a late penalty, but this lab has no deadline"),
     NOT_WRITTEN("an assigned class was not submitted"),
+    UNTOUCHED_STARTER("the upload is the unchanged starter code"),
+    PARTIAL_RESUBMISSION("a resubmission lacks a class that the previous attempt had, and was graded without that work"),
+    BROKEN_COPY("a spare copy of the work does not compile, and was ignored"),
     POSSIBLY_UNTESTED(
             "some of this work was not tested, and its grade is not withheld; to fix it, run `assay class update --repair LAB/STUDENT`"),
     ATTEMPT_AFTER_REPAIR("submitted again since a repair, which applies only to the earlier attempt"),

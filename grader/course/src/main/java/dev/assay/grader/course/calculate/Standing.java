@@ -43,9 +43,9 @@ public record Standing(
         return withAttempts(attempts.stream().filter(isKept).toList());
     }
 
-    Standing withFullScore(Attempt attempt) {
+    Standing replacing(Attempt attempt, Attempt replacement) {
         return withAttempts(attempts.stream()
-                .map(one -> one.equals(attempt) ? one.withFullScore() : one)
+                .map(one -> one.equals(attempt) ? replacement : one)
                 .toList());
     }
 

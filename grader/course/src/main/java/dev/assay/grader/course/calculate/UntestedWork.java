@@ -3,26 +3,32 @@ package dev.assay.grader.course.calculate;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Receipt;
+import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.intake.PrintableText;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 
 /**
  * An attempt whose score may say nothing about the student's work, and which could raise their final grade.
  *
  * @param reasons at least one
+ * @param untriedCopies the spare copies whose scores could settle some of the reasons
  */
-public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons) {
+public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons, List<Submission> untriedCopies) {
     private static final int MAX_REASON_CHARS = 300;
 
     /**
      * Examines the attempt that counts and the later ones, and reports what it finds.
      *
-     * @param couldRaise whether the final grade would be higher if an attempt had full points
+     * @param wouldRise whether the final grade would be higher if the first attempt were replaced by the second
      * @return the cases that withhold the grade
      */
-    static List<UntestedWork> check(Mark mark, Predicate<Attempt> couldRaise, Problems problems) {
+    static List<UntestedWork> check(Mark mark, BiPredicate<Attempt, Attempt> wouldRise, Problems problems) {
         List<UntestedWork> open = new ArrayList<>();
         List<Attempt> all = mark.basis().standing().attempts();
         int counted = mark.attempt().map(all::indexOf).orElse(all.size());
@@ -32,23 +38,19 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons) {
             boolean isChecked =
                     (attempt.receipt().isPresent() || attempt.repair().isPresent())
                             && (i == counted || i == all.size() - 1 || !LabChecks.isCommit(attempt));
-            List<String> reasons = isChecked && attempt.correctedSum().isEmpty()
-                    ? reasons(attempt, i == counted ? all : List.of())
-                    : List.of();
-            Evidence evidence = Evidence.of(attempt.work(), attempt.repair().map(Decision.Repair::digest));
-            if (!reasons.isEmpty() && couldRaise.test(attempt)) {
-                problems.add(
-                        ProblemType.NOT_TESTED,
-                        mark.labId(),
-                        mark.student(),
-                        (i == counted ? "" : "a later attempt: ") + String.join("; ", reasons),
-                        evidence);
-                if (!problems.isAccepted(
-                        ProblemType.NOT_TESTED, mark.labId(), mark.student().id(), evidence)) {
-                    open.add(new UntestedWork(mark, attempt, reasons));
+            Map<ProblemType, List<String>> reasons = new EnumMap<>(ProblemType.class);
+            if (isChecked && attempt.correctedSum().isEmpty() && wouldRise.test(attempt, attempt.withFullScore())) {
+                SpareCopies copies =
+                        SpareCopies.of(attempt, mark.lab().testPoints(), other -> wouldRise.test(attempt, other));
+                note(ProblemType.BROKEN_COPY, mark, copies.uncompilable(), problems);
+                reasons.putAll(reasons(attempt, copies, i == counted ? all : List.of()));
+                List<String> unaccepted = report(mark, attempt, reasons, problems);
+                if (!unaccepted.isEmpty()) {
+                    open.add(new UntestedWork(mark, attempt, unaccepted, copies.untried()));
                 }
-            } else if (i == counted) {
-                addNotes(mark, attempt, problems);
+            }
+            if (reasons.isEmpty()) {
+                addNotes(mark, attempt, i > 0 ? lostClasses(all.get(i - 1), attempt) : List.of(), problems);
             }
         }
         if (all.stream().anyMatch(one -> one.repair().isPresent())
@@ -69,29 +71,55 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons) {
         return open;
     }
 
-    private static List<String> reasons(Attempt attempt, List<Attempt> all) {
-        List<String> reasons = new ArrayList<>();
+    /** Adds a case to each problem, and returns the reasons that the instructor has not accepted. */
+    private static List<String> report(
+            Mark mark, Attempt attempt, Map<ProblemType, List<String>> reasons, Problems problems) {
+        Evidence evidence = Evidence.of(attempt.work(), attempt.repair().map(Decision.Repair::digest));
+        List<String> unaccepted = new ArrayList<>();
+        reasons.forEach((type, texts) -> {
+            String detail = (counts(mark, attempt) ? "" : "a later attempt: ") + String.join("; ", texts);
+            problems.add(type, mark.labId(), mark.student(), detail, evidence);
+            if (!problems.isAccepted(type, mark.labId(), mark.student().id(), evidence)) {
+                unaccepted.addAll(texts);
+            }
+        });
+        return unaccepted;
+    }
+
+    private static boolean counts(Mark mark, Attempt attempt) {
+        return mark.attempt().equals(Optional.of(attempt));
+    }
+
+    private static Map<ProblemType, List<String>> reasons(Attempt attempt, SpareCopies copies, List<Attempt> all) {
+        Map<ProblemType, List<String>> reasons = new EnumMap<>(ProblemType.class);
+        BiConsumer<ProblemType, String> add = (type, reason) -> reasons.computeIfAbsent(type, _ -> new ArrayList<>())
+                .add((attempt.repair().isPresent() ? "after the repair, " : "")
+                        + PrintableText.line(reason.strip().replaceAll("\\R\\s*", "; "), MAX_REASON_CHARS));
         if (!attempt.score().isGraded() && attempt.graded().wasRead()) {
-            reasons.add("cannot be compiled: " + attempt.score().problem().orElse("no reason was recorded"));
+            add.accept(
+                    ProblemType.NOT_TESTED,
+                    "cannot be compiled: " + attempt.score().problem().orElse("no reason was recorded"));
         }
-        reasons.addAll(attempt.repair()
+        attempt.repair()
                 .map(Decision.Repair::doubts)
-                .orElseGet(() -> attempt.receipt().orElseThrow().doubts()));
+                .orElseGet(() -> attempt.receipt().orElseThrow().doubts())
+                .forEach(doubt -> add.accept(ProblemType.NOT_TESTED, doubt));
+        copies.doubts().forEach(doubt -> add.accept(ProblemType.DOUBTFUL_COPY, doubt));
         if (attempt.repair().isEmpty()
                 && all.stream().anyMatch(other -> cameTogether(attempt, other) && mayHaveMore(other, attempt))) {
-            reasons.add(
+            // For an upload that was stored without a hash, an acceptance is recorded under NOT_TESTED.
+            add.accept(
+                    attempt.upload().isEmpty() ? ProblemType.NOT_TESTED : ProblemType.DOUBTFUL_COPY,
                     "of several archives that were uploaded together only one counts, and another may have more of the work; see "
                             + attempt.source());
         }
-        return reasons.stream()
-                .map(reason -> (attempt.repair().isPresent() ? "after the repair, " : "")
-                        + PrintableText.line(reason.strip().replaceAll("\\R\\s*", "; "), MAX_REASON_CHARS))
-                .toList();
+        return reasons;
     }
 
     private static boolean mayHaveMore(Attempt other, Attempt counted) {
         return other.points() > counted.points()
                 || !other.hasPoints()
+                || !other.copies().isEmpty()
                 || other.receipt().filter(one -> !one.doubts().isEmpty()).isPresent()
                 || other.score().tests().stream()
                         .anyMatch(test -> counted.score()
@@ -109,19 +137,39 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons) {
                 && !LabChecks.isCommit(one);
     }
 
-    private static void addNotes(Mark mark, Attempt counted, Problems problems) {
-        List<String> unwritten = counted.receipt().map(Receipt::unwritten).orElse(List.of());
-        if (!counted.hasPoints()) {
+    private static List<String> unwritten(Attempt attempt) {
+        return attempt.receipt().map(Receipt::unwritten).orElse(List.of());
+    }
+
+    /** The assigned classes that an attempt lacks, although the previous one is known to have had them. */
+    private static List<String> lostClasses(Attempt previous, Attempt attempt) {
+        boolean hadWork = previous.stored().wasRead()
+                && previous.receipt().filter(one -> !one.isStarter()).isPresent();
+        return unwritten(attempt).stream()
+                .filter(type -> hadWork && !unwritten(previous).contains(type))
+                .toList();
+    }
+
+    private static void addNotes(Mark mark, Attempt attempt, List<String> lostClasses, Problems problems) {
+        boolean counts = counts(mark, attempt);
+        if (counts && !attempt.hasPoints()) {
             problems.add(ProblemType.UNGRADABLE, mark.labId(), mark.student());
-        } else if (!unwritten.isEmpty()
-                && counted.repair().isEmpty()
-                && counted.points() < counted.score().max()) {
-            problems.add(
-                    ProblemType.NOT_WRITTEN,
-                    mark.labId(),
-                    mark.student(),
-                    String.join(", ", unwritten),
-                    Evidence.of(unwritten));
+        } else if (attempt.repair().isEmpty() && attempt.points() < attempt.score().max()) {
+            if (attempt.receipt().filter(Receipt::isStarter).isPresent()) {
+                String detail = counts ? "" : "a later attempt";
+                problems.add(
+                        ProblemType.UNTOUCHED_STARTER, mark.labId(), mark.student(), detail, Evidence.of(attempt.work()));
+            } else if (!lostClasses.isEmpty()) {
+                note(ProblemType.PARTIAL_RESUBMISSION, mark, lostClasses, problems);
+            } else if (counts) {
+                note(ProblemType.NOT_WRITTEN, mark, unwritten(attempt), problems);
+            }
+        }
+    }
+
+    private static void note(ProblemType type, Mark mark, List<String> items, Problems problems) {
+        if (!items.isEmpty()) {
+            problems.add(type, mark.labId(), mark.student(), String.join(", ", items), Evidence.of(items));
         }
     }
 }

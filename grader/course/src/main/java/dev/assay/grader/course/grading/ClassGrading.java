@@ -91,6 +91,11 @@ public final class ClassGrading {
             return new Result(upload.student(), upload.stored(Submission.NOT_RECEIVED), status, message);
         }
 
+        /** The same result with another receipt, and under that receipt's digest. */
+        public Result withReceipt(Receipt other) {
+            return new Result(student, submission.withDigest(other.digest()), status, message, Optional.of(other));
+        }
+
         Result with(Status next, String why) {
             return new Result(student, submission, next, why);
         }

@@ -27,6 +27,7 @@ import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -68,7 +69,9 @@ final class SubmissionGrading {
             Intake.Received received = intake.receive(upload.path());
             Optional<SubmittedSources> sources = received.sources();
             sources.ifPresent(store::keep);
-            Submission stored = upload.stored(sources.isPresent() ? sources.get().digest() : scoreUnreadable(upload));
+            received.report().copies().forEach(copy -> store.keep(copy.sources()));
+            Submission stored = upload.stored(
+                    sources.isPresent() ? sources.get().digest() : scoreUnreadable(upload, received.report().upload()));
             String leftOut = store.leftOutFiles().keep(stored.account(), received.report().leftOut());
             return new Result(upload.student(), stored, Status.RECEIVED, sources.map(SubmissionGrading::notes).orElse(""),
                     Optional.of(Receipt.of(stored, received.report(), leftOut)));
@@ -80,11 +83,13 @@ final class SubmissionGrading {
     }
 
     /** An upload without sources gets its score at once. Returns the digest under which that is stored. */
-    private String scoreUnreadable(Upload upload) throws Rejected {
+    private String scoreUnreadable(Upload upload, String hash) throws Rejected {
         ProcessEnd.stopIfNear();
         Graded.Verdict verdict = verdict(grader.grade(lab, upload.path(), Grader.Watcher.NOBODY));
         byte[] json = ScoreJson.bytes(verdict.card());
-        GradeKey key = new GradeKey(Submission.UNREAD + Sha256.hex(json), identity);
+        // Different uploads can have the same error report, and must not share corrections.
+        byte[] unique = (new String(json, StandardCharsets.UTF_8) + hash).getBytes(StandardCharsets.UTF_8);
+        GradeKey key = new GradeKey(Submission.UNREAD + Sha256.hex(unique), identity);
         storeVerdict(key, verdict, json);
         return key.submission();
     }

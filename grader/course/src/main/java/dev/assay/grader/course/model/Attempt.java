@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param corrections those that count, the latest last: at most one for each test, and one for the sum
  * @param receipt empty for a push, and for an upload that was stored without one
  * @param repair the one in force; {@code grade} is then that of the repaired sources
+ * @param upload the {@linkplain UploadIdentity#key key} that separates it from other attempts with the same sources
+ * @param copyScores the scores of those spare copies that the same version of the lab has graded; never for students
  */
 public record Attempt(
         Student student,
@@ -27,7 +29,19 @@ public record Attempt(
         Optional<Entry> withdrawal,
         List<Correction> corrections,
         Optional<Receipt> receipt,
-        Optional<Decision.Repair> repair) {
+        Optional<Decision.Repair> repair,
+        String upload,
+        Map<Receipt.Copy, StoredScore> copyScores) {
+    /** How a withdrawal or retiming that is stored under this account refers to it. */
+    public Decision.SubmissionRef reference(String labId, String account) {
+        return new Decision.SubmissionRef(labId, account, digest(), storedAt(), storedAt().isEmpty() ? upload : "");
+    }
+
+    /** The other versions of the work in its upload; none once staff have decided on a repair. */
+    public List<Receipt.Copy> copies() {
+        return receipt.filter(_ -> repair.isEmpty()).map(Receipt::copies).orElse(List.of());
+    }
+
     /** The submission whose score counts: its own, or that of its repair. */
     public Submission graded() {
         return repair.map(Submission::ofRepair).orElse(stored);
@@ -48,16 +62,27 @@ public record Attempt(
                 List.of(),
                 Optional.empty(),
                 score().isMetered());
+        return with(full, List.of());
+    }
+
+    /** The attempt as it would be with another computed score. */
+    public Attempt withScore(StoredScore other) {
+        return with(other, corrections);
+    }
+
+    private Attempt with(StoredScore score, List<Correction> kept) {
         return new Attempt(
                 student,
                 stored,
-                new StoredGrade(grade.key(), grade.digest(), full, grade.cost(), grade.chains()),
+                new StoredGrade(grade.key(), grade.digest(), score, grade.cost(), grade.chains()),
                 provenance,
                 retiming,
                 withdrawal,
-                List.of(),
+                kept,
                 receipt,
-                repair);
+                repair,
+                upload,
+                copyScores);
     }
 
     /** The digest of its sources. */

@@ -13,11 +13,18 @@ public sealed interface Decision {
      * A student's submission.
      *
      * @param storedAt its time as the source gave it; empty to mean these sources at any time
+     * @param upload see {@link Attempt#upload}; it matters only without a time, and never for a correction
      */
-    record SubmissionRef(String labId, String account, String digest, Optional<Instant> storedAt) {
-        /** Whether it refers to sources with this digest and time. */
-        public boolean matches(String otherDigest, Optional<Instant> otherTime) {
-            return digest.equals(otherDigest) && (storedAt.isEmpty() || storedAt.equals(otherTime));
+    record SubmissionRef(String labId, String account, String digest, Optional<Instant> storedAt, String upload) {
+        /** A reference without the key of an upload. */
+        public SubmissionRef(String labId, String account, String digest, Optional<Instant> storedAt) {
+            this(labId, account, digest, storedAt, "");
+        }
+
+        /** Whether it refers to this submission, whose upload has this key. */
+        public boolean matches(Submission other, String otherUpload) {
+            return digest.equals(other.digest())
+                    && (storedAt.isEmpty() ? upload.equals(otherUpload) : storedAt.equals(other.submittedAt()));
         }
     }
 

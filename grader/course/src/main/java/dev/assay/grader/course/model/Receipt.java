@@ -4,6 +4,7 @@ import com.google.gson.Gson;
 import dev.assay.grader.intake.IntakeReport;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -14,15 +15,43 @@ import java.util.function.UnaryOperator;
  * @param digest of the submission
  * @param time the submission's time as an ISO instant; empty if it has none
  * @param leftOut the digest under which the doubtful files are stored; empty if there are none
+ * @param copies other versions of the work, whose sources are stored
+ * @param isStarter whether the graded sources are known to be the untouched skeleton
  */
 public record Receipt(
-        String digest, String time, List<String> doubts, List<String> unwritten, List<String> notes, String leftOut) {
+        String digest,
+        String time,
+        List<String> doubts,
+        List<String> unwritten,
+        List<String> notes,
+        String leftOut,
+        UploadIdentity identity,
+        List<Copy> copies,
+        boolean isStarter) {
     private static final Gson JSON = new Gson();
+
+    /** Supplies the fields that a stored receipt may lack. */
+    public Receipt {
+        identity = Objects.requireNonNullElse(identity, UploadIdentity.UNKNOWN);
+        copies = Objects.requireNonNullElse(copies, List.of());
+    }
+
+    /** Another version of the work: where it is in the upload, and the digest of its {@code sources}. */
+    public record Copy(String place, String sources) {}
 
     /** The receipt for a submission that has just been read. */
     public static Receipt of(Submission submission, IntakeReport report, String leftOut) {
+        boolean isFullyGraded = submission.wasRead() && report.doubts().isEmpty() && report.copies().isEmpty();
         return new Receipt(
-                submission.digest(), timeOf(submission), report.doubts(), report.unwritten(), report.notes(), leftOut);
+                submission.digest(),
+                timeOf(submission),
+                report.doubts(),
+                report.unwritten(),
+                report.notes(),
+                leftOut,
+                UploadIdentity.of(submission, report.upload(), isFullyGraded, leftOut),
+                report.copies().stream().map(copy -> new Copy(copy.place(), copy.sources().digest())).toList(),
+                report.isStarter());
     }
 
     /** Reads a fact of the kind {@link Fact.Kind#RECEIPT}. */
@@ -39,7 +68,16 @@ public record Receipt(
                 one.doubts.stream().map(change).toList(),
                 one.unwritten,
                 one.notes.stream().map(change).toList(),
-                one.leftOut));
+                one.leftOut,
+                one.identity,
+                one.copies.stream().map(copy -> new Copy(change.apply(copy.place()), copy.sources())).toList(),
+                one.isStarter));
+    }
+
+    /** The same findings for another reading of the upload. */
+    public Receipt reissued(Submission submission, UploadIdentity known) {
+        return new Receipt(
+                submission.digest(), timeOf(submission), doubts, unwritten, notes, leftOut, known, copies, isStarter);
     }
 
     /** The fact that stores it. */
@@ -63,8 +101,9 @@ public record Receipt(
      * does not depend on the version of the lab.
      */
     public static String work(Submission submission, Optional<Receipt> receipt) {
-        String leftOut = receipt.map(Receipt::leftOut).orElse("");
-        return (submission.wasRead() || leftOut.isEmpty() ? submission.digest() : Submission.UNREAD) + leftOut;
+        return receipt.map(one -> one.identity.work())
+                .filter(work -> !work.isEmpty())
+                .orElseGet(() -> UploadIdentity.workOf(submission, receipt.map(Receipt::leftOut).orElse("")));
     }
 
     private static String timeOf(Submission submission) {

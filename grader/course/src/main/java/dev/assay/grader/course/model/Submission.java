@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public record Submission(
         String account, String digest, Optional<Instant> submittedAt, String origin, long sequence, long line) {
-    /** Precedes the digest of the score.json of a submission whose sources were rejected. */
+    /** Precedes the digest of the score.json and upload hash of a submission whose sources were rejected. */
     public static final String UNREAD = "unread-";
 
     /** Stands for the digest of files that are missing, or that Assay failed to read. */
@@ -24,7 +24,7 @@ public record Submission(
 
     /** Identifies a submission in a lab, whichever run has delivered it. */
     public record Key(String account, String digest, Optional<Instant> submittedAt) {
-        /** Whether it is that of a {@linkplain #ofRepair repair}. */
+        /** Whether it is that of a {@linkplain #ofRepair repair}, or of a {@linkplain #ofCopy copy} that could become one. */
         public boolean isRepair() {
             return submittedAt.equals(REPAIR_TIME);
         }
@@ -33,6 +33,40 @@ public record Submission(
     /** The repaired sources of an account's attempt. They are scored like a submission, but are no attempt. */
     public static Submission ofRepair(Decision.Repair repair) {
         return new Submission(repair.account(), repair.digest(), REPAIR_TIME, "", 0, 0);
+    }
+
+    /** A spare copy in an upload. It is scored in the same way as a repair. */
+    public static Submission ofCopy(Submission upload, Receipt.Copy copy) {
+        return new Submission(upload.account(), copy.sources(), REPAIR_TIME, "", 0, 0);
+    }
+
+    /** The same submission under another digest. */
+    public Submission withDigest(String other) {
+        return new Submission(account, other, submittedAt, origin, sequence, line);
+    }
+
+    /** The last part of its origin. */
+    public String fileName() {
+        return origin.substring(origin.lastIndexOf('/') + 1);
+    }
+
+    private Optional<CanvasName> canvasName() {
+        return CanvasName.readings(fileName()).stream().findFirst();
+    }
+
+    boolean isMarkedLate() {
+        return canvasName().filter(CanvasName::isLate).isPresent();
+    }
+
+    /**
+     * Whether Canvas shows that the two were uploaded on different sides of the deadline, whatever their bytes are. If
+     * the mark of one and the same file changes, the deadline has moved instead.
+     */
+    public boolean isOtherUploadThan(Submission other) {
+        return isMarkedLate() != other.isMarkedLate()
+                && canvasName()
+                        .flatMap(own -> other.canvasName().filter(name -> name.fileNumber() != own.fileNumber()))
+                        .isPresent();
     }
 
     /** What identifies it. */

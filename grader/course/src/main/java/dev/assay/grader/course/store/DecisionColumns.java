@@ -20,7 +20,7 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
                 kind,
                 submission.labId(),
                 submission.account(),
-                submission.digest(),
+                submission.digest() + (submission.upload().isEmpty() ? "" : "@" + submission.upload()),
                 StoreDatabase.millis(submission.storedAt()),
                 value.toString());
     }
@@ -67,8 +67,9 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
     }
 
     Decision decision(String reason) {
-        Decision.SubmissionRef submission =
-                new Decision.SubmissionRef(lab, account, subject, StoreDatabase.time(submittedAt));
+        String[] keys = subject.split("@", 2);
+        Decision.SubmissionRef submission = new Decision.SubmissionRef(
+                lab, account, keys[0], StoreDatabase.time(submittedAt), keys.length > 1 ? keys[1] : "");
         return switch (kind) {
             case "WITHDRAW" -> new Decision.Withdraw(submission);
             case "RETIME" -> new Decision.Retime(submission, Instant.parse(value));

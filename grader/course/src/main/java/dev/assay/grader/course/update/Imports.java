@@ -1,6 +1,7 @@
 package dev.assay.grader.course.update;
 
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.ledger.KnownUploads;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
@@ -62,7 +63,12 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
     /** Stores the sources of uploads, and returns a result for each, in the same order. */
     List<Result> receive(UploadFinder finder) {
         finder.repositoryPrefix().ifPresent(prefix -> book.history().record(labId, PREFIX_SETTING, prefix));
-        List<Result> received = receiver.apply(finder.uploads());
+        KnownUploads known = book.ledger().knownUploads(labId);
+        List<Result> received = receiver.apply(finder.uploads()).stream()
+                .map(one -> one.receipt()
+                        .map(fresh -> one.withReceipt(known.recognize(one.submission(), fresh)))
+                        .orElse(one))
+                .toList();
         book.history()
                 .recordReread(
                         labId,

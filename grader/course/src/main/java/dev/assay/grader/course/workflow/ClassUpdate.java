@@ -164,6 +164,7 @@ public record ClassUpdate(
                                 .map(Result::stored)
                                 .toList());
                 isComplete &= regrade(assignment, report, grades);
+                isComplete &= tryCopies(assignment, report.term(), grades);
                 report.noteUntested(labId, intake);
             }
             // Last, so that a limit on writing cannot keep a lab from being read.
@@ -245,6 +246,10 @@ public record ClassUpdate(
             return true;
         }
         say.accept("%s: grading %s".formatted(labId, Wording.count(work.size(), "submission")));
+        return execute(grading, work);
+    }
+
+    private boolean execute(ClassGrading grading, List<Result> work) throws InterruptedException {
         Set<Status> failures = Set.of(Status.TROUBLE, Status.DIFFERENT);
         return execution.grade(grading, work).stream().map(Result::status).noneMatch(failures::contains);
     }
@@ -272,6 +277,22 @@ public record ClassUpdate(
                 .distinct()
                 .toList();
         return grade(labId, new ClassGrading(assignment, grader, grades.store()), work);
+    }
+
+    /** Grades the spare copies that could raise a grade. Those of an outdated attempt wait until it is regraded. */
+    private boolean tryCopies(Assignment assignment, Term term, Gradebook grades) throws InterruptedException {
+        String digest = grader.identity(assignment.lab()).labDigest();
+        List<Result> work = term.untested(assignment.name()).stream()
+                .filter(one -> one.attempt().grade().key().identity().labDigest().equals(digest))
+                .flatMap(one -> one.untriedCopies().stream())
+                .distinct()
+                .map(Result::stored)
+                .toList();
+        if (work.isEmpty()) {
+            return true;
+        }
+        say.accept("%s: trying %d spare %s".formatted(assignment.name(), work.size(), work.size() == 1 ? "copy" : "copies"));
+        return execute(new ClassGrading(assignment, grader, grades.store()), work);
     }
 
     /** Records the overrides and the key under which a lab is graded from now on. */

@@ -44,7 +44,7 @@ final class Deliveries {
     private record Code(String account, String digest) {}
 
     /** @param runs all runs of the lab; the sets have the numbers of those that no longer count */
-    Deliveries(Snapshot.Lab lab, List<Run> runs, Set<Long> withdrawn, Set<Long> replaced) {
+    Deliveries(Snapshot.Lab lab, List<Run> runs, Set<Long> withdrawn, Set<Long> replaced, Receipts receipts) {
         this.withdrawn = withdrawn;
         this.replaced = replaced;
         runs.stream()
@@ -53,11 +53,14 @@ final class Deliveries {
                         .map(Run::number)
                         .filter(number -> number < run.number())
                         .forEach(reread::add));
-        Map<Submission.Key, Delivery> latest = new LinkedHashMap<>();
+        // Without a time, only the upload's key separates two attempts with the same sources.
+        Map<Submission.Key, Map<String, Delivery>> latest = new LinkedHashMap<>();
         for (Delivery one : lab.deliveries()) {
             Submission row = one.submission();
             boolean isRoster = one.run().is(Source.Role.ROSTER);
-            latest.merge(row.key(), one, (old, next) -> counts(next) ? next : old);
+            String upload = row.submittedAt().isEmpty() ? receipts.upload(one) : "";
+            latest.computeIfAbsent(row.key(), _ -> new LinkedHashMap<>())
+                    .merge(upload, one, (old, next) -> counts(next) ? next : old);
             if (isRoster && row.isReceived()) {
                 firstCodeOfRow.putIfAbsent(RosterRow.of(row), row.digest());
             }
@@ -65,25 +68,25 @@ final class Deliveries {
                 byAccount.computeIfAbsent(row.account(), _ -> new ArrayList<>()).add(one);
             }
         }
-        findReassigned(latest.values());
-        record Moment(String account, Optional<Instant> time) {}
+        findReassigned(latest.values().stream().flatMap(uploads -> uploads.values().stream()).toList());
+        record Moment(String account, Optional<Instant> time, String upload) {}
         Map<Moment, List<Delivery>> scored = new LinkedHashMap<>();
         for (Submission.Key key : lab.grades().keySet()) {
             if (key.isRepair()) {
                 continue;
             }
-            Delivery one = latest.getOrDefault(
-                    key,
-                    new Delivery(
-                            NO_RUN, new Submission(key.account(), key.digest(), key.submittedAt(), "", 0, 0), 0, 0));
-            scored.computeIfAbsent(new Moment(key.account(), key.submittedAt()), _ -> new ArrayList<>())
-                    .add(one);
-            if (one.submission().isReceived()) {
+            Submission bare = new Submission(key.account(), key.digest(), key.submittedAt(), "", 0, 0);
+            for (Delivery one : latest.getOrDefault(key, Map.of("", new Delivery(NO_RUN, bare, 0, 0))).values()) {
+                Moment moment = new Moment(key.account(), key.submittedAt(), receipts.upload(one));
+                scored.computeIfAbsent(moment, _ -> new ArrayList<>()).add(one);
+            }
+            if (bare.isReceived()) {
                 latest.remove(key);
             }
         }
         scored.values().forEach(this::addUpload);
         latest.values().stream()
+                .flatMap(uploads -> uploads.values().stream())
                 .filter(one -> isCurrent(one) && one.ordinal() > 0)
                 .filter(one -> one.submission().isReceived()
                         || !reread.contains(one.run().number()))
@@ -121,7 +124,7 @@ final class Deliveries {
     }
 
     /**
-     * Adds the scores of one account at one time. An unreadable upload gets a new digest from every version of Assay,
+     * Adds the scores of one upload. An unreadable one without a hash gets a new digest from every version of Assay,
      * so only its latest reading is an attempt.
      */
     private void addUpload(List<Delivery> readings) {

@@ -12,6 +12,8 @@ import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.Snapshot;
+import dev.assay.grader.course.model.StoredGrade;
+import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.ClassList;
@@ -52,6 +54,13 @@ final class LabLedger {
     private final List<Decision.Repair> repairs;
     private final Set<Submission> ungradedRepairs = new LinkedHashSet<>();
     private final Map<String, List<Entry>> decisions;
+
+    /** What makes two deliveries one attempt. The upload's key is empty if there is a time. */
+    private record Version(String digest, Optional<Instant> time, String upload) {
+        static Version of(String digest, Submission row, String upload) {
+            return new Version(digest, row.submittedAt(), row.submittedAt().isEmpty() ? upload : "");
+        }
+    }
 
     /** @param decisions the decisions about submissions in this lab, by student id */
     LabLedger(
@@ -119,7 +128,7 @@ final class LabLedger {
     /** Earlier releases counted templates and staff pushes. One that was corrected or retimed then stays an attempt. */
     private boolean isKeptByInstructor(Submission row, Person person) {
         return changes.containsKey(row.key())
-                && (latest(decisions.getOrDefault(person.id(), List.of()), Decision.Retime.class, row)
+                && (latest(decisions.getOrDefault(person.id(), List.of()), Decision.Retime.class, row, "")
                                 .isPresent()
                         || corrections(person.id()).stream()
                                 .anyMatch(one -> one.submission().equals(row.digest())));
@@ -181,12 +190,6 @@ final class LabLedger {
 
     /** One person's attempts, latest last, each once however many accounts have it. */
     private List<Attempt> decide(Student student, List<Delivery> rows, List<Entry> actions) {
-        record Version(String digest, Optional<Instant> time) {}
-        Set<String> timed = rows.stream()
-                .map(Delivery::submission)
-                .filter(row -> row.submittedAt().isPresent())
-                .map(Submission::digest)
-                .collect(Collectors.toSet());
         rows.sort(Comparator.comparingLong((Delivery one) -> sequence(one.submission()))
                 .thenComparingLong(one -> one.run().number())
                 .thenComparingInt(Delivery::ordinal)
@@ -194,42 +197,73 @@ final class LabLedger {
                         one -> lab.markedLatest().contains(one.submission().key()))
                 .thenComparing(one -> one.submission().digest())
                 .thenComparing(one -> one.submission().account()));
+        List<Delivery> untimed = rows.stream().filter(one -> one.submission().submittedAt().isEmpty()).toList();
+        Set<Version> timed = rows.stream()
+                .filter(one -> one.submission().submittedAt().isPresent())
+                .map(one -> new Version(one.submission().digest(), Optional.empty(), upload(one, untimed)))
+                .collect(Collectors.toSet());
         LinkedHashMap<Version, Attempt> distinct = new LinkedHashMap<>();
         for (Delivery one : rows) {
             Submission row = one.submission();
-            if (row.submittedAt().isEmpty() && timed.contains(row.digest())) {
+            String upload = upload(one, untimed);
+            if (timed.contains(Version.of(row.digest(), row, upload))) {
                 continue; // The same submission, before its time was known.
             }
             Optional<Receipt> receipt = receipts.of(one);
             Optional<Decision.Repair> repair = repair(student, Receipt.work(row, receipt));
             Optional<Decision.Repair> scored =
                     repair.filter(some -> !ungradedRepairs.contains(Submission.ofRepair(some)));
+            StoredGrade grade = lab.grades().get(scored.map(Submission::ofRepair).orElse(row).key());
             distinct.putLast(
-                    new Version(
-                            repair.isPresent() ? "repaired " + repair.get().work() : row.digest(), row.submittedAt()),
+                    Version.of(repair.isPresent() ? "repaired " + repair.get().work() : row.digest(), row, upload),
                     new Attempt(
                             student,
                             row,
-                            lab.grades()
-                                    .get(scored.map(Submission::ofRepair)
-                                            .orElse(row)
-                                            .key()),
+                            grade,
                             deliveries.provenance(one),
-                            latest(actions, Decision.Retime.class, row),
-                            latest(actions, Decision.Withdraw.class, row),
+                            latest(actions, Decision.Retime.class, row, upload),
+                            latest(actions, Decision.Withdraw.class, row, upload),
                             Correction.inForce(corrections(student.id()).stream()
                                     .filter(correction ->
                                             correction.submission().equals(row.digest()))
                                     .toList()),
                             receipt,
-                            scored));
+                            scored,
+                            upload,
+                            copyScores(row, receipt, grade)));
         }
         return distinct.values().stream()
                 .sorted(Comparator.comparing(one -> one.submittedAt().orElse(Instant.MIN)))
                 .toList();
     }
 
-    /** An upload replaces an earlier one with the same sources, or without any. A repaired one must stay. */
+    /**
+     * The key of a delivery's upload. A roster or worksheet supplies the time of one upload that was downloaded without
+     * it: the one with the same key, or else the latest with the same sources, because staff may have unpacked it.
+     */
+    private String upload(Delivery delivery, List<Delivery> untimed) {
+        Submission row = delivery.submission();
+        String own = receipts.upload(delivery);
+        List<String> candidates = untimed.stream()
+                .filter(one -> one.submission().digest().equals(row.digest()))
+                .filter(one -> row.submittedAt().isPresent() && !row.isOtherUploadThan(one.submission()))
+                .map(receipts::upload)
+                .toList();
+        return candidates.isEmpty() || candidates.contains(own) ? own : candidates.getLast();
+    }
+
+    private Map<Receipt.Copy, StoredScore> copyScores(Submission row, Optional<Receipt> receipt, StoredGrade own) {
+        Map<Receipt.Copy, StoredScore> scores = new HashMap<>();
+        for (Receipt.Copy copy : receipt.map(Receipt::copies).orElse(List.of())) {
+            StoredGrade tried = lab.grades().get(Submission.ofCopy(row, copy).key());
+            if (tried != null && tried.key().identity().labDigest().equals(own.key().identity().labDigest())) {
+                scores.put(copy, tried.score());
+            }
+        }
+        return scores;
+    }
+
+    /** Deliveries that neither a time nor a hash separates replace each other, but a repaired one must stay. */
     private List<Delivery> withRepaired(List<Delivery> current) {
         List<Delivery> all = new ArrayList<>(current);
         for (Decision.Repair repair : repairs) {
@@ -284,10 +318,10 @@ final class LabLedger {
     }
 
     private static Optional<Entry> latest(
-            List<Entry> entries, Class<? extends Decision.AboutSubmission> kind, Submission row) {
+            List<Entry> entries, Class<? extends Decision.AboutSubmission> kind, Submission row, String upload) {
         return entries.reversed().stream()
                 .filter(entry -> kind.isInstance(entry.decision())
-                        && kind.cast(entry.decision()).submission().matches(row.digest(), row.submittedAt()))
+                        && kind.cast(entry.decision()).submission().matches(row, upload))
                 .findFirst();
     }
 

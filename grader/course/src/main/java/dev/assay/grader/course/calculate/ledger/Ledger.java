@@ -105,6 +105,8 @@ public final class Ledger {
             course().flatMap(course -> course.lab(labId))
                     .flatMap(CourseFile.LabSettings::github)
                     .ifPresent(github -> staff.addAll(github.staff()));
+            Receipts receipts = new Receipts(
+                    runs.stream().filter(run -> !withdrawn.contains(run.number())).toList(), snapshot.facts());
             return new LabLedger(
                     labId,
                     lab,
@@ -114,15 +116,11 @@ public final class Ledger {
                             staff,
                             push -> Setting.words(setting(labId, Setting.githubMerges(push.repository())))
                                     .contains(push.commit())),
-                    new Deliveries(lab, runs, withdrawn, replaced),
+                    new Deliveries(lab, runs, withdrawn, replaced, receipts),
                     facts,
                     classList,
                     decisions(labId),
-                    new Receipts(
-                            runs.stream()
-                                    .filter(run -> !withdrawn.contains(run.number()))
-                                    .toList(),
-                            snapshot.facts()),
+                    receipts,
                     entries.stream()
                             .flatMap(entry -> entry.decision() instanceof Decision.Repair one
                                             && one.labId().equals(labId)
@@ -130,6 +128,12 @@ public final class Ledger {
                                     : Stream.empty())
                             .toList());
         });
+    }
+
+    /** Every upload that was ever read for a lab, including those of withdrawn and replaced runs. */
+    public KnownUploads knownUploads(String labId) {
+        return new KnownUploads(
+                lab(labId).stored().deliveries(), new Receipts(deliveringRuns(labId), snapshot.facts()), classList);
     }
 
     /** The person whom a decision is about. A decision must outlive the run that gave the student's id. */

@@ -38,6 +38,11 @@ final class Receipts {
                 delivery.submission());
     }
 
+    /** The key of a delivery's upload; empty if it was first stored without a hash. */
+    String upload(Delivery delivery) {
+        return of(delivery).map(receipt -> receipt.identity().key()).orElse("");
+    }
+
     /** See {@link Receipt#work}. */
     String work(Delivery delivery) {
         return Receipt.work(delivery.submission(), of(delivery));

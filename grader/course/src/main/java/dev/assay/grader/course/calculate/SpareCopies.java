@@ -1,0 +1,53 @@
+package dev.assay.grader.course.calculate;
+
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Receipt;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.intake.IntakeReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * What grading has shown about the other versions of the work in an upload. Only staff see this, and a copy never counts
+ * unless they make it a repair.
+ *
+ * @param doubts the reasons to withhold the grade
+ * @param uncompilable the places of the copies that do not compile
+ * @param untried the copies that have yet to be graded
+ */
+record SpareCopies(List<String> doubts, List<String> uncompilable, List<Submission> untried) {
+    private static final int MAX_TRIED = IntakeReport.MAX_COPIES - 1;
+
+    /**
+     * @param testPoints what a full score is worth in the assignment, in hundredths of a point
+     * @param raisesGrade whether the final grade would be higher with another attempt in place of this one
+     */
+    static SpareCopies of(Attempt attempt, int testPoints, Predicate<Attempt> raisesGrade) {
+        List<String> doubts = new ArrayList<>();
+        List<String> uncompilable = new ArrayList<>();
+        List<Submission> untried = new ArrayList<>();
+        for (Receipt.Copy copy : attempt.copies().stream().limit(MAX_TRIED).toList()) {
+            StoredScore score = attempt.copyScores().get(copy);
+            if (score == null) {
+                untried.add(Submission.ofCopy(attempt.stored(), copy));
+                doubts.add(copy.place() + " has not been tried; run `assay class update --regrade`");
+            } else if (!score.isGraded()) {
+                uncompilable.add(copy.place());
+            } else if (raisesGrade.test(attempt.withScore(score))) {
+                doubts.add("%s would score %s instead of %s"
+                        .formatted(
+                                copy.place(),
+                                StoredScore.points(attempt.withScore(score).scaledPoints(testPoints, 0)),
+                                StoredScore.points(attempt.scaledPoints(testPoints, 0))));
+            } else if (score.dependsOnMachine()) {
+                doubts.add(copy.place() + " exceeded the CPU time or heap limit, so its score is uncertain");
+            }
+        }
+        if (attempt.copies().size() > MAX_TRIED) {
+            doubts.add("the upload has more than %d copies, and the rest were not tried".formatted(MAX_TRIED));
+        }
+        return new SpareCopies(doubts, uncompilable, untried);
+    }
+}
