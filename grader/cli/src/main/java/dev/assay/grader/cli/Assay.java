@@ -64,6 +64,8 @@ public final class Assay {
 
     /** Runs one command and leaves with its exit code. */
     public static void main(String[] arguments) {
+        // Logged warnings, such as a database server's, look like Assay's other messages.
+        System.setProperty("java.util.logging.SimpleFormatter.format", "assay: %5$s%6$s%n");
         // A person who presses Ctrl-C, and a supervisor that ends us, end what we have started too.
         Runtime.getRuntime()
                 .addShutdownHook(Thread.ofPlatform().unstarted(

@@ -17,6 +17,7 @@ import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -59,7 +60,8 @@ final class ClassEraseCommand extends LabCommand {
                             .collect(Collectors.joining(", ")));
             Mentions mentions = new Mentions(person, grades.ledger().classList());
             GradeEffect effect = new GradeEffect(store, grades);
-            grades.erase(person, why).forEach(kept -> store.say("not removed: " + kept));
+            List<String> remains = grades.erase(person, why);
+            remains.forEach(kept -> store.say("not removed: " + kept));
             effect.print();
             if (store.course().isPresent()) {
                 listFiles(store.course().get(), mentions);
@@ -68,7 +70,8 @@ final class ClassEraseCommand extends LabCommand {
                     "in other students' records, only the ids and the full name were replaced, and only if no other student has them");
             terminal.out()
                     .println(PrintableText.line(person.student().label(), Integer.MAX_VALUE)
-                            + " was erased from the grade database");
+                            + " was erased from the grade database"
+                            + (remains.isEmpty() ? "" : ", except for what is listed as not removed"));
             store.say(
                     "class lists, downloads, exports, feedback, repairs, dispute archives and backups were not changed;"
                             + " remove the student from those too");

@@ -210,10 +210,10 @@ public final class ClassStore implements AutoCloseable {
         return !database.query("select 1 from submission where digest = ?", row -> 1, digest).isEmpty();
     }
 
-    /** Deletes a student's data and rewrites the database. This cannot be undone. */
-    public void erase(Erasure.Request request, String reason) {
+    /** Deletes a student's data, rewrites the database, and returns what remains in its files. This cannot be undone. */
+    public List<String> erase(Erasure.Request request, String reason) {
         new Erasure(database, readings, request).erase(history, reason);
-        database.compact(Erasure.TABLES);
+        return database.compact(Erasure.TABLES);
     }
 
     /** Renames assignments. */

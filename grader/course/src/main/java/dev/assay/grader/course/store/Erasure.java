@@ -61,8 +61,12 @@ public final class Erasure {
             Function<String, Set<String>> groups,
             List<Handover> handovers) {}
 
-    /** A submission of the erased student that the teammate with this account keeps. */
-    public record Handover(String labId, Submission submission, String teammate) {}
+    /**
+     * A submission of the erased student that the teammate with this account keeps.
+     *
+     * @param leftOut the digest of the upload's files that were not graded; empty if there are none
+     */
+    public record Handover(String labId, Submission submission, String leftOut, String teammate) {}
 
     Erasure(StoreDatabase database, Readings readings, Request request) {
         this.database = database;
@@ -79,6 +83,7 @@ public final class Erasure {
         List<StoreDatabase.Batch> batches = new ArrayList<>(
                 request.handovers().stream().map(Erasure::handOver).toList());
         request.handovers().forEach(one -> batches.addAll(handOverRepairs(one)));
+        request.handovers().forEach(one -> batches.add(handOverLeftOutFiles(one)));
         batches.add(new StoreDatabase.Batch("delete from student where id = ?", keys));
         BY_STUDENT.forEach(
                 table -> batches.add(new StoreDatabase.Batch("delete from " + table + " where student = ?", keys)));
@@ -180,6 +185,15 @@ public final class Erasure {
                 one.submission().account(),
                 one.submission().digest(),
                 StoreDatabase.millis(one.submission().submittedAt()));
+    }
+
+    private static StoreDatabase.Batch handOverLeftOutFiles(Handover one) {
+        return StoreDatabase.Batch.of(
+                "insert into left_out select ?, digest, files from left_out where account = ? and digest = ?"
+                        + " on conflict do nothing",
+                one.teammate(),
+                one.submission().account(),
+                one.leftOut());
     }
 
     /** Each teammate gets the receipts. The first gets the repairs, which count for the whole team. */

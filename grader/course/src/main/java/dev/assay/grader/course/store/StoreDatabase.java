@@ -160,7 +160,9 @@ final class StoreDatabase implements AutoCloseable {
                 if (!url.contains("prepareThreshold=")) {
                     server.setPrepareThreshold(0);
                 }
-                return server;
+                return ServerWarnings.reporting(
+                        server, warning -> System.getLogger(StoreDatabase.class.getName())
+                                .log(System.Logger.Level.WARNING, "the grade database warns: " + warning));
             } catch (IllegalArgumentException e) {
                 // So does this.
             }
@@ -432,11 +434,14 @@ final class StoreDatabase implements AutoCloseable {
         return writes.get();
     }
 
-    /** Rewrites at least these tables, so that deleted rows do not remain in free pages or in SQLite's log. */
-    void compact(List<String> tables) {
+    /**
+     * Rewrites at least these tables, so that deleted rows do not remain in free pages, statistics or SQLite's log.
+     *
+     * @return what remains, each with its remedy
+     */
+    List<String> compact(List<String> tables) {
         if (file.isEmpty()) {
-            update("vacuum full " + String.join(", ", tables));
-            return;
+            return new ServerCompaction(this).run(tables);
         }
         update("vacuum");
         if (query("pragma wal_checkpoint(truncate)", row -> row.getInt(1)).getFirst() != 0) {
@@ -445,6 +450,7 @@ final class StoreDatabase implements AutoCloseable {
                             + " database").formatted(place),
                     null);
         }
+        return List.of();
     }
 
     /** The type of the network file system that a SQLite store is on; empty if it is local or on a server. */

@@ -1,13 +1,16 @@
 package dev.assay.grader.course.update;
 
 import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.people.Account;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Mentions;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.store.Erasure;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,22 +22,29 @@ record StudentErasure(ClassStore store, Ledger ledger, Person person) {
     /** Returns what stays in the database. */
     List<String> erase(String reason) {
         Set<String> accounts = accounts();
-        store.erase(
+        List<Erasure.Handover> handovers = handovers(accounts);
+        List<String> remains = new ArrayList<>(store.erase(
                 new Erasure.Request(
                         person.id(),
                         accounts,
                         new Mentions(person, ledger.classList()),
                         text -> ledger.classList().findOne(text, "").equals(Optional.of(person)),
                         lab -> ledger.groups(lab).keySet(),
-                        handovers(accounts)),
-                reason);
-        return ledger.labs().stream()
-                .filter(lab -> ledger.submissions(lab).getOrDefault(person.id(), List.of()).stream()
-                        .anyMatch(one -> store.hasSources(one.digest())))
-                .map(
-                        "the source files for %s, which also count for another student and may name their author"
-                                ::formatted)
-                .toList();
+                        handovers),
+                reason));
+        for (String lab : ledger.labs()) {
+            List<Attempt> own = ledger.submissions(lab).getOrDefault(person.id(), List.of());
+            if (own.stream().anyMatch(one -> store.hasSources(one.digest()) || store.hasSources(one.graded().digest()))) {
+                remains.add("the source files for %s, which also count for another student and may name their author"
+                        .formatted(lab));
+            }
+            boolean isHandedOver = handovers.stream().anyMatch(one -> one.labId().equals(lab) && !one.leftOut().isEmpty());
+            if (isHandedOver || own.stream().anyMatch(one -> !store.leftOutFiles().of(one).isEmpty())) {
+                remains.add("the left-out files of the team's uploads for %s, which a teammate keeps and which may name the student"
+                        .formatted(lab));
+            }
+        }
+        return remains;
     }
 
     /** Includes accounts that only withdrawn runs have named. */
@@ -69,6 +79,7 @@ record StudentErasure(ClassStore store, Ledger ledger, Person person) {
                                 .map(stored -> new Erasure.Handover(
                                         lab,
                                         stored,
+                                        one.receipt().map(Receipt::leftOut).orElse(""),
                                         ledger.classList()
                                                 .withId(one.student().id())
                                                 .orElseThrow()
