@@ -3,6 +3,7 @@ package dev.assay.grader.course;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.calculate.ComparedAttempts;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
@@ -185,15 +186,33 @@ class IdentityTest {
         course.write("roster.csv", "student,path,group\nann,full,Red\nbo,,Red\ncy,partial,Blue\ndi,,Blue\neve,copy,\n");
         course.grade("roster.csv");
         Ledger ledger = course.book.ledger();
-        List<Attempt> compared = ledger.latestByGroup(FakeCourse.LAB);
+        List<Attempt> compared = ComparedAttempts.of(ledger, FakeCourse.LAB, course.term().marks());
         ClassReport report = new ClassReport(
                 "KV", ledger.attempts(FakeCourse.LAB), course.term().marks(), Optional.empty(), false);
 
         assertEquals(
                 List.of("ann", "cy", "eve"),
                 compared.stream().map(attempt -> attempt.student().id()).toList());
-        String page = report.html(compared);
+        String page = report.html(compared, Optional.empty());
         assertTrue(page.contains("<ul><li>2 students, 100 points: ann, eve</li></ul>"), page);
+    }
+
+    @Test
+    @DisplayName("is compared for copying by the attempt that counts, even after a weaker one")
+    void countingAttemptIsCompared() throws Exception {
+        course.project("copy", 100);
+        course.write("roster.csv", """
+                student,path,submitted_at
+                ann,full,2026-10-01T12:00:00Z
+                ann,partial,2026-10-02T12:00:00Z
+                eve,copy,2026-10-01T12:00:00Z
+                """);
+        course.grade("roster.csv");
+        Ledger ledger = course.book.ledger();
+
+        String page = new ClassReport("KV", ledger.attempts(FakeCourse.LAB), course.term().marks(), Optional.empty(), false)
+                .html(ComparedAttempts.of(ledger, FakeCourse.LAB, course.term().marks()), Optional.empty());
+        assertTrue(page.contains("2 students, 100 points: ann, eve"), page);
     }
 
     @Test

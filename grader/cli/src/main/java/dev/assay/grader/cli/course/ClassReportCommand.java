@@ -2,17 +2,22 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.course.calculate.ComparedAttempts;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.write.ClassReport;
 import dev.assay.grader.course.write.CoursePage;
+import dev.assay.grader.course.write.SolutionMatches;
+import dev.assay.grader.pack.SolutionDigests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -76,7 +81,9 @@ final class ClassReportCommand extends LabCommand {
         List<Attempt> attempts = grades.ledger().attempts(labId);
         String title = attempts.isEmpty() ? labId : attempts.getFirst().score().labTitle()
                 + (grades.ledger().labOf(labId).equals(labId) ? "" : " (" + labId + ")");
+        Optional<SolutionMatches> matches = SolutionDigests.find(LabPacks.asBuilt(spec), grades.ledger().labOf(labId))
+                .map(solutions -> new SolutionMatches(solutions, all, grades.store()));
         return new ClassReport(title, attempts, all, grades.similarity(labId), isAnonymous)
-                .html(grades.ledger().latestByGroup(labId));
+                .html(ComparedAttempts.of(grades.ledger(), labId, all), matches);
     }
 }

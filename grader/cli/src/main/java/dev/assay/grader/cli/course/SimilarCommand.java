@@ -2,6 +2,7 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.course.calculate.ComparedAttempts;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Similarity;
 import dev.assay.grader.course.similarity.JPlag;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Parameters;
         name = "similar",
         description = {
             "Find similar submissions with JPlag.",
-            "It compares each student's latest submission for a lab with that of every other student, and separately"
+            "It compares the attempt that counts for each student with that of every other student, and separately"
                     + " with the lab's reference and alternative solutions and with earlier terms' work. The result also"
                     + " appears in `assay class report`, and never changes a grade.",
             "JPlag is a separate program. Download the jar with dependencies (6.0 or newer) from"
@@ -92,29 +93,29 @@ public final class SimilarCommand extends LabCommand {
         }
         Path skeleton = program.checkout(lab.id()).resolve("skeletons").resolve(lab.id()).resolve(hasTests ? "src" : "src/main/java");
         try (Gradebook grades = store.openExisting()) {
-            TreeMap<String, SubmittedSources> latest = new TreeMap<>();
-            for (Attempt attempt : grades.ledger().latestByGroup(labId)) {
-                grades.store().submission(attempt.digest())
-                        .ifPresent(submission -> latest.put(attempt.student().id(), submission));
+            TreeMap<String, SubmittedSources> compared = new TreeMap<>();
+            for (Attempt attempt : ComparedAttempts.of(grades.ledger(), labId, MarksOption.termAsLastUsed(store, grades).marks(labId))) {
+                grades.store().submission(attempt.graded().digest())
+                        .ifPresent(submission -> compared.put(attempt.student().id(), submission));
             }
             List<KnownWork> known = knownWork(program, lab);
-            if (latest.size() < (known.isEmpty() ? 2 : 1)) {
+            if (compared.size() < (known.isEmpty() ? 2 : 1)) {
                 throw usage(("the grade database has submissions from %d students for %s, but a comparison needs at"
                         + " least two, or one and a solution").formatted(
-                        latest.size(), labId));
+                        compared.size(), labId));
             }
-            terminal.say("comparing " + Wording.count(latest.size(), "submission"));
+            terminal.say("comparing " + Wording.count(compared.size(), "submission"));
             Files.createDirectories(out.toAbsolutePath().getParent());
-            JPlag jplag = new JPlag(jar);
-            Similarity.Known outside = jplag.compareWith(known, latest, skeleton, Path.of(out.toAbsolutePath() + "-known"));
-            Similarity similarity = latest.size() == 1
+            JPlag jplag = new JPlag(jar, terminal::say);
+            Similarity.Known outside = jplag.compareWith(known, compared, skeleton, Path.of(out.toAbsolutePath() + "-known"));
+            Similarity similarity = compared.size() == 1
                     ? new Similarity(List.of(), List.of(), List.of())
-                    : jplag.compare(latest, skeleton, out.toAbsolutePath());
+                    : jplag.compare(compared, skeleton, out.toAbsolutePath());
             grades.note(labId, similarity.with(outside));
-            tell(similarity, latest.size());
-            sameSources(latest).forEach(group -> terminal.out().println("  same   " + shown(group)));
+            tell(similarity, compared.size());
+            sameSources(compared).forEach(group -> terminal.out().println("  same   " + shown(group)));
             if (!known.isEmpty()) {
-                tell(outside, List.copyOf(latest.keySet()), known.stream().map(KnownWork::name).toList());
+                tell(outside, List.copyOf(compared.keySet()), known.stream().map(KnownWork::name).toList());
             }
         }
         return ExitCode.HOLDS;
@@ -165,8 +166,8 @@ public final class SimilarCommand extends LabCommand {
     }
 
     /** Who has handed in the same sources to the byte, the skeleton too: JPlag leaves out what is too small. */
-    private static List<List<String>> sameSources(SortedMap<String, SubmittedSources> latest) {
-        return latest.entrySet().stream()
+    private static List<List<String>> sameSources(SortedMap<String, SubmittedSources> compared) {
+        return compared.entrySet().stream()
                 .collect(Collectors.groupingBy(
                         one -> one.getValue().digest(), TreeMap::new,
                         Collectors.mapping(Map.Entry::getKey, Collectors.toList())))

@@ -9,6 +9,7 @@ import dev.assay.grader.course.model.Similarity.Pair;
 import dev.assay.grader.course.read.table.CsvRow;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.io.InvalidJson;
 import dev.assay.grader.io.JsonSyntax;
@@ -30,6 +31,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -49,15 +51,23 @@ public final class JPlag {
     /** Without it JPlag asks api.github.com for its latest version, with no timeout. It exists from 6.3.0 on. */
     private static final String SKIP_VERSION_CHECK = "--skip-version-check";
 
+    /** Makes JPlag ignore unused variables and the order of independent statements. */
+    private static final String NORMALIZE = "--normalize";
+
     private static final String RESULTS = "results";
     /** What the skeleton is compared as has fewer tokens than a match. */
     private static final Pattern SMALL_BASE = Pattern.compile("(?i)base ?code.*below the minimum");
     private static final Pattern TOO_FEW = Pattern.compile("(?i)not enough valid submissions");
 
     private final Path jar;
+    private final Consumer<String> warn;
 
-    /** @param jar JPlag with all that it needs, as its project releases it; version 6 or newer */
-    public JPlag(Path jar) {
+    /**
+     * @param jar JPlag with all that it needs, as its project releases it; version 6 or newer
+     * @param warn is told if JPlag could only compare the code without normalizing it
+     */
+    public JPlag(Path jar, Consumer<String> warn) {
+        this.warn = warn;
         this.jar = jar;
     }
 
@@ -182,6 +192,17 @@ public final class JPlag {
 
     /** Returns false if too few programs are large enough to compare. */
     private boolean run(Path work, Path skeleton, List<String> options) throws IOException {
+        try {
+            return runWithSkeleton(work, skeleton, Stream.concat(Stream.of(NORMALIZE), options.stream()).toList());
+        } catch (UserFacingException rejected) {
+            boolean isCompared = runWithSkeleton(work, skeleton, options);
+            warn.accept("compared without %s, so unused variables can hide a copy. With that option, %s"
+                    .formatted(NORMALIZE, Wording.oneLine(rejected.getMessage())));
+            return isCompared;
+        }
+    }
+
+    private boolean runWithSkeleton(Path work, Path skeleton, List<String> options) throws IOException {
         String trouble = run(
                 work, Stream.concat(options.stream(), Stream.of("-bc", skeleton.toAbsolutePath().toString())).toList());
         if (SMALL_BASE.matcher(trouble).find()) {

@@ -27,12 +27,14 @@ import dev.assay.grader.course.update.Imports;
 import dev.assay.grader.course.update.RepairFolder;
 import dev.assay.grader.course.update.UpdateReport;
 import dev.assay.grader.course.write.SkippedStudents;
+import dev.assay.grader.course.write.SolutionMatches;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabPack;
 import dev.assay.grader.score.GradeInputs;
+import dev.assay.grader.pack.SolutionDigests;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -190,6 +192,9 @@ public record ClassUpdate(
             report.printNotes(note -> print.accept("note: " + note));
             for (Assignment assignment : request.assignments()) {
                 report.printForbiddenCalls(assignment.name(), note -> print.accept("note: " + note));
+                SolutionDigests.find(program, assignment.lab().manifest().id())
+                        .map(solutions -> new SolutionMatches(solutions, term.marks(assignment.name()), grades.store()))
+                        .ifPresent(matches -> matches.printNote(assignment.name(), note -> print.accept("note: " + note)));
             }
             Outcome ofGrades = printProblems(term) ? Outcome.BLOCKED : Outcome.UP_TO_DATE;
             for (String labId : request.isDryRun() ? Set.<String>of() : repairs.keySet()) {

@@ -94,9 +94,10 @@ public final class ClassReport {
     /**
      * The page. The same data give the same text.
      *
-     * @param compared the attempts among which identical submissions are listed, see {@code Ledger.latestByGroup}
+     * @param compared the attempts among which identical submissions are listed, see {@code ComparedAttempts}
+     * @param matches empty if the lab's solutions are unknown
      */
-    public String html(Collection<Attempt> compared) {
+    public String html(Collection<Attempt> compared, Optional<SolutionMatches> matches) {
         Map<String, Object> page = new HashMap<>();
         List<Integer> points = marks.stream()
                 .flatMap(mark -> mark.points().stream())
@@ -118,6 +119,7 @@ public final class ClassReport {
         page.put("rules", rules());
         page.put("clusters", clusters());
         page.put("copies", copies(compared));
+        page.put("solutionFiles", matches.stream().map(this::solutionFiles).toList());
         page.put("isCompared", similarity.isPresent());
         page.put("pairs", pairs());
         page.put("groups", similarity.stream().flatMap(one -> one.groups().stream()).map(this::namesOf).toList());
@@ -257,7 +259,6 @@ public final class ClassReport {
     /** Who has handed in the same sources as somebody else, to the byte: the largest groups first. */
     private List<Map<String, Object>> copies(Collection<Attempt> compared) {
         return compared.stream()
-                .filter(attempt -> attempt.equals(latest.get(attempt.student().id())))
                 .filter(attempt -> attempt.stored().wasRead())
                 .collect(Collectors.groupingBy(Attempt::digest, TreeMap::new, Collectors.toList()))
                 .values().stream()
@@ -270,6 +271,18 @@ public final class ClassReport {
                                 : "not graded",
                         "students", named(group)))
                 .toList();
+    }
+
+    private Map<String, Object> solutionFiles(SolutionMatches matches) {
+        Stream<String> lines = matches.find().stream()
+                .map(match -> named(List.of(match.attempt())) + ": " + match.count()
+                        + (isAnonymous ? "" : " (%s)".formatted(PrintableText.line(String.join(", ", match.files()), MOST_CHARS))));
+        return Map.of(
+                // The order of ids would identify anonymous students.
+                "matches", (isAnonymous ? lines.sorted() : lines).toList(),
+                "hasDigests", !matches.solutions().digests().isEmpty(),
+                "isShort", matches.solutions().isShort(),
+                "skipped", matches.solutions().skipped());
     }
 
     /** What instructors have decided about the submissions that count. */

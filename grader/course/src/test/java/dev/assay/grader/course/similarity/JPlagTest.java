@@ -37,6 +37,7 @@ class JPlagTest {
     @TempDir
     private Path folder;
 
+    private final List<String> warnings = new ArrayList<>();
     private Path jar;
 
     @BeforeEach
@@ -61,7 +62,7 @@ class JPlagTest {
         TreeMap<String, SubmittedSources> submissions = new TreeMap<>();
         students.forEach(id ->
                 submissions.put(id, SubmittedSources.of(List.of(SourceFile.of("raft/A.java", "class A {}")), List.of())));
-        return new JPlag(jar).compare(submissions, folder.resolve("skeleton"), folder.resolve("report"));
+        return new JPlag(jar, warnings::add).compare(submissions, folder.resolve("skeleton"), folder.resolve("report"));
     }
 
     @Test
@@ -75,6 +76,15 @@ class JPlagTest {
                 similarity.groups());
         assertEquals(List.of(), similarity.notCompared());
         assertTrue(Files.exists(folder.resolve("report.zip")), "JPlag's own report");
+        assertEquals(List.of(), warnings);
+    }
+
+    @Test
+    @DisplayName("are compared without normalization, and with a warning, if JPlag rejects it")
+    void rejectedNormalization() throws Exception {
+        Files.createFile(folder.resolve("skeleton/reject-normalize"));
+        assertFalse(compared(CLASS).pairs().isEmpty());
+        assertTrue(warnings.getFirst().contains("Unknown option: '--normalize'"), warnings::toString);
     }
 
     @Test

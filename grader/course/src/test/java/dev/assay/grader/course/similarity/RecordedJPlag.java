@@ -26,6 +26,9 @@ final class RecordedJPlag {
         if (words.contains("-bc") && Files.exists(Path.of(words.get(words.indexOf("-bc") + 1), "Small.java"))) {
             fail("Basecode contains 3 token(s), which is below the minimum match length (9)!");
         }
+        if (words.contains("--normalize") && Files.exists(Path.of(words.get(words.indexOf("-bc") + 1), "reject-normalize"))) {
+            fail("Unknown option: '--normalize'");
+        }
         try (Stream<Path> submissions = Files.list(Path.of(words.getLast()))) {
             long count = submissions.count();
             if (count < RECORDED) {

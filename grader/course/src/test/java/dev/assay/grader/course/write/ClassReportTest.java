@@ -59,7 +59,7 @@ class ClassReportTest {
                 List.of(new Similarity.Pair("ann", "bob", 87)), List.of(List.of("ann", "bob")), List.of("h"),
                 new Similarity.Known(0, 1, List.of(new Similarity.Match("bob", "2025/yuri", false, 93))));
         return new ClassReport("Raft", attempts, marks, Optional.of(similarity), isAnonymous)
-                .html(attempts);
+                .html(attempts, Optional.empty());
     }
 
     @Test
@@ -82,7 +82,7 @@ class ClassReportTest {
                         Optional.empty(), List.of(), List.of(), true, Optional.empty(), Optional.empty()),
                         List.of(), Optional.empty(), false, false)));
         String page =
-                new ClassReport("Raft", List.of(), marks, Optional.empty(), false).html(List.of());
+                new ClassReport("Raft", List.of(), marks, Optional.empty(), false).html(List.of(), Optional.empty());
         assertTrue(page.contains("<h2>Not graded yet</h2>\n<p>zoe</p>"), page);
         assertTrue(page.contains("No submission is missing."), page);
         assertTrue(!page(false).contains("Not graded yet"));
@@ -132,10 +132,10 @@ class ClassReportTest {
                         attempt.student(), "raft", Optional.of(attempt.points()), attempt.points(), Optional.empty(), 0,
                         0, false, Optional.of(attempt), Fixtures.NO_BASIS))
                 .toList();
-        String page = new ClassReport("Raft", attempts, marks, Optional.empty(), false).html(attempts);
+        String page = new ClassReport("Raft", attempts, marks, Optional.empty(), false).html(attempts, Optional.empty());
         assertTrue(page.contains("<li>2 students, 60 points: Ann Lee (4711), bob</li>"), page);
         assertTrue(page.contains("<li>Ann Lee (4711): A1 corrected from 0 to 10 points: Bob&#39;s idea</li>"), page);
-        String anonymous = new ClassReport("Raft", attempts, marks, Optional.empty(), true).html(attempts);
+        String anonymous = new ClassReport("Raft", attempts, marks, Optional.empty(), true).html(attempts, Optional.empty());
         assertFalse(anonymous.contains("4711") || anonymous.contains("Bob"), anonymous);
     }
 
@@ -175,7 +175,7 @@ class ClassReportTest {
                         Fixtures.NO_BASIS))
                 .toList();
         Similarity similarity = new Similarity(List.of(), List.of(), List.of());
-        String page = new ClassReport("Raft", attempts, marks, Optional.of(similarity), true).html(attempts);
+        String page = new ClassReport("Raft", attempts, marks, Optional.of(similarity), true).html(attempts, Optional.empty());
         assertTrue(page.contains("<td class=\"number\" data-label=\"students\">1</td><td data-label=\"names\">student 2</td>"), page);
         assertFalse(page.contains("Not compared (too small"), page);
     }
@@ -199,9 +199,9 @@ class ClassReportTest {
                 Optional.empty(),
                 Fixtures.NO_BASIS));
         assertTrue(new ClassReport("Raft", attempts, marks, Optional.empty(), false)
-                .html(attempts).contains("<li>ann: ann-lee/A.java:3: cannot find symbol</li>"));
+                .html(attempts, Optional.empty()).contains("<li>ann: ann-lee/A.java:3: cannot find symbol</li>"));
         assertFalse(new ClassReport("Raft", attempts, marks, Optional.empty(), true)
-                .html(attempts).contains("ann-lee"));
+                .html(attempts, Optional.empty()).contains("ann-lee"));
     }
 
     @Test
@@ -211,7 +211,7 @@ class ClassReportTest {
         List<Attempt> attempts = List.of(Fixtures.attempt(
                 Student.of("ann"), Optional.empty(), "0", score, new StoredGrade.Cost(2_000, 2_000_000_000), Map.of()));
         assertFalse(new ClassReport("Raft", attempts, List.of(), Optional.empty(), false)
-                .html(attempts).contains("million instructions"));
+                .html(attempts, Optional.empty()).contains("million instructions"));
         assertTrue(page(false).contains("million instructions"));
     }
 
@@ -219,7 +219,7 @@ class ClassReportTest {
     @DisplayName("lists unwritten code apart from failures")
     void unwrittenCode() {
         List<Attempt> attempts = List.of(attempt(Student.of("ann"), "B1", "B1 unwritten"));
-        String page = new ClassReport("Raft", attempts, List.of(), Optional.empty(), false).html(attempts);
+        String page = new ClassReport("Raft", attempts, List.of(), Optional.empty(), false).html(attempts, Optional.empty());
         assertTrue(page.contains("<h2>Not started</h2>"), page);
         assertFalse(page.contains("MB1"), page);
     }

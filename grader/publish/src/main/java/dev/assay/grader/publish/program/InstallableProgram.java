@@ -1,6 +1,7 @@
 package dev.assay.grader.publish.program;
 
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.pack.SolutionDigests;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.publish.TestApiSources;
@@ -70,6 +71,10 @@ public final class InstallableProgram {
             for (String id : installation.labFolders().ids()) {
                 program.addWhole(installation.labFolders().lab(id));
                 addLab(bundle, installation.checkout(id), id);
+                String digests = "labs/" + id + "/" + SolutionDigests.FILE;
+                if (!bundle.items().containsKey(digests)) {
+                    SolutionDigests.find(installation, id).ifPresent(found -> bundle.add(digests, found.json()));
+                }
             }
         } else {
             bundle.add("labs/" + Installation.NO_LABS, "This copy of Assay was published without the built-in labs.\n");

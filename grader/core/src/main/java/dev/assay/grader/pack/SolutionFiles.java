@@ -1,0 +1,137 @@
+package dev.assay.grader.pack;
+
+import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.intake.SourceOutline;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Step;
+import dev.assay.grader.lab.TextFile;
+import dev.assay.grader.stub.Stripper;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Chooses the files of a lab's solutions that a student is unlikely to write independently. */
+final class SolutionFiles {
+    /** A file counts if students would have to write this many of its tokens, which is about six statements. */
+    private static final int MIN_TOKENS = 60;
+
+    /** The limit if no file of the reference solution reaches {@link #MIN_TOKENS}. */
+    private static final int MIN_TOKENS_IN_SHORT_LAB = 15;
+
+    /** The braces of a class and of a method enclose a statement. */
+    private static final int BODY_DEPTH = 2;
+
+    private static final Set<String> STATEMENT_ENDS = Set.of(";", "{", "}");
+
+    /** What everybody writes in the same way in a getter, a setter or a constructor. */
+    private static final Pattern BOILERPLATE =
+            Pattern.compile("}|super \\(.*|return (this \\. )?\\S+ ;|(this \\. )?\\S+ = \\S+ ;");
+
+    private final LabManifest lab;
+
+    /** The statements that students are given. */
+    private final Set<List<String>> given = new HashSet<>();
+
+    private SolutionFiles(LabManifest lab) {
+        this.lab = lab;
+    }
+
+    /** Reads a lab's solutions from a checkout or a pack. The result lists those that are invalid. */
+    static SolutionDigests digests(Path project, String labId) throws IOException {
+        Path folder = project.resolve("labs").resolve(labId);
+        String place = "solutions/" + labId;
+        try {
+            LabManifest lab = LabManifest.readHead(folder.resolve(Lab.MANIFEST));
+            SubmittedSources reference = new Intake().forLab(lab).read(project.resolve(place + "/reference").toString());
+            SolutionFiles files = new SolutionFiles(lab);
+            files.readStarter(folder, reference);
+            if (files.digests(reference.files(), MIN_TOKENS).isEmpty()) {
+                return new SolutionDigests(files.digests(reference.files(), MIN_TOKENS_IN_SHORT_LAB), true, List.of());
+            }
+            List<SourceFile> all = new ArrayList<>(reference.files());
+            List<String> skipped = new ArrayList<>();
+            for (Overlay.Kind kind : List.of(Overlay.Kind.UNUSUAL, Overlay.Kind.FLAWED)) {
+                Overlay.all(project.resolve(place), place, kind, reference, skipped)
+                        .forEach(one -> all.addAll(one.submission().files()));
+            }
+            return new SolutionDigests(files.digests(all, MIN_TOKENS), false, skipped);
+        } catch (Rejected | InvalidLab | CharacterCodingException e) {
+            return SolutionDigests.unreadable(place + ": " + e.getMessage());
+        }
+    }
+
+    /** Reads what the skeleton is generated from, because a lab is built before its skeleton exists. */
+    private void readStarter(Path folder, SubmittedSources reference) throws IOException {
+        for (String root : lab.goals().isEmpty() ? List.of("src/starter") : List.of("src/starter", "src/test/java")) {
+            for (Path file : PackFiles.below(folder.resolve(root))) {
+                if (file.toString().endsWith(".java")) {
+                    given.addAll(statements(TextFile.read(file).text()));
+                }
+            }
+        }
+        if (!Files.isDirectory(folder.resolve("src/starter/java"))) {
+            for (SourceFile file : reference.program().files()) {
+                Stripper.strip(file.path(), file.text()).map(SolutionFiles::statements).ifPresent(given::addAll);
+            }
+        }
+    }
+
+    private List<String> digests(List<SourceFile> files, int minTokens) {
+        return files.stream()
+                .filter(file -> !lab.setup().supplied().contains(file.path()))
+                .map(SourceFile::text)
+                .distinct()
+                .filter(source -> tokensToWrite(source) >= minTokens && !isOfClosedParts(source))
+                .map(SolutionDigests::digest)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private int tokensToWrite(String source) {
+        return statements(source).stream()
+                .filter(one -> !given.contains(one) && !BOILERPLATE.matcher(String.join(" ", one)).matches())
+                .mapToInt(List::size)
+                .sum();
+    }
+
+    /** Whether students edit a file only in the steps of closed parts, whose answers are the same for everybody. */
+    private boolean isOfClosedParts(String source) {
+        Set<String> types = SourceOutline.of(source).types();
+        List<Step> steps = lab.guidance().steps().stream()
+                .filter(step -> step.methods().stream().anyMatch(name -> types.contains(name.replaceFirst("\\..*", ""))))
+                .toList();
+        return !steps.isEmpty() && steps.stream()
+                .allMatch(step -> !step.parts().isEmpty() && lab.guidance().closed().containsAll(step.parts()));
+    }
+
+    /** The tokens inside a source's members, divided at semicolons and braces. */
+    private static Set<List<String>> statements(String source) {
+        List<String> tokens = SolutionDigests.tokens(source);
+        Set<List<String>> statements = new HashSet<>();
+        int start = 0;
+        int depth = 0;
+        for (int i = 0; i < tokens.size(); i++) {
+            String token = tokens.get(i);
+            if (STATEMENT_ENDS.contains(token)) {
+                if (depth >= BODY_DEPTH) {
+                    statements.add(tokens.subList(start, i + 1));
+                }
+                start = i + 1;
+                depth += token.equals("{") ? 1 : token.equals("}") ? -1 : 0;
+            }
+        }
+        return statements;
+    }
+}

@@ -1,0 +1,57 @@
+package dev.assay.grader.course.workflow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.io.JavaLexer;
+import dev.assay.grader.io.Sha256;
+import dev.assay.grader.pack.SolutionDigests;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What staff are told about uploaded files that match a solution, or that an erasure keeps. */
+@Tag("slow")
+class StaffNotesTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aSolutionFileIsNotedOnceAndOnlyForStaff() throws Exception {
+        CalcCourse course = new CalcCourse(folder);
+        String digest = Sha256.hex(String.join(" ", JavaLexer.words(CalcCourse.STATS).toList()).getBytes(StandardCharsets.UTF_8));
+        course.write("labs/kv/" + SolutionDigests.FILE, new SolutionDigests(List.of(digest), false, List.of()).json());
+        course.submit("in/ada", CalcCourse.STATS);
+        course.submit("in/ben", CalcCourse.STATS.replace("1", "2 - 1"));
+        course.update();
+        assertTrue(course.output.toString().contains("spacing: ada (1 file). "), course.output::toString);
+        assertEquals("100 100", course.exported());
+        assertFalse(Files.readString(folder.resolve("feedback/kv/students/ada/feedback.txt")).contains("match"));
+        course.update();
+        assertFalse(course.output.toString().contains("match"), course.output::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ben, cy", "cy, ben"})
+    void aTeammateKeepsTheLeftOutFilesAndTheErasureSaysSo(String erased, String teammate) throws Exception {
+        CalcCourse course = new CalcCourse(folder);
+        course.configure("'labs': {'kv': {'submissions': 'in', 'groups': 'groups.csv'}}");
+        course.write("groups.csv", "student,group\nben,red\ncy,red\n");
+        course.submit("in/ben", CalcCourse.STUB);
+        course.write("in/ben/work.rar", "Rar!\032\007\0");
+        course.update();
+        try (Gradebook book = course.open()) {
+            List<String> remains = book.erase(book.ledger().classList().withId(erased).orElseThrow(), "On request.");
+            assertTrue(remains.toString().contains("the left-out files"), remains::toString);
+            assertEquals(1, book.store().leftOutFiles().of(book.ledger().counted("kv", teammate).getFirst()).size());
+        }
+    }
+}
