@@ -112,7 +112,10 @@ public final class Erasure {
                         + " scheduled_tasks)";
         BY_SUBMISSION.forEach(table -> batches.add(
                 StoreDatabase.Batch.of("delete from " + table + " where submission" + unused.formatted("submission"))));
-        batches.add(StoreDatabase.Batch.of("delete from submission where digest" + unused.formatted("digest")));
+        // A spare copy that has not been graded is referred to only by its receipt.
+        batches.add(StoreDatabase.Batch.of("delete from submission where digest" + unused.formatted("digest")
+                + " and not exists (select 1 from fact where kind = 'RECEIPT'"
+                + " and value like '%\"sources\":\"' || submission.digest || '%')"));
         batches.add(withoutSimilarity());
         batches.add(HistoryChecksum.reset());
         database.transaction(batches);

@@ -438,27 +438,6 @@ public final class Ledger {
                 .toList();
     }
 
-    /**
-     * The attempts to compare for copying: each student's latest readable one, sorted by student id. Of the members of
-     * a group who share a submission, only the first is included.
-     */
-    public List<Attempt> latestByGroup(String labId) {
-        SortedMap<String, Attempt> latest = new TreeMap<>();
-        attempts(labId).stream()
-                .filter(attempt -> attempt.stored().wasRead())
-                .forEach(attempt -> latest.put(attempt.student().id(), attempt));
-        record GroupCode(String group, String digest) {}
-        Set<GroupCode> seen = new HashSet<>();
-        List<Attempt> distinct = new ArrayList<>();
-        latest.forEach((id, attempt) -> {
-            Optional<String> group = group(labId, classList.withId(id).orElseThrow());
-            if (group.isEmpty() || seen.add(new GroupCode(group.get(), attempt.digest()))) {
-                distinct.add(attempt);
-            }
-        });
-        return distinct;
-    }
-
     /** All corrections of a student's submissions in a lab, latest last. */
     public List<Correction> corrections(String labId, String studentId) {
         return lab(labId).corrections(studentId);
