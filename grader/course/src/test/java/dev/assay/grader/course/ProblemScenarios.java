@@ -1,8 +1,10 @@
 package dev.assay.grader.course;
 
 import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.RepairHistory;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.GradeKey;
 import dev.assay.grader.course.model.Push;
@@ -359,6 +361,12 @@ record ProblemScenarios(FakeCourse course) {
                             "",
                             List.of()));
                     course.update();
+                };
+            case CONFLICTING_REPAIRS ->
+                () -> {
+                    update();
+                    String work = course.book.ledger().counted("kv", "bo").getLast().work();
+                    course.store.history().addUndone(Entry.of(Decision.Repair.none("kv", "bo", work), ""), RepairHistory.SET_ASIDE);
                 };
             case DISTANT_TIME -> () -> roster("ada,full,2019-10-09 22:00");
             case NOTHING_GRADABLE, UNGRADABLE ->

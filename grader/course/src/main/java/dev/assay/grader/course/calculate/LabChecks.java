@@ -118,6 +118,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         for (Mark mark : marks) {
             checkCompleteness(mark);
             checkActions(mark);
+            RepairHistory.check(ledger, mark, problems);
             checkCorrections(mark, ledger.corrections(labId, mark.student().id()));
             pushes.check(mark);
             goals.check(mark);

@@ -48,6 +48,11 @@ public enum ProblemType {
             Reach.ATTEMPTS,
             "a repaired upload from before the upgrade may have been read again, and now counts without its repair; use"
                     + " `assay class withdraw` on the new attempt, or accept the problem"),
+    CONFLICTING_REPAIRS(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "two copies of one attempt were edited differently, and both edits are kept; accept the problem to keep the"
+                    + " first, choose the second, or combine them in one copy"),
     UNREAD_PUSHES(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,

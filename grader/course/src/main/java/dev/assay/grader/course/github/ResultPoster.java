@@ -204,6 +204,9 @@ public final class ResultPoster {
             return;
         }
         var result = attempt.get().score();
+        if (!result.isGraded() && attempt.get().repair().isPresent()) {
+            return; // The compile error may be one that staff have made.
+        }
         Status score = result.isGraded()
                 ? status(
                         result.score() == result.max() ? "success" : "failure",

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /** The decisions and recorded settings of a grade database. */
@@ -52,9 +53,18 @@ public final class History {
 
     /** Appends all entries or none, and returns the first of their consecutive numbers. */
     public long addAll(List<Entry> entries) {
+        return append(_ -> entries);
+    }
+
+    /** Appends an entry together with its undo, so that it is kept without ever counting, and returns its number. */
+    public long addUndone(Entry entry, String undoReason) {
+        return append(first -> List.of(entry, Entry.of(new Decision.Undo(first), undoReason)));
+    }
+
+    private long append(LongFunction<List<Entry>> entries) {
         return database.append("action", first -> {
             List<List<Object>> rows = new ArrayList<>();
-            for (Entry entry : entries) {
+            for (Entry entry : entries.apply(first)) {
                 DecisionColumns columns = DecisionColumns.of(entry.decision());
                 rows.add(List.of(
                         first + rows.size(),

@@ -5,8 +5,10 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.RepairHistory;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.write.feedback.FolderNames;
 import dev.assay.grader.intake.Intake;
@@ -23,9 +25,11 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,6 +39,8 @@ import java.util.stream.Stream;
 /** A folder with a copy of one attempt, which staff edit to repair it. */
 record RepairCopy(Path folder, Origin origin) {
     private static final String ORIGIN = ".assay-repair";
+    private static final String ORIGIN_DRAFT = ORIGIN + ".new";
+    private static final String DRAFT = ".incomplete";
     private static final String SETTINGS = "repair.json";
     private static final String CODE = "code";
     private static final String SOURCE_ROOT = "src/main/java/";
@@ -54,10 +60,42 @@ record RepairCopy(Path folder, Origin origin) {
      * @param work see {@link Attempt#work}
      * @param unrepaired the digest that the code has while it is the student's own; empty if it has none
      * @param checksum of all other files as they were written
+     * @param lastRead null in a copy of version 0.7.0
      */
-    record Origin(String account, String work, String unrepaired, String checksum) {
+    record Origin(String account, String work, String unrepaired, String checksum, LastRead lastRead) {
         Origin {
             Stream.of(account, work, unrepaired, checksum).forEach(Objects::requireNonNull);
+        }
+    }
+
+    /**
+     * The state of a copy when an update last read or wrote it. Only a change since then is an edit.
+     *
+     * @param actions the times, in milliseconds since 1970, of the action that the files agreed with and of the one
+     *     that they were edited from, where those exist. Unlike a number, a time is not reused in a restored database
+     */
+    record LastRead(String checksum, List<Long> actions) {
+        LastRead {
+            Objects.requireNonNull(checksum);
+            actions = List.copyOf(actions);
+        }
+
+        static LastRead of(String checksum, Stream<Entry> actions) {
+            return new LastRead(checksum, actions.map(one -> one.time().toEpochMilli()).toList());
+        }
+
+        /** The first of the actions that the database has. */
+        Optional<Entry> base(RepairHistory history) {
+            return actions.stream().flatMap(time -> find(time, history).stream()).findFirst();
+        }
+
+        /** Whether files with this checksum are unchanged, and the database has their action. */
+        boolean covers(String current, RepairHistory history) {
+            return checksum.equals(current) && (actions.isEmpty() || find(actions.getFirst(), history).isPresent());
+        }
+
+        private static Optional<Entry> find(long time, RepairHistory history) {
+            return history.actions().stream().filter(one -> one.time().toEpochMilli() == time).findFirst();
         }
     }
 
@@ -78,9 +116,9 @@ record RepairCopy(Path folder, Origin origin) {
     }
 
     /** Writes a copy of an attempt, with its repair if it has one. The folder must not exist, and appears whole or not at all. */
-    static RepairCopy write(Path folder, Attempt attempt, List<String> reasons, ClassStore store, Intake intake)
+    static RepairCopy write(Path folder, Attempt attempt, RepairHistory history, List<String> reasons, ClassStore store, Intake intake)
             throws IOException {
-        Path draft = folder.resolveSibling(".incomplete");
+        Path draft = folder.resolveSibling(DRAFT);
         Folders.delete(draft);
         Path code = draft.resolve(CODE);
         Files.createDirectories(code.resolve(SOURCE_ROOT));
@@ -116,24 +154,44 @@ record RepairCopy(Path folder, Origin origin) {
         String unrepaired = attempt.repair().isPresent()
                 ? attempt.digest()
                 : receive(intake, code).sources().map(SubmittedSources::digest).orElse("");
-        Origin origin = new Origin(attempt.stored().account(), attempt.work(), unrepaired, checksum(draft));
+        String checksum = checksum(draft);
+        // A repair that has no score yet is not part of the attempt, and so is not in the copy.
+        LastRead state = LastRead.of(checksum, attempt.repair().flatMap(_ -> history.current()).stream());
+        Origin origin = new Origin(attempt.stored().account(), attempt.work(), unrepaired, checksum, state);
         Files.writeString(draft.resolve(ORIGIN), JSON.toJson(origin));
         return new RepairCopy(Files.move(draft, folder), origin);
     }
 
-    /** Whether any file has been changed, added or removed. */
+    /** Stores a state in the copy, whole or not at all. */
+    void remember(LastRead state) throws IOException {
+        Origin next = new Origin(origin.account(), origin.work(), origin.unrepaired(), origin.checksum(), state);
+        Path draft = Files.writeString(folder.resolve(ORIGIN_DRAFT), JSON.toJson(next));
+        Files.move(draft, folder.resolve(ORIGIN), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Moves the folder away first, because a partly deleted copy would look edited. */
+    void delete() throws IOException {
+        Folders.delete(folder.resolveSibling(DRAFT));
+        Folders.delete(Files.move(folder, folder.resolveSibling(DRAFT)));
+    }
+
+    Optional<LastRead> lastRead() {
+        return Optional.ofNullable(origin.lastRead());
+    }
+
+    /** Whether any file has been changed, added or removed since the copy was written. */
     boolean isEdited() throws IOException {
         return !checksum().equals(origin.checksum());
     }
 
     String checksum() throws IOException {
-        return checksum(folder);
+        return checksum(folder.toRealPath());
     }
 
     private static String checksum(Path folder) throws IOException {
         SortedMap<String, String> digests = new TreeMap<>();
         try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.filter(one -> Files.isRegularFile(one) && !one.endsWith(ORIGIN))
+            for (Path file : files.filter(one -> Files.isRegularFile(one) && !one.endsWith(ORIGIN) && !one.endsWith(ORIGIN_DRAFT))
                     .toList()) {
                 digests.put(
                         folder.relativize(file).toString().replace('\\', '/'), Sha256.hex(Files.readAllBytes(file)));

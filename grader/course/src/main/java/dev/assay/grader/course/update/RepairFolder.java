@@ -2,6 +2,7 @@ package dev.assay.grader.course.update;
 
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.RepairHistory;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
@@ -9,11 +10,11 @@ import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Setting;
+import dev.assay.grader.course.update.RepairCopy.LastRead;
 import dev.assay.grader.course.write.feedback.FolderNames;
 import dev.assay.grader.intake.IgnoredNames;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Wording;
-import dev.assay.grader.io.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -27,12 +28,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The folder {@code repairs/LAB}: records the edits of its copies as repairs, and adds copies for staff to edit. */
 public final class RepairFolder {
-    /** The setting with the checksums of the copies that the last update has read. */
+    /** The setting with the checksums of the copies that the last update of version 0.7.0 read. */
     private static final String READ_COPIES = "read repair copies";
+
+    /** The setting with the number of the last action that version 0.7.0 can have recorded for a copy. */
+    private static final String LAST_UNTRACKED = "last untracked repair";
 
     private final CourseFile course;
     private final String labId;
@@ -50,58 +56,81 @@ public final class RepairFolder {
         this.say = say;
     }
 
-    /** Records each repair that is new or has changed, and returns whether every copy could be read. */
+    /** Records the edits since each copy was last read, and returns whether every copy could be read. */
     public boolean read(boolean isDryRun) throws IOException {
-        Ledger ledger = book.ledger();
-        List<Entry> history = book.history().entries();
+        if (book.history().setting(labId, LAST_UNTRACKED).isEmpty()) {
+            store(LAST_UNTRACKED, Long.toString(lastAction()));
+        }
+        return forEachCopy(copy -> {
+            copies.add(copy);
+            Optional<RepairHistory> history = history(copy);
+            if (history.isPresent()) {
+                read(copy, history.get(), isDryRun);
+                copies.set(copies.size() - 1, RepairCopy.at(copy.folder()));
+            } else if (copy.isEdited()) {
+                say.accept(name(copy.folder()) + " has no effect, because its attempt was replaced, withdrawn or erased");
+            }
+        });
+    }
+
+    private void read(RepairCopy copy, RepairHistory history, boolean isDryRun) throws IOException, UnusableDataException {
+        String checksum = copy.checksum();
+        LastRead state = copy.lastRead().isPresent() ? copy.lastRead().get() : inferLastRead(copy, history);
+        if (!state.covers(checksum, history)) {
+            RepairEdit edit = new RepairEdit(stated(copy), state.base(history), history);
+            if (edit.isChange() && !edit.isRedundant()) {
+                Entry action = Entry.of(edit.stated(), edit.stated().reason());
+                // The copy comes first. If the update stops in between, the next one misses the action and adds it.
+                if (!isDryRun) {
+                    copy.remember(LastRead.of(checksum, Stream.concat(Stream.of(action), edit.base().stream())));
+                }
+                say.accept(name(copy.folder()) + ": " + record(edit, action, isDryRun));
+                return;
+            }
+            state = LastRead.of(checksum, (edit.isChange() ? history.current() : edit.base()).stream());
+        }
+        if (!isDryRun && !copy.lastRead().equals(Optional.of(state))) {
+            copy.remember(state);
+        }
+        if (copy.isEdited()) {
+            explain(copy, state.base(history), history);
+        }
+    }
+
+    /** Records a problem for each copy that has been edited since an update last read it. */
+    void check() throws IOException {
+        forEachCopy(copy -> {
+            String checksum = copy.checksum();
+            boolean isUnread = history(copy)
+                    .filter(history -> !copy.lastRead()
+                            .map(state -> state.covers(checksum, history))
+                            .orElseGet(() -> wasReadUntracked(copy, checksum)))
+                    .isPresent();
+            if (isUnread) {
+                throw new UnusableDataException("no update has applied its latest edit");
+            }
+        });
+    }
+
+    private interface Visit {
+        void accept(RepairCopy copy) throws IOException, UnusableDataException;
+    }
+
+    /** Records each failure as a problem, and returns whether there was none. */
+    private boolean forEachCopy(Visit visit) throws IOException {
         List<String> errors = new ArrayList<>();
-        Set<String> checksums = new TreeSet<>();
-        for (Path folder : folders(ledger)) {
+        for (Path folder : folders(book.ledger())) {
             String account = "";
             try {
                 RepairCopy copy = RepairCopy.at(folder);
                 account = copy.origin().account();
-                String checksum = copy.checksum();
-                for (RepairCopy other : copies) {
-                    if (other.origin().work().equals(copy.origin().work())
-                            && other.origin().account().equals(copy.origin().account())) {
-                        throw new UnusableDataException(
-                                "it repairs the same attempt as %s; keep one of them".formatted(name(other.folder())));
-                    }
-                }
-                copies.add(copy);
-                if (ledger.submissions(labId).values().stream()
-                        .flatMap(List::stream)
-                        .anyMatch(attempt -> isOf(copy, attempt, ledger))) {
-                    record(copy, history, isDryRun);
-                } else if (copy.isEdited()) {
-                    say.accept(name(folder) + " has no effect, because its attempt was replaced, withdrawn or erased");
-                }
-                checksums.add(checksum);
+                visit.accept(copy);
             } catch (UnusableDataException | IOException unusable) {
                 errors.add(error(account, folder, unusable.getMessage()));
             }
         }
         store(Setting.UNREAD_REPAIRS, String.join("\n", errors));
-        store(READ_COPIES, String.join(" ", checksums));
         return errors.isEmpty();
-    }
-
-    /** Records a problem for each copy that has been edited since {@link #read} last succeeded with it. */
-    void check() throws IOException {
-        List<String> read = Setting.words(book.history().setting(labId, READ_COPIES));
-        List<String> errors = new ArrayList<>();
-        for (Path folder : folders(book.ledger())) {
-            try {
-                RepairCopy copy = RepairCopy.at(folder);
-                if (copy.isEdited() && !read.contains(copy.checksum())) {
-                    errors.add(error(copy.origin().account(), folder, "no update has applied its latest edit"));
-                }
-            } catch (UnusableDataException | IOException unusable) {
-                errors.add(error("", folder, unusable.getMessage()));
-            }
-        }
-        store(Setting.UNREAD_REPAIRS, String.join("\n", errors));
     }
 
     private String error(String account, Path folder, String message) {
@@ -114,36 +143,73 @@ public final class RepairFolder {
         }
     }
 
-    /** The history includes undone repairs, so that a copy does not bring one back until it is edited again. */
-    private void record(RepairCopy copy, List<Entry> history, boolean isDryRun)
-            throws IOException, UnusableDataException {
-        Decision.Repair now = copy.read(labId, course.labs().get(labId).maxPoints(), book.store(), intake);
-        Decision.Repair last = Decision.Repair.none(labId, now.account(), now.work());
-        for (Entry entry : history) {
-            if (entry.decision() instanceof Decision.Repair one
-                    && one.labId().equals(labId)
-                    && one.account().equals(now.account())
-                    && one.work().equals(now.work())) {
-                last = one;
-            }
+    /** Stores an edit, and returns what has become of it. A conflicting edit is stored as undone. */
+    private String record(RepairEdit edit, Entry action, boolean isDryRun) {
+        RepairHistory history = edit.history();
+        if (edit.isConflict()) {
+            long number = book.history().addUndone(action, RepairHistory.SET_ASIDE);
+            return "this edit conflicts with %s, which came from another copy; it is kept as action %d, but does not count"
+                    .formatted(history.current().orElseThrow().label(), number);
         }
-        if (!now.digest().equals(last.digest())
-                || now.deduction() != last.deduction()
-                || !now.reason().equals(last.reason())) {
-            long number = book.history().add(now, now.reason());
-            say.accept("%s: %s%s"
-                    .formatted(
-                            name(copy.folder()),
-                            now.isNone() ? "the code is the student's own again" : "the repaired code counts",
-                            isDryRun ? "" : " (`assay class undo %d` reverts this)".formatted(number)));
-        } else if (now.isNone() && copy.isEdited()) {
-            say.accept(name(copy.folder())
-                    + " has no effect, and neither has its deduction, because its graded sources are unchanged;"
-                    + " edit or replace those in code/src/main/java");
-        } else if (!now.isNone()
-                && Entry.inForce(history).stream().map(Entry::decision).noneMatch(last::equals)) {
-            say.accept(name(copy.folder()) + " was undone, and has no effect until you edit it again");
+        long number = book.history().addAll(List.of(action));
+        String replaced = Stream.concat(history.current().stream(), history.conflicts().stream())
+                .map(Entry::label)
+                .collect(Collectors.joining(" and "));
+        return (edit.stated().isNone() ? "the code is the student's own again" : "the repaired code counts")
+                + (replaced.isEmpty() ? "" : ", in place of " + replaced)
+                + (isDryRun ? "" : " (`assay class undo %d` reverts this)".formatted(number));
+    }
+
+    /** Says why an edited copy, which agrees with {@code action}, does not count. Says nothing if it does. */
+    private void explain(RepairCopy copy, Optional<Entry> action, RepairHistory history) {
+        Predicate<Entry> repairs = entry -> !((Decision.Repair) entry.decision()).isNone();
+        String counting = history.current().filter(repairs).map(one -> "the repair in " + one.label()).orElse("the student's own code");
+        if (action.filter(repairs).isEmpty()) {
+            say.accept("%s has no effect, and neither has its deduction, because its graded sources in code/src/main/java are unchanged; %s counts"
+                    .formatted(name(copy.folder()), counting));
+        } else if (!action.equals(history.current()) && !history.conflicts().contains(action.get())) {
+            boolean isReplaced = book.ledger().entries().contains(action.get());
+            say.accept("%s: its last edit (%s) was %s, so %s counts"
+                    .formatted(name(copy.folder()), action.get().label(), isReplaced ? "replaced" : "undone", counting));
         }
+    }
+
+    /**
+     * Version 0.7.0 kept no state in a copy. The copy is based on the action that it agrees with. If it has been edited
+     * since, it is based on the last action of that version, whose updates always made the database follow the copy.
+     */
+    private LastRead inferLastRead(RepairCopy copy, RepairHistory history) throws IOException, UnusableDataException {
+        String checksum = copy.checksum();
+        Decision.Repair stated = stated(copy);
+        long last = Long.parseLong(book.history().setting(labId, LAST_UNTRACKED).orElseThrow());
+        List<Entry> actions = history.actions().reversed();
+        Stream<Entry> bases = Stream.concat(
+                actions.stream().filter(one -> RepairEdit.agrees(stated, Optional.of(one))),
+                actions.stream().filter(one -> !stated.isNone() && one.number() <= last));
+        return LastRead.of(wasReadUntracked(copy, checksum) ? checksum : copy.origin().checksum(), bases.limit(1));
+    }
+
+    private boolean wasReadUntracked(RepairCopy copy, String checksum) {
+        return checksum.equals(copy.origin().checksum())
+                || Setting.words(book.history().setting(labId, READ_COPIES)).contains(checksum);
+    }
+
+    private long lastAction() {
+        return book.history().entries().stream().mapToLong(Entry::number).max().orElse(0);
+    }
+
+    private Decision.Repair stated(RepairCopy copy) throws IOException, UnusableDataException {
+        return copy.read(labId, course.labs().get(labId).maxPoints(), book.store(), intake);
+    }
+
+    /** Empty if the copy's attempt is gone. */
+    private Optional<RepairHistory> history(RepairCopy copy) {
+        Ledger ledger = book.ledger();
+        return ledger.recipients(labId, copy.origin().account()).stream()
+                .flatMap(person -> ledger.submissions(labId).getOrDefault(person.id(), List.of()).stream())
+                .filter(attempt -> isOf(copy, attempt, ledger))
+                .findFirst()
+                .map(attempt -> RepairHistory.of(ledger, labId, attempt));
     }
 
     /**
@@ -181,7 +247,8 @@ public final class RepairFolder {
     }
 
     /**
-     * Makes sure that each of these attempts has a copy. An unedited copy of an earlier attempt makes way for it.
+     * Makes sure that each of these attempts has a copy with the repair that counts. An unedited copy of an earlier
+     * attempt or repair makes way for it.
      *
      * @param wanted the reasons to show to staff, by attempt
      * @return the names of their folders
@@ -191,14 +258,14 @@ public final class RepairFolder {
         Set<String> names = new TreeSet<>();
         for (Map.Entry<Attempt, List<String>> one : wanted.entrySet()) {
             Attempt attempt = one.getKey();
-            if (copies.stream().noneMatch(copy -> isOf(copy, attempt, ledger))) {
+            if (copies.stream().noneMatch(copy -> shows(copy, attempt, ledger))) {
                 String student = new FolderNames().of(attempt.student().id());
                 Path folder = top().resolve(labId).resolve(student);
                 for (RepairCopy old : List.copyOf(copies)) {
                     if (old.folder().equals(folder)
                             && !old.isEdited()
-                            && wanted.keySet().stream().noneMatch(other -> isOf(old, other, ledger))) {
-                        Folders.delete(folder);
+                            && wanted.keySet().stream().noneMatch(other -> shows(old, other, ledger))) {
+                        old.delete();
                         copies.remove(old);
                     }
                 }
@@ -206,21 +273,27 @@ public final class RepairFolder {
                     folder = folder.resolveSibling(student + "~" + i);
                 }
                 try {
-                    copies.add(RepairCopy.write(folder, attempt, one.getValue(), book.store(), intake));
+                    copies.add(RepairCopy.write(folder, attempt, RepairHistory.of(ledger, labId, attempt), one.getValue(), book.store(), intake));
                 } catch (IOException | InvalidPathException failure) {
                     say.accept("%s could not be written (%s); the next update tries again"
                             .formatted(name(folder), failure));
                 }
             }
-            copies.stream().filter(copy -> isOf(copy, attempt, ledger)).forEach(copy -> names.add(name(copy.folder())));
+            copies.stream().filter(copy -> shows(copy, attempt, ledger)).forEach(copy -> names.add(name(copy.folder())));
         }
         return names;
     }
 
+    /** Whether a copy is of an attempt, and is based on its repair if it has one. */
+    private boolean shows(RepairCopy copy, Attempt attempt, Ledger ledger) {
+        return isOf(copy, attempt, ledger)
+                && attempt.repair().stream().allMatch(repair -> RepairEdit.agrees(
+                        repair, copy.lastRead().flatMap(state -> state.base(RepairHistory.of(ledger, labId, attempt)))));
+    }
+
     private boolean isOf(RepairCopy copy, Attempt attempt, Ledger ledger) {
-        return copy.origin().work().equals(attempt.work())
-                && ledger.recipients(labId, copy.origin().account()).stream()
-                        .anyMatch(person -> person.id().equals(attempt.student().id()));
+        RepairCopy.Origin origin = copy.origin();
+        return RepairHistory.concerns(ledger, Decision.Repair.none(labId, origin.account(), origin.work()), attempt);
     }
 
     /** Includes the copies under the assignment's former names. */

@@ -122,6 +122,7 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
                             mark.basis().standing().attempts().stream()
                                     .map(one -> one.grade().digest()
                                             + one.origin()
+                                            + one.repair().map(Object::toString).orElse("")
                                             + one.receipt()
                                                     .map(Receipt::toString)
                                                     .orElse(""))

@@ -81,6 +81,8 @@ final class CalcCourse {
     final Path folder;
     final List<String> output = new ArrayList<>();
     int pointsPerClass = 50;
+    Path database;
+    boolean isDryRun;
 
     private final Grader grader =
             Mockito.mock(Grader.class, Mockito.withSettings().stubOnly().defaultAnswer(call -> switch (call.getMethod()
@@ -98,6 +100,7 @@ final class CalcCourse {
 
     CalcCourse(Path folder) throws IOException {
         this.folder = folder;
+        database = folder.resolve("class.db");
         configure("'labs': {'kv': {'submissions': 'in'}}");
     }
 
@@ -177,7 +180,7 @@ final class CalcCourse {
                 Map.of(),
                 true,
                 true,
-                false,
+                isDryRun,
                 1,
                 List.of(),
                 "",
@@ -191,11 +194,11 @@ final class CalcCourse {
                         (lab, work) -> lab.grade(work, 1, false, (_, _) -> {}),
                         output::add,
                         output::add)
-                .run(folder.resolve("class.db").toString(), _ -> open());
+                .run(database.toString(), place -> new Gradebook(ClassStore.open(place)));
     }
 
     Gradebook open() {
-        return new Gradebook(ClassStore.open(folder.resolve("class.db").toString()));
+        return new Gradebook(ClassStore.open(database.toString()));
     }
 
     Term term() {

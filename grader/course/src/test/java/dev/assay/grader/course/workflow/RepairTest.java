@@ -1,6 +1,7 @@
 package dev.assay.grader.course.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.model.Decision;
@@ -84,6 +85,36 @@ class RepairTest {
         assertUpdate(Outcome.UP_TO_DATE, "100 100");
         course.write(COPY, BROKEN);
         assertUpdate(Outcome.BLOCKED, "100 -");
+    }
+
+    @Test
+    void undoingASecondEditSaysThatTheFirstCounts() throws Exception {
+        repair();
+        course.update();
+        course.write(SETTINGS, "{\"deduction\": 5}");
+        course.update();
+        course.decide(new Decision.Undo(2));
+        assertUpdate(Outcome.UP_TO_DATE, "100 97.5");
+        assertTrue(course.output.toString().contains("was undone, so the repair in action 1 counts"), course.output::toString);
+    }
+
+    @Test
+    void aMistypedRepairDoesNotReachTheStudent() throws Exception {
+        repair();
+        course.write(COPY, CalcCourse.STATS + "oops");
+        assertUpdate(Outcome.BLOCKED, "100 -");
+        assertFeedbackOnlySays("still working");
+        course.decide(course.term().problems().getFirst().acceptance());
+        assertUpdate(Outcome.UP_TO_DATE, "100 0");
+        assertFeedbackOnlySays("did not compile");
+    }
+
+    private void assertFeedbackOnlySays(String text) throws IOException {
+        Path own = folder.resolve("feedback/kv/students/ben");
+        assertEquals(List.of("feedback.txt"), List.of(own.toFile().list()));
+        String feedback = Files.readString(own.resolve("feedback.txt"));
+        assertTrue(feedback.contains(text), feedback);
+        assertFalse(feedback.contains("oops"), feedback);
     }
 
     @Test

@@ -385,6 +385,11 @@ public final class Ledger {
                 .toList();
     }
 
+    /** All actions, oldest first, including undone ones. */
+    public List<Entry> history() {
+        return snapshot.history();
+    }
+
     /** The actions that have not been undone, oldest first. */
     public List<Entry> entries() {
         return entries;

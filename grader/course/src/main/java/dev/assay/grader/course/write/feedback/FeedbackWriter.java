@@ -1,6 +1,7 @@
 package dev.assay.grader.course.write.feedback;
 
 import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.intake.SourceFile;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * Writes what a student gets back for a lab: about the submission that counts, or about the last one if none does. Of
@@ -39,13 +41,13 @@ final class FeedbackWriter {
     /** What belongs to a mark; empty if there is neither a submission nor a grade. */
     Optional<StudentFeedback> write(Mark mark) {
         return write(mark, true).or(() -> mark.points().isPresent() || mark.basis().isWithheld()
-                ? Optional.of(withoutReport(mark))
+                ? Optional.of(withoutReport(mark, GradeExplanation.of(mark), List.of()))
                 : Optional.empty());
     }
 
-    private StudentFeedback withoutReport(Mark mark) {
-        GradeExplanation explanation = GradeExplanation.of(mark);
-        String text = FeedbackText.ofGrade(mark.lab().titleOf(mark.labId(), lab), explanation.sentences(), explanation.grade());
+    private StudentFeedback withoutReport(Mark mark, GradeExplanation explanation, List<String> remarks) {
+        List<String> sentences = Stream.concat(explanation.sentences().stream(), remarks.stream()).toList();
+        String text = FeedbackText.ofGrade(mark.lab().titleOf(mark.labId(), lab), sentences, explanation.grade());
         return new StudentFeedback(mark.student(), text, text, new Bundle().add(StudentFeedback.TEXT, text));
     }
 
@@ -56,13 +58,18 @@ final class FeedbackWriter {
 
     private Optional<StudentFeedback> write(Mark mark, boolean isPersonal) {
         return mark.reportedAttempt().map(attempt -> {
+            GradeExplanation explanation = isPersonal ? GradeExplanation.of(mark) : GradeExplanation.NONE;
+            if (hasFailedRepair(mark, attempt)) {
+                return withoutReport(mark, explanation, List.of(mark.basis().isWithheld()
+                        ? "Course staff are still working on your submission, so there are no test results yet."
+                        : "Your submission did not compile after the changes by course staff, so there are no test results."));
+            }
             StoredGrade filed = attempt.grade();
             Scorecard told = audience.of(ScoreJson.read(store.scoreJson(filed)), lab);
             SortedMap<String, TraceFile> traces = audience.of(told, store.recordings().of(filed.key()));
             Scorecard card = mark.lab().shown(mark.labId(), lab, withRecordingsOf(told, traces.keySet()));
             List<SourceFile> sources =
                     store.submission(filed.key().submission()).map(SubmittedSources::files).orElse(List.of());
-            GradeExplanation explanation = isPersonal ? GradeExplanation.of(mark) : GradeExplanation.NONE;
             List<String> remarks = new ArrayList<>(explanation.sentences());
             List<String> aboutFiles = GradedFiles.hasRemarks(attempt) ? GradedFiles.sentences(attempt, store) : List.of();
             remarks.addAll(aboutFiles);
@@ -80,6 +87,13 @@ final class FeedbackWriter {
             String standalone = FeedbackText.withoutAttachments(card, explanation.sentences(), explanation.grade());
             return new StudentFeedback(mark.student(), text, standalone + appendix, files);
         });
+    }
+
+    /** Whether the results may show a mistake that staff have made, which is not the student's to fix. */
+    private static boolean hasFailedRepair(Mark mark, Attempt attempt) {
+        return attempt.repair()
+                .filter(repair -> !attempt.score().isGraded() || (mark.basis().isWithheld() && !repair.doubts().isEmpty()))
+                .isPresent();
     }
 
     /** Names no recording that is not there: grades of an older store have none. */
