@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** What an archive lists. The same names, limits and traps count for archives of all kinds. */
 final class ArchiveListing {
     private final UnpackBudget budget;
-    private final List<String> sourcesInBuildFolders = new ArrayList<>();
+    private final List<FileTree.Entry> builtFiles = new ArrayList<>();
     private final Map<String, FileTree.Entry> entries = new LinkedHashMap<>();
     private final Set<String> skipped = new LinkedHashSet<>();
 
@@ -25,7 +25,7 @@ final class ArchiveListing {
      *
      * @param name as the archive has it; folders end with a slash
      * @param kind what the archive says it is; of no matter for folders
-     * @return its path; empty for a folder, and for anything in a skipped folder
+     * @return its path; empty for a folder, and for a file in a skipped folder that is not among the {@link #builtFiles}
      * @throws Rejected if the entry leads out of the archive, is a source or an archive that is there twice, or is one too many
      */
     Optional<String> add(String name, FileTree.Kind kind) throws Rejected {
@@ -40,8 +40,9 @@ final class ArchiveListing {
         Optional<String> skippedFolder = SubmissionPaths.skippedFolderOf(path);
         if (skippedFolder.isPresent()) {
             skipped.add(skippedFolder.get());
-            if (SubmissionPaths.isSource(path) && SubmissionPaths.isBuildFolder(skippedFolder.get())) {
-                sourcesInBuildFolders.add(path);
+            if (kind == FileTree.Kind.FILE && SubmissionPaths.mayHoldCode(path) && SubmissionPaths.isBuildFolder(skippedFolder.get())) {
+                builtFiles.add(new FileTree.Entry(path, FileTree.Kind.BUILT));
+                return Optional.of(path);
             }
             return Optional.empty();
         }
@@ -66,8 +67,8 @@ final class ArchiveListing {
         return path.substring(start);
     }
 
-    List<String> sourcesInBuildFolders() {
-        return sourcesInBuildFolders;
+    List<FileTree.Entry> builtFiles() {
+        return builtFiles;
     }
 
     /** Files and skipped folders. */

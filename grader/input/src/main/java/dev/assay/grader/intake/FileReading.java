@@ -1,78 +1,75 @@
 package dev.assay.grader.intake;
 
+import dev.assay.grader.intake.SubmittedFile.Cause;
+import dev.assay.grader.intake.SubmittedFile.Content;
+import dev.assay.grader.intake.SubmittedFile.Other;
+import dev.assay.grader.intake.SubmittedFile.Text;
+import dev.assay.grader.intake.SubmittedFile.Unopened;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.Arrays;
-import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** Recognizes the files of one submission by their content, and limits how many of them are read. */
+/** Recognizes files by their content, and limits how many of them are read. */
 final class FileReading {
+    /** An archive that has yet to be opened. */
+    static final Content PACKED = new Unopened(Cause.ARCHIVE, "it is an archive");
+
     private static final int MAX_READ_BYTES = 32 << 20;
+    private static final Pattern CODE_LINE = Pattern.compile("(?m)^(package|import|public) ");
 
     private final IntakeLimits limits;
-
-    /** Separate, so that a folder full of data cannot keep the sources from being read. */
-    private final Allowance forSources = new Allowance();
-
-    private final Allowance forOthers = new Allowance();
-
-    /** What a file turned out to be. */
-    sealed interface Content {}
-
-    record Text(SourceText text, SourceOutline outline) implements Content {}
-
-    enum Opaque implements Content {
-        ARCHIVE,
-        BINARY,
-        /** HTML or XML that shows no code, such as Javadoc or the settings of an IDE. */
-        MARKUP,
-        /** Too large, damaged, or beyond the limit on reading. */
-        UNREAD
-    }
-
-    private static final class Allowance {
-        int files;
-        long bytes;
-    }
+    private int readFiles;
+    private long readBytes;
 
     FileReading(IntakeLimits limits) {
         this.limits = limits;
     }
 
-    Content of(SubmittedFile file) {
-        boolean isSource = SubmissionPaths.isSource(file.name());
-        Content content = read(file, isSource, isSource ? forSources : forOthers);
+    Content of(FileTree tree, FileTree.Entry file) {
+        Content content;
+        try {
+            content = read(tree, file);
+        } catch (IOException | Rejected e) {
+            readBytes += limits.sourceBytes();
+            content = new Unopened(Cause.UNREADABLE, Rejected.of(e).getMessage());
+        }
         // Opening it as an archive tells the student what is wrong with it.
         boolean isCode = content instanceof Text text && !text.outline().types().isEmpty();
-        return !isCode && Archives.isNamedLikeOne(file.name()) ? Opaque.ARCHIVE : content;
+        return !isCode && Archives.isNamedLikeOne(file.path()) ? PACKED : content;
     }
 
-    private Content read(SubmittedFile file, boolean isSource, Allowance used) {
-        if (++used.files > limits.entries() || used.bytes > MAX_READ_BYTES) {
-            return Opaque.UNREAD;
+    private Content read(FileTree tree, FileTree.Entry file) throws IOException, Rejected {
+        if (++readFiles > limits.entries() || readBytes > MAX_READ_BYTES) {
+            return new Unopened(Cause.UNREADABLE, "the submission has too many files; submit only the project folder");
         }
-        Optional<byte[]> bytes = file.peek(limits.sourceBytes());
-        used.bytes += bytes.map(some -> some.length).orElse(limits.sourceBytes());
-        byte[] head = bytes.map(some -> Arrays.copyOf(some, Math.min(some.length, Archives.BLOCK_BYTES)))
-                .orElseGet(() -> file.tree().head(file.entry()));
+        boolean isSource = SubmissionPaths.isSource(file.path());
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        boolean isWhole = tree.copy(file, limits.sourceBytes(), out);
+        byte[] bytes = out.toByteArray();
+        byte[] head = Arrays.copyOf(bytes, Math.min(bytes.length, Archives.BLOCK_BYTES));
+        boolean isUnknown = !isWhole && head.length == 0;
+        readBytes += isUnknown ? limits.sourceBytes() : bytes.length;
         if (Archives.startsLikeOne(head)) {
-            return Opaque.ARCHIVE;
-        }
-        if (bytes.isEmpty()) {
-            return Opaque.UNREAD;
+            return PACKED;
         }
         if (!isSource && !SourceText.isText(head)) {
-            return Opaque.BINARY;
+            return Other.DATA;
         }
-        SourceText text = SourceText.of(bytes.get());
+        SourceText text = SourceText.of(bytes);
+        if (!isWhole) {
+            return isSource || isUnknown || CODE_LINE.matcher(text.text()).find()
+                    ? new Unopened(Cause.TOO_LARGE, "it is larger than %d KB".formatted(limits.sourceBytes() >> 10))
+                    : Other.DATA;
+        }
         if (!isSource && text.text().startsWith("<")) {
-            String shown = text.text()
-                    .replaceAll("<[^<>]*+>", "")
-                    .replace("&nbsp;", " ")
-                    .replace("&lt;", "<");
+            String shown = text.text().replaceAll("<[^<>]*+>", "").replace("&lt;", "<");
             return text.text().contains("<!-- Generated by javadoc") || !shown.contains("{")
-                    ? Opaque.MARKUP
-                    : new Text(new SourceText(shown, false), SourceOutline.UNKNOWN);
+                    ? Other.MARKUP
+                    : new Text(new SourceText(shown.replace("&nbsp;", " "), false), SourceOutline.UNKNOWN, bytes.length);
         }
         boolean mayBeCode = isSource || text.text().contains("{");
-        return new Text(text, mayBeCode ? SourceOutline.of(file.name(), text.text()) : SourceOutline.UNKNOWN);
+        SourceOutline outline = mayBeCode ? SourceOutline.of(file.name(), text.text()) : SourceOutline.UNKNOWN;
+        return new Text(text, outline, bytes.length);
     }
 }

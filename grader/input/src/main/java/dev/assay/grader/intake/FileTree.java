@@ -1,12 +1,15 @@
 package dev.assay.grader.intake;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.SeekableByteChannel;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedOutputStream;
 
 /**
  * Files under names, wherever they come from. Listing does not read contents, and only what is asked for is read.
@@ -16,6 +19,8 @@ interface FileTree extends AutoCloseable {
     enum Kind {
         /** Bytes. */
         FILE,
+        /** A file in a build folder. */
+        BUILT,
         /** A symbolic link, never followed. */
         LINK,
         /** A folder that this account may not list. */
@@ -34,7 +39,29 @@ interface FileTree extends AutoCloseable {
      * @param path with slashes, relative to the top; not checked
      * @param kind what stands there
      */
-    record Entry(String path, Kind kind) {}
+    record Entry(String path, Kind kind) {
+        String name() {
+            return path.substring(path.lastIndexOf('/') + 1);
+        }
+
+        boolean hasBytes() {
+            return kind == Kind.FILE || kind == Kind.BUILT;
+        }
+
+        /** Whether an editor or a build has probably made it. It is never graded. */
+        boolean isByproduct() {
+            boolean isUpload = (Archives.isNamedLikeOne(path) && !name().startsWith("._"))
+                    || name().equals(".java") || (SubmissionPaths.isSource(path) && name().startsWith("#"));
+            return kind == Kind.SKIPPED || kind == Kind.BUILT || (IgnoredNames.isFile(name()) && !isUpload);
+        }
+
+        /** Whether its name has a class's name as a word, in any case. */
+        boolean isNamedAfter(String type) {
+            String word = LabClasses.simpleName(type).toLowerCase(Locale.ROOT);
+            String own = name().toLowerCase(Locale.ROOT);
+            return own.contains(word) && own.matches("(?s).*(?<!\\p{L})" + Pattern.quote(word) + "(?!\\p{L}).*");
+        }
+    }
 
     /**
      * All entries, in any order.
@@ -48,26 +75,26 @@ interface FileTree extends AutoCloseable {
      * Writes the contents of a file to a stream.
      *
      * @param entry one of the {@link #entries}, of kind FILE
-     * @return false if the file was not kept or exceeds {@code maxBytes}; part of it may have been written then
+     * @return false if the file exceeds {@code maxBytes}; only its start is written then, or nothing in the case of git
      * @throws Rejected if what is there is not what the listing said
      * @throws IOException if it cannot be read
      */
     boolean copy(Entry entry, long maxBytes, OutputStream out) throws IOException, Rejected;
 
-    /** The contents of a file, as for {@link #copy}; empty if it has more than {@code maxBytes}. */
-    default Optional<byte[]> read(Entry entry, int maxBytes) throws IOException, Rejected {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        return copy(entry, maxBytes, out) ? Optional.of(out.toByteArray()) : Optional.empty();
-    }
-
-    /** The paths of Java sources in the build folders that {@link #entries} has skipped, as far as they are cheap to find. */
-    default List<String> sourcesInBuildFolders() {
+    /** The sources, class files and archives in the build folders that {@link #entries} has skipped. */
+    default List<Entry> builtFiles() {
         return List.of();
     }
 
-    /** The first bytes of a file; none if they cannot be read without the rest, or not at all. */
-    default byte[] head(Entry entry) {
-        return new byte[0];
+    /** The size and CRC-32 of a file. A zip states both, so nothing has to be unpacked for them. */
+    String checksum(Entry entry) throws IOException;
+
+    /** The size and CRC-32 of a stream, which is closed. */
+    static String checksumOf(InputStream in) throws IOException {
+        try (in) {
+            CRC32 crc = new CRC32();
+            return in.transferTo(new CheckedOutputStream(OutputStream.nullOutputStream(), crc)) + ":" + crc.getValue();
+        }
     }
 
     /**
@@ -90,6 +117,11 @@ interface FileTree extends AutoCloseable {
                 scratch.close();
             }
         }
+    }
+
+    /** Implements {@link #copy} for a stream of a known size. */
+    static boolean transfer(InputStream in, long sizeBytes, long maxBytes, OutputStream out) throws IOException {
+        return transfer(in, sizeBytes > maxBytes ? Archives.BLOCK_BYTES : maxBytes, out) <= maxBytes && sizeBytes <= maxBytes;
     }
 
     /** Copies a stream and returns the number of bytes read; stops as soon as that exceeds {@code maxBytes}. */

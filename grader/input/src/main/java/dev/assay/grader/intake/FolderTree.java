@@ -112,13 +112,8 @@ final class FolderTree implements FileTree {
     }
 
     @Override
-    public byte[] head(Entry entry) {
-        try (InputStream in = Files.newInputStream(files.get(entry), LinkOption.NOFOLLOW_LINKS)) {
-            return in.readNBytes(Archives.BLOCK_BYTES);
-        } catch (IOException e) {
-            DiskFailure.throwIfCauseOf(e);
-            return new byte[0];
-        }
+    public String checksum(Entry entry) throws IOException {
+        return FileTree.checksumOf(Files.newInputStream(files.get(entry), LinkOption.NOFOLLOW_LINKS));
     }
 
     /** Trailing dots and spaces do not hide an uploaded source, unless another file has the plain name. */
@@ -129,13 +124,13 @@ final class FolderTree implements FileTree {
     }
 
     @Override
-    public List<String> sourcesInBuildFolders() {
-        List<String> found = new ArrayList<>();
+    public List<Entry> builtFiles() {
+        List<Entry> found = new ArrayList<>();
         buildFolders.forEach((path, folder) -> {
             try (Stream<Path> inside = Files.walk(folder, limits.depth())) {
-                inside.limit(limits.entries() / buildFolders.size())
-                        .map(file -> path + "/" + folder.relativize(file).toString().replace('\\', '/'))
-                        .filter(SubmissionPaths::isSource).sorted().forEach(found::add);
+                inside.limit(limits.listed() / buildFolders.size())
+                        .filter(file -> SubmissionPaths.mayHoldCode(file.toString()) && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                        .forEach(file -> found.add(add(path + "/" + folder.relativize(file).toString().replace('\\', '/'), Kind.BUILT, file)));
             } catch (IOException | UncheckedIOException e) {
                 DiskFailure.throwIfCauseOf(e); // Otherwise a build is changing the folder, or another user owns it.
             }
@@ -146,7 +141,7 @@ final class FolderTree implements FileTree {
     @Override
     public boolean copy(Entry entry, long maxBytes, OutputStream out) throws IOException {
         try (InputStream in = Files.newInputStream(files.get(entry), LinkOption.NOFOLLOW_LINKS)) {
-            return Files.size(files.get(entry)) <= maxBytes && FileTree.transfer(in, maxBytes, out) <= maxBytes;
+            return FileTree.transfer(in, Files.size(files.get(entry)), maxBytes, out);
         }
     }
 

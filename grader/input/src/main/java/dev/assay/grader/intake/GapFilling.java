@@ -54,7 +54,7 @@ final class GapFilling {
         // Any other misnamed source stays as it is, and the compiler explains what is wrong with it.
         chosen.stream()
                 .filter(source -> !source.isWellNamed()
-                        && Collections.disjoint(declared, source.outline().qualifiedTypes()))
+                        && !source.declaresAny(declared))
                 .forEach(all::add);
         return all;
     }
@@ -68,7 +68,7 @@ final class GapFilling {
                 fill(
                         type,
                         offer -> offer.isOfLab()
-                                && isVisible(offer.outline().packageName(), user)
+                                && user.sees(offer)
                                 && !isBeside(offer, user));
             }
         }
@@ -82,20 +82,15 @@ final class GapFilling {
                 && chosen.contains(user);
     }
 
-    private static boolean isVisible(String packageName, Source user) {
-        return packageName.equals(user.outline().packageName())
-                || (!packageName.isEmpty() && user.text().contains(packageName + "."));
-    }
-
     private void fill(String type, Predicate<Source> isUsable) {
         offers.getOrDefault(type, List.of()).stream()
                 .filter(isUsable)
                 .filter(source ->
-                        Collections.disjoint(declared, source.outline().qualifiedTypes()))
+                        !source.declaresAny(declared))
                 .min(Comparator.comparing((Source source) -> !source.isWellNamed())
                         .thenComparing(lab::isSkeleton)
                         .thenComparing(source -> !SubmissionPaths.isSource(source.path()))
-                        .thenComparing(source -> !source.file().isNamedAfter(type))
+                        .thenComparing(source -> !source.entry().isNamedAfter(type))
                         .thenComparingInt(source -> source.outline().placeholders()))
                 .ifPresent(source -> {
                     String folder = type.substring(0, type.lastIndexOf('.') + 1).replace('.', '/');

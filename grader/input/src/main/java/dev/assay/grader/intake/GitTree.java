@@ -104,6 +104,11 @@ final class GitTree implements FileTree {
     }
 
     @Override
+    public String checksum(Entry entry) {
+        return blobs.get(entry.path());
+    }
+
+    @Override
     public boolean copy(Entry entry, long maxBytes, OutputStream out) throws IOException, Rejected {
         return repository.copy("blob", blobs.get(entry.path()), maxBytes, out);
     }

@@ -1,6 +1,12 @@
 package dev.assay.grader.intake;
 
-import dev.assay.grader.io.UnpackedNames;
+import dev.assay.grader.intake.FileTree.Entry;
+import dev.assay.grader.intake.FileTree.Kind;
+import dev.assay.grader.intake.Project.Source;
+import dev.assay.grader.intake.SubmittedFile.Cause;
+import dev.assay.grader.intake.SubmittedFile.Opened;
+import dev.assay.grader.intake.SubmittedFile.Text;
+import dev.assay.grader.intake.SubmittedFile.Unopened;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
@@ -23,19 +29,12 @@ import java.util.stream.Collectors;
  * Takes in what somebody hands in: a folder, an archive of any of the kinds that {@link Archives} reads, a single Java
  * source, or {@code git:DIR@REF}.
  *
- * <p>If there is a folder {@code src/main/java} with Java sources in it, at the top or further down, those are the
- * submission; otherwise all Java sources are, but those under {@code src/test}. If there are none, but an archive with
- * sources lies in there, that is the submission. {@link #forPackage} narrows this to one lab. Everything else is ignored
- * and only listed, unless it declares a class that is missing ({@link GapFilling}). Text is decoded by {@link SourceText}, so that a
- * program has one digest wherever it was written.
+ * <p>The {@link Inventory} reads the upload, the {@link Choice} selects one lab's sources from it, and the {@link Audit}
+ * looks for work among the rest.
  */
 public final class Intake {
     private final IntakeLimits limits;
-    private final String studentPackage;
-    private final Set<String> classes;
-    private final boolean takesTests;
-    private final Set<String> tested;
-    private final LabClasses expected;
+    private final LabScope scope;
 
     /** An intake with the standard limits. */
     public Intake() {
@@ -44,17 +43,12 @@ public final class Intake {
 
     /** An intake with limits of one's own. */
     public Intake(IntakeLimits limits) {
-        this(limits, "", Set.of(), false, Set.of(), LabClasses.UNKNOWN);
+        this(limits, new LabScope("", Set.of(), false, Set.of(), LabClasses.UNKNOWN));
     }
 
-    private Intake(IntakeLimits limits, String studentPackage, Set<String> classes, boolean takesTests, Set<String> tested,
-            LabClasses expected) {
-        this.expected = expected;
-        this.tested = tested;
-        this.takesTests = takesTests;
-        this.classes = classes;
+    private Intake(IntakeLimits limits, LabScope scope) {
         this.limits = limits;
-        this.studentPackage = studentPackage;
+        this.scope = scope;
     }
 
     /**
@@ -64,7 +58,7 @@ public final class Intake {
      * @param name the lab's student package, such as {@code raft}
      */
     public Intake forPackage(String name) {
-        return new Intake(limits, name, Set.of(), false, Set.of(), LabClasses.UNKNOWN);
+        return new Intake(limits, new LabScope(name, Set.of(), false, Set.of(), LabClasses.UNKNOWN));
     }
 
     /**
@@ -83,23 +77,18 @@ public final class Intake {
      */
     public Intake forLab(LabManifest lab, Set<String> tested) {
         Set<String> all = Set.copyOf(lab.junit().map(JUnitSettings::classes).orElse(List.of()));
-        return new Intake(
-                limits, lab.studentPackage(), all, !lab.goals().isEmpty(), tested.isEmpty() ? all : Set.copyOf(tested),
-                expected);
+        Set<String> named = tested.isEmpty() ? all : Set.copyOf(tested);
+        return new Intake(limits, new LabScope(lab.studentPackage(), all, !lab.goals().isEmpty(), named, scope.lab()));
     }
 
     /** The same intake, which looks for these classes in files of any name. */
     public Intake expecting(LabClasses lab) {
-        return new Intake(limits, studentPackage, classes, takesTests, tested, lab);
+        return new Intake(limits, new LabScope(scope.studentPackage(), scope.classes(), scope.takesTests(), scope.tested(), lab));
     }
 
     /** The classes that it looks for. */
     public LabClasses expected() {
-        return expected;
-    }
-
-    private SourceSearch search(UnpackBudget budget) {
-        return new SourceSearch(limits, budget, studentPackage, classes, takesTests, tested, expected);
+        return scope.lab();
     }
 
     /**
@@ -115,55 +104,47 @@ public final class Intake {
      * @throws Rejected if the path names nothing that could be a submission
      */
     public Received receive(String path) throws Rejected {
-        SortedMap<String, byte[]> files = new TreeMap<>();
         try {
-            return searching(path, (tree, search) -> {
+            return inspect(path, true, (inventory, upload) -> {
+                String digest = path.startsWith(GitLocation.PREFIX) ? "" : upload.digest();
                 try {
-                    SourceSearch.Found found = search.in(tree);
+                    Choice.Found found = choose(upload);
                     SubmittedSources sources = read(found);
-                    List<Project.Source> taken = new ArrayList<>(found.sources());
-                    taken.addAll(found.tests().values());
-                    IntakeAudit audit = new IntakeAudit(expected, taken, search.seen());
-                    return new Received(Optional.of(sources), audit.report(search.unopened(), sources.notes()));
+                    List<Source> taken = new ArrayList<>(found.sources());
+                    found.tests().forEach((name, test) -> taken.add(test.at(SubmittedSources.TEST_ROOT + name)));
+                    Audit audit = new Audit(upload.files(), taken, scope);
+                    return new Received(Optional.of(sources), audit.report(sources, digest, inventory::contents));
                 } catch (Rejected rejected) {
-                    files.putAll(IntakeAudit.contents(
-                            search.seen().stream().limit(limits.sources()).map(Project.Source::file).toList()));
-                    throw rejected;
+                    List<SubmittedFile> work = Audit.possibleWork(upload.files(), scope).map(Source::file).toList();
+                    SortedMap<String, byte[]> kept = inventory.contents(work);
+                    return unread(rejected, kept.isEmpty() ? inventory.contents(upload.alone().stream().toList()) : kept, digest);
                 }
             });
         } catch (Rejected rejected) {
-            if (rejected.kind() == Rejected.Kind.USAGE) {
-                throw rejected;
-            }
-            if (files.isEmpty() && !path.startsWith(GitLocation.PREFIX) && Files.isRegularFile(Path.of(path))) {
-                files.putAll(contained(path, () -> IntakeAudit.contents(
-                        UploadList.read(Path.of(path)).isEmpty() ? List.of(alone(Path.of(path))) : List.of())));
-            }
-            return new Received(Optional.empty(), new IntakeReport(List.of(rejected.getMessage()), List.of(), List.of(), files, "", List.of(), false));
+            return unread(rejected.unlessUsage(), new TreeMap<>(), "");
         }
+    }
+
+    private static Received unread(Rejected why, SortedMap<String, byte[]> kept, String digest) {
+        List<String> doubts = List.of(why.getMessage());
+        return new Received(Optional.empty(), new IntakeReport(doubts, List.of(), List.of(), kept, digest, List.of(), false));
     }
 
     /** The account of sources whose upload is no longer at hand. */
     public IntakeReport audit(SubmittedSources stored) {
-        List<Project.Source> sources = stored.files().stream()
-                .map(file -> new Project.Source(
-                        new SubmittedFile(new FolderTree(List.of(), limits, new UnpackBudget(limits)), "",
-                                new FileTree.Entry(file.path(), FileTree.Kind.FILE)),
-                        file.path(), Optional.of(new SourceText(file.text(), false)),
-                        SourceOutline.of(file.path(), file.text()), true))
-                .toList();
-        return new IntakeAudit(expected, sources, sources).report(Map.of(), List.of());
+        List<Source> sources = new ArrayList<>();
+        for (SourceFile file : stored.files()) {
+            Text text = new Text(new SourceText(file.text(), false), SourceOutline.of(file.path(), file.text()), file.text().length());
+            sources.add(scope.source(new SubmittedFile("", new Entry(file.path(), Kind.FILE), true, "", text)));
+        }
+        return new Audit(List.of(), sources, scope).report(stored, "", _ -> new TreeMap<>());
     }
 
     /** The simple names of the classes that would be graded in a submission; none if it cannot be read. */
     public Set<String> classesIn(String path) {
-        try {
-            return searching(path, (tree, search) -> search.in(tree).sources().stream()
-                    .flatMap(source -> source.outline().types().stream())
-                    .collect(Collectors.toSet()));
-        } catch (Rejected e) {
-            return Set.of(); // Reading the submission reports the reason.
-        }
+        return ask(path, Set.of(), (_, upload) -> choose(upload).sources().stream()
+                .flatMap(source -> source.outline().types().stream())
+                .collect(Collectors.toSet()));
     }
 
     /**
@@ -174,7 +155,7 @@ public final class Intake {
      * @throws Rejected if it is not there, or is nothing that can be graded
      */
     public SubmittedSources read(String path) throws Rejected {
-        return searching(path, this::read);
+        return inspect(path, false, (_, upload) -> read(choose(upload)));
     }
 
     /**
@@ -197,53 +178,33 @@ public final class Intake {
     }
 
     private HistoryWalk.Version version(GitRepository repository, String tree) throws IOException {
-        UnpackBudget budget = new UnpackBudget(limits);
-        try (SourceSearch search = search(budget)) {
-            HistoryWalk.Version version;
-            try {
-                String digest = read(new GitTree(repository, tree, limits, budget), search).digest();
-                version = new HistoryWalk.Version(Optional.of(digest), "");
-            } catch (Rejected rejected) {
-                version = new HistoryWalk.Version(Optional.empty(), rejected.getMessage());
-            }
-            return search.hasLabSources() ? version : HistoryWalk.Version.ABSENT;
+        boolean hasLabSources = false;
+        try (Inventory inventory = new Inventory(limits, scope, false)) {
+            Choice choice = new Choice(inventory.of(budget -> new GitTree(repository, tree, limits, budget)), scope);
+            hasLabSources = choice.hasLabSources();
+            Choice.Found found = choice.found(limits);
+            hasLabSources |= found.sources().stream().anyMatch(source -> source.declaresAny(scope.lab().all()));
+            return hasLabSources ? new HistoryWalk.Version(Optional.of(read(found).digest()), "") : HistoryWalk.Version.ABSENT;
+        } catch (Rejected rejected) {
+            return hasLabSources ? new HistoryWalk.Version(Optional.empty(), rejected.getMessage()) : HistoryWalk.Version.ABSENT;
         }
     }
 
-    /**
-     * Whether there are Java sources in something, in whatever state: what tells a submission from a report that was
-     * handed in beside it.
-     *
-     * @param path as for {@link #read}
-     * @return false too if it cannot be looked into, like an archive of an unknown kind
-     */
+    /** Whether a path has Java sources, in whatever state, unlike a report; false if it cannot be opened. */
     public boolean holdsSources(String path) {
-        try {
-            return searching(path, (tree, search) -> {
-                try {
-                    search.in(tree);
-                    return search.hasSources();
-                } catch (Rejected e) {
-                    return search.hasSources();
-                }
-            });
-        } catch (Rejected e) {
-            return false; // What is wrong with it, reading will say.
-        }
+        return ask(path, false, (_, upload) -> SubmittedFile.all(upload.files()).anyMatch(SubmittedFile::isSource));
     }
 
-    /**
-     * Where the sources of a submission lie in it, for reports that name files as their author knows them.
-     *
-     * @param path what the user named
-     * @return the folder with a slash at its end, {@code src/main/java/} as a rule; empty if they lie about freely, or
-     *     if nothing can be read there (any more)
-     */
+    /** The folder of a submission's sources, such as {@code src/main/java/}; empty if it has none or cannot be read. */
     public String sourceRoot(String path) {
+        return ask(path, "", (_, upload) -> choose(upload).root());
+    }
+
+    private <T> T ask(String path, T ifUnreadable, Query<T> query) {
         try {
-            return searching(path, (tree, search) -> search.in(tree).root());
+            return inspect(path, false, query);
         } catch (Rejected e) {
-            return "";
+            return ifUnreadable; // Reading the submission reports the reason.
         }
     }
 
@@ -252,8 +213,18 @@ public final class Intake {
         T run() throws IOException, Rejected;
     }
 
-    private interface Search<T> {
-        T in(FileTree tree, SourceSearch search) throws IOException, Rejected;
+    private interface Query<T> {
+        T on(Inventory inventory, Upload upload) throws Rejected;
+    }
+
+    /** The files of an upload. {@code alone} is present if it is a single file or archive. */
+    private record Upload(List<SubmittedFile> files, Optional<SubmittedFile> alone) {
+        /** The name of a single archive does not count, because platforms choose it. */
+        String digest() {
+            return alone.filter(file -> file.isUnopened(Cause.ARCHIVE))
+                    .map(file -> SourceFile.of("", file.checksum()).digest())
+                    .orElseGet(() -> SourceDigests.ofUpload(files));
+        }
     }
 
     /** Turns every failure but the machine's into a rejection of this one submission. */
@@ -265,10 +236,7 @@ public final class Intake {
         } catch (OutOfMemoryError e) {
             throw e;
         } catch (IOException e) {
-            DiskFailure.throwIfCauseOf(e);
-            throw Rejected.ungradable(
-                    "the submission cannot be read (%s); check that this user has permission to read all of its files"
-                    .formatted(e.getClass().getSimpleName()));
+            throw Rejected.of(e);
         } catch (RuntimeException | Error e) {
             DiskFailure.throwIfCauseOf(e);
             throw Rejected.ungradable("the submission cannot be unpacked (%s); submit the project folder as a plain .zip"
@@ -276,59 +244,42 @@ public final class Intake {
         }
     }
 
-    private <T> T searching(String path, Search<T> work) throws Rejected {
+    private <T> T inspect(String path, boolean isForAudit, Query<T> query) throws Rejected {
         return contained(path, () -> {
-            UnpackBudget budget = new UnpackBudget(limits);
-            try (SourceSearch search = search(budget)) {
+            try (Inventory inventory = new Inventory(limits, scope, isForAudit)) {
                 if (!path.startsWith(GitLocation.PREFIX)) {
-                    try (FileTree tree = tree(path, budget)) {
-                        return work.in(tree, search);
-                    }
+                    return query.on(inventory, onDisk(path, inventory));
                 }
                 GitLocation location = GitLocation.of(path);
                 try (GitRepository repository = location.open(limits)) {
                     String tree = GitTree.folder(repository, location.resolve(repository, "tree"), location.below())
                             .orElseThrow(location::notInRevision);
-                    return work.in(new GitTree(repository, tree, limits, budget), search);
+                    List<SubmittedFile> files = inventory.of(budget -> new GitTree(repository, tree, limits, budget));
+                    return query.on(inventory, new Upload(files, Optional.empty()));
                 }
             }
         });
     }
 
-    private FileTree tree(String path, UnpackBudget budget) throws Rejected, IOException {
+    private Upload onDisk(String path, Inventory inventory) throws Rejected, IOException {
         Path file = Path.of(path);
         // An empty text is the working folder to Java, and a variable that was not set to everybody else.
-        if (Files.isDirectory(file) && !path.isEmpty()) {
-            return new FolderTree(List.of(new UploadList.Part("", file)), limits, budget);
-        }
-        if (!Files.isRegularFile(file)) {
+        if (path.isEmpty() || !(Files.isDirectory(file) || Files.isRegularFile(file))) {
             throw notThere(path);
         }
-        List<UploadList.Part> uploads = UploadList.read(file);
-        if (!uploads.isEmpty()) {
-            return new FolderTree(uploads, limits, budget);
+        List<UploadList.Part> parts = Files.isDirectory(file) ? List.of(new UploadList.Part("", file)) : UploadList.read(file);
+        if (!parts.isEmpty()) {
+            return new Upload(inventory.of(budget -> new FolderTree(parts, limits, budget)), Optional.empty());
         }
-        SubmittedFile alone = alone(file);
-        FileReading.Content content = new FileReading(limits).of(alone);
-        if (SubmissionPaths.isSource(alone.name()) || (content instanceof FileReading.Text text && text.outline().isWhole())) {
-            return alone.tree();
-        }
-        if (Archives.isNamedLikeOne(alone.name()) || (content == FileReading.Opaque.ARCHIVE && isArchiveOfSources(file))) {
-            if (Files.size(file) > limits.archiveBytes()) {
-                throw Rejected.archiveTooLarge(limits);
-            }
-            return Archives.open(Files.newByteChannel(file), limits, budget);
+        SubmittedFile alone = inventory.ofFile(file);
+        // The names inside tell an archive that lacks its extension from an office document.
+        boolean isNamedLikeWork = SubmittedFile.all(List.of(alone))
+                .anyMatch(one -> SubmissionPaths.isSource(one.path()) || Archives.isNamedLikeOne(one.path()));
+        if (isNamedLikeWork || alone.outline().isWhole() || alone.isUnopened(Cause.ARCHIVE)) {
+            return new Upload(alone.content() instanceof Opened ? alone.inside() : List.of(alone), Optional.of(alone));
         }
         throw Rejected.usage("%s is not a folder, an archive or a Java source file; give the path of the project folder"
                 .formatted(path));
-    }
-
-    /** Tells an archive that lacks its extension from an office document. */
-    private boolean isArchiveOfSources(Path file) throws IOException, Rejected {
-        try (FileTree tree = Archives.open(Files.newByteChannel(file), limits, new UnpackBudget(limits))) {
-            return tree.entries().stream().map(FileTree.Entry::path)
-                    .anyMatch(path -> SubmissionPaths.isSource(path) || Archives.isNamedLikeOne(path));
-        }
     }
 
     private static Rejected notThere(String path) {
@@ -336,23 +287,20 @@ public final class Intake {
                 "%s does not exist; give a folder, an archive or git:DIR@REF".formatted(SubmissionPaths.shown(path)));
     }
 
-    private SubmittedFile alone(Path file) throws IOException, Rejected {
-        UploadList.Part part = new UploadList.Part(UnpackedNames.trimmed(UnpackedNames.of(file)), file.toRealPath());
-        FileTree tree = new FolderTree(List.of(part), limits, new UnpackBudget(limits));
-        return new SubmittedFile(tree, "", tree.entries().getFirst());
+    private Choice.Found choose(Upload upload) throws Rejected {
+        if (upload.alone().filter(SubmittedFile::isArchive).map(SubmittedFile::content).orElse(null) instanceof Unopened archive) {
+            throw Rejected.ungradable(archive.reason());
+        }
+        return new Choice(upload.files(), scope).found(limits);
     }
 
     SubmittedSources read(FileTree tree) throws IOException, Rejected {
-        try (SourceSearch search = search(new UnpackBudget(limits))) {
-            return read(tree, search);
+        try (Inventory inventory = new Inventory(limits, scope, false)) {
+            return read(new Choice(inventory.of(_ -> tree), scope).found(limits));
         }
     }
 
-    private SubmittedSources read(FileTree tree, SourceSearch search) throws IOException, Rejected {
-        return read(search.in(tree));
-    }
-
-    private SubmittedSources read(SourceSearch.Found found) throws IOException, Rejected {
+    private SubmittedSources read(Choice.Found found) throws Rejected {
         if (found.sources().size() > limits.sources()) {
             throw Rejected.ungradable("the submission has %d Java source files; the limit is %d"
                     .formatted(found.sources().size(), limits.sources()));
@@ -366,20 +314,19 @@ public final class Intake {
         if (files.isEmpty()) {
             Rejected.ifAny(notes.stream().map(note -> Diagnostic.error(note.file(), note.message())).toList());
         }
-        boolean mayHaveHelpers = found.root().isEmpty() && !found.tests().isEmpty() && !classes.isEmpty();
-        return SubmittedSources.of(mayHaveHelpers ? TestHelpers.separated(files, tested) : files, found.ignored())
+        boolean mayHaveHelpers = found.root().isEmpty() && !found.tests().isEmpty() && !scope.classes().isEmpty();
+        return SubmittedSources.of(mayHaveHelpers ? TestHelpers.separated(files, scope.tested()) : files, found.ignored())
                 .noting(notes);
     }
 
     /** Tests have limits of their own, and one that cannot be read is left out, so that they never cost other points. */
-    private List<SourceFile> tests(SourceSearch.Found found, List<SourceFile> program, List<Diagnostic> notes)
-            throws IOException {
+    private List<SourceFile> tests(Choice.Found found, List<SourceFile> program, List<Diagnostic> notes) {
         List<SourceFile> tests = new ArrayList<>();
         Set<String> taken = new HashSet<>();
         program.forEach(file -> taken.add(SubmissionPaths.folded(file.path())));
         int tried = 0;
         long chars = 0;
-        for (Map.Entry<String, Project.Source> test : found.tests().entrySet()) {
+        for (Map.Entry<String, Source> test : found.tests().entrySet()) {
             String path = SubmittedSources.TEST_ROOT + test.getKey();
             String shown = SubmissionPaths.shown(path);
             if (++tried > limits.sources() || chars > limits.totalBytes()) {
@@ -401,11 +348,11 @@ public final class Intake {
     }
 
     /** Gives each source its clean path, if it can have one. */
-    private Map<String, Project.Source> paths(List<Project.Source> sources) throws Rejected {
-        Map<String, Project.Source> byPath = new TreeMap<>();
+    private Map<String, Source> paths(List<Source> sources) throws Rejected {
+        Map<String, Source> byPath = new TreeMap<>();
         Map<String, String> byFolded = new HashMap<>();
         List<Diagnostic> flaws = new ArrayList<>();
-        for (Project.Source source : sources.stream().sorted(Comparator.comparing(Project.Source::path)).toList()) {
+        for (Source source : sources.stream().sorted(Comparator.comparing(Source::path)).toList()) {
             String raw = source.path();
             String shown = SubmissionPaths.shown(raw);
             if (raw.length() > limits.pathChars()) {
@@ -437,27 +384,24 @@ public final class Intake {
         return byPath;
     }
 
-    private List<SourceFile> texts(Map<String, Project.Source> byPath) throws IOException, Rejected {
+    private List<SourceFile> texts(Map<String, Source> byPath) throws Rejected {
         List<SourceFile> files = new ArrayList<>();
         List<Diagnostic> flaws = new ArrayList<>();
         long total = 0;
-        for (Map.Entry<String, Project.Source> source : byPath.entrySet()) {
-            Optional<byte[]> bytes = source.getValue().file().tree().read(source.getValue().entry(), limits.sourceBytes());
-            total += bytes.map(some -> some.length).orElse(0);
-            if (total > limits.totalBytes() + 1L) {
-                throw Rejected.ungradable(
-                        "the source files are larger than %d KB in total; remove the ones that are not needed"
-                        .formatted(limits.totalBytes() >> 10));
-            }
-            if (bytes.isEmpty()) {
-                flaws.add(Diagnostic.error(source.getKey(), "is larger than %d KB; split it into several files"
-                        .formatted(limits.sourceBytes() >> 10)));
-                if (flaws.size() > 20) {
-                    break;
+        for (Map.Entry<String, Source> source : byPath.entrySet()) {
+            switch (source.getValue().file().content()) {
+                case Text text -> {
+                    total += text.sizeBytes();
+                    files.add(SourceFile.of(source.getKey(), text.text().text()));
                 }
-                continue;
+                case Unopened(Cause cause, String reason) when cause != Cause.TOO_LARGE -> throw Rejected.ungradable(reason);
+                default -> flaws.add(Diagnostic.error(source.getKey(), "is larger than %d KB; split it into several files"
+                        .formatted(limits.sourceBytes() >> 10)));
             }
-            files.add(SourceFile.of(source.getKey(), SourceText.of(bytes.get()).text()));
+        }
+        if (total > limits.totalBytes() + 1L) {
+            throw Rejected.ungradable("the source files are larger than %d KB in total; remove the ones that are not needed"
+                    .formatted(limits.totalBytes() >> 10));
         }
         Rejected.ifAny(flaws);
         return files;

@@ -38,6 +38,11 @@ public record LabClasses(
                         .find();
     }
 
+    /** The skeleton's source of a class; empty if it has none. */
+    String skeletonText(String type) {
+        return skeleton.containsKey(type) ? skeleton.get(type).text() : "";
+    }
+
     /** Whether a source has the skeleton's code, and so none of the student's work. */
     boolean isSkeleton(Project.Source source) {
         return source.outline().qualifiedTypes().stream()

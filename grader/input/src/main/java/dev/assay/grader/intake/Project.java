@@ -1,16 +1,19 @@
 package dev.assay.grader.intake;
 
+import dev.assay.grader.intake.SubmittedFile.Text;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Java sources that belong together: those under one {@code src/main/java}, or all that are under none.
  *
- * @param tree where they can be read
  * @param archive the path of the archive that is this tree, with a slash at its end; empty for the submission itself
  * @param depth how many archives are around it
  * @param root the source root in the tree, with a slash at its end; empty for sources that are under none
@@ -18,7 +21,7 @@ import java.util.stream.Collectors;
  * @param entries everything in the tree, sorted by path
  */
 record Project(
-        FileTree tree, String archive, int depth, String root, List<Source> sources, List<FileTree.Entry> entries) {
+        String archive, int depth, String root, List<Source> sources, List<FileTree.Entry> entries) {
     private static final Pattern COPY_WORD =
             Pattern.compile("(?<![a-z])(copy|kopie|copie|copia|conflict|conflicted|backup|bak|old)(?![a-z])");
 
@@ -27,16 +30,50 @@ record Project(
      *
      * @param path relative to the project's root
      * @param isOfLab whether it declares the lab's package or is in that package's folder
-     * @param content empty if the file is too large, cannot be read or is not text
      */
-    record Source(
-            SubmittedFile file, String path, Optional<SourceText> content, SourceOutline outline, boolean isOfLab) {
+    record Source(SubmittedFile file, String path, boolean isOfLab) {
+        /** Empty if the file is too large, cannot be read or is not text. */
+        Optional<SourceText> content() {
+            return file.content() instanceof Text text ? Optional.of(text.text()) : Optional.empty();
+        }
+
+        SourceOutline outline() {
+            return file.outline();
+        }
+
+        boolean declaresAny(Set<String> types) {
+            return !Collections.disjoint(types, outline().qualifiedTypes());
+        }
+
+        /** The simple name of its main class; empty if it declares none. */
+        String className() {
+            Stream<String> types = outline().types().stream().sorted();
+            return outline().publicType().or(() -> types.max(Comparator.comparing(entry()::isNamedAfter))).orElse("");
+        }
+
+        /** The name that its main class needs for the file to declare a type. */
+        String classNameAs(String type) {
+            return outline().types().contains(LabClasses.simpleName(type)) ? className() : LabClasses.simpleName(type);
+        }
+
+        /** The place of its folder, without the folders of its package. */
+        String origin() {
+            int packageChars = isInItsPackageFolder() ? outline().packageName().length() + 1 : 0;
+            return file.place().substring(0, file.place().lastIndexOf('/') + 1 - packageChars);
+        }
+
+        /** Whether it is in another source's package or mentions that package. */
+        boolean sees(Source other) {
+            String name = other.outline().packageName();
+            return name.equals(outline().packageName()) || (!name.isEmpty() && text().contains(name + "."));
+        }
+
         FileTree.Entry entry() {
             return file.entry();
         }
 
         String text() {
-            return content.map(SourceText::text).orElse("");
+            return content().map(SourceText::text).orElse("");
         }
 
         /** The file name without {@code .java}. */
@@ -49,22 +86,21 @@ record Project(
         boolean isWellNamed() {
             return SubmissionPaths.isSource(path)
                     && SubmissionPaths.flaw(path).isEmpty()
-                    && outline.publicType().stream().allMatch(SubmissionPaths.canonical(stem())::equals);
+                    && outline().publicType().stream().allMatch(SubmissionPaths.canonical(stem())::equals);
         }
 
         boolean isInItsPackageFolder() {
-            return !outline.packageName().isEmpty()
-                    && ("/" + file.place()).endsWith("/" + outline.packageName().replace('.', '/') + "/" + file.name());
+            return !outline().packageName().isEmpty()
+                    && ("/" + file.place()).endsWith("/" + outline().packageName().replace('.', '/') + "/" + entry().name());
         }
 
         /** Whether it equals another source, apart from comments and spacing. */
         boolean hasCode(String other) {
-            return content.isPresent()
-                    && (text().equals(other) || SourceText.code(text()).equals(SourceText.code(other)));
+            return content().isPresent() && SourceText.haveSameCode(text(), other);
         }
 
         Source at(String otherPath) {
-            return new Source(file, otherPath, content, outline, isOfLab);
+            return new Source(file, otherPath, isOfLab);
         }
     }
 

@@ -58,9 +58,20 @@ public final class Rejected extends Exception {
         }
     }
 
-    static Rejected archiveTooLarge(IntakeLimits limits) {
-        return ungradable("the archive is larger than %d MB; include only the project's source files"
-                .formatted(limits.archiveBytes() >> 20));
+    /** The rejection for a failure to read. Throws a {@link DiskFailure} if the machine has caused it. */
+    static Rejected of(Exception failure) {
+        DiskFailure.throwIfCauseOf(failure);
+        return failure instanceof Rejected rejected ? rejected : ungradable(
+                "the submission cannot be read (%s); check that this user has permission to read all of its files"
+                        .formatted(failure.getClass().getSimpleName()));
+    }
+
+    /** Returns this rejection, or throws it if the caller is at fault. */
+    Rejected unlessUsage() throws Rejected {
+        if (kind == Kind.USAGE) {
+            throw this;
+        }
+        return this;
     }
 
     /** Whose mistake it is. */

@@ -27,7 +27,7 @@ public record SourceOutline(
             "package import class interface enum record public private static final abstract sealed non strictfp void @ ; ) ,"
                     .split(" ", -1));
     private static final Pattern STUB =
-            Pattern.compile("throw new UnsupportedOperationException\\(\"\\w+\\.\\w+\"\\);");
+            Pattern.compile("throw new UnsupportedOperationException\\(\"[\\w$.]+(\\.\\w+| is not implemented)\"\\);");
 
     /** Outlines a source whose file name does not matter. */
     public static SourceOutline of(String text) {

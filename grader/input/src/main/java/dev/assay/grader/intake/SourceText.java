@@ -7,7 +7,8 @@ import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.util.Iterator;
+import java.util.stream.Stream;
 
 /**
  * The text of a submitted file, with LF line ends and without a byte order mark.
@@ -47,14 +48,17 @@ record SourceText(String text, boolean isGuess) {
 
     /** Whether another code page would give another program. */
     boolean mayBeGarbled() {
-        return isGuess && code(text).stream().anyMatch(token -> token.chars().anyMatch(c -> c > 0x7F));
+        return isGuess && code(text).anyMatch(token -> token.chars().anyMatch(c -> c > 0x7F));
+    }
+
+    /** Whether two sources are equal, apart from comments and spacing. Stops at the first difference. */
+    static boolean haveSameCode(String one, String other) {
+        Iterator<String> theirs = code(other).iterator();
+        return one.equals(other) || (code(one).allMatch(token -> theirs.hasNext() && token.equals(theirs.next())) && !theirs.hasNext());
     }
 
     /** The tokens of a source, without comments and spacing. */
-    static List<String> code(String source) {
-        return JavaLexer.tokens(source)
-                .filter(JavaLexer.Token::isCode)
-                .map(JavaLexer.Token::decoded)
-                .toList();
+    static Stream<String> code(String source) {
+        return JavaLexer.tokens(source).filter(JavaLexer.Token::isCode).map(JavaLexer.Token::decoded);
     }
 }

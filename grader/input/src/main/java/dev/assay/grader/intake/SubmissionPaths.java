@@ -8,6 +8,7 @@ import java.util.Set;
 
 /** What a path in a submission may look like, and how a path that does not is shown to people. */
 final class SubmissionPaths {
+    static final String SOURCE_ROOT = "src/main/java/";
     private static final Set<String> SKIPPED_IN_A_PROJECT = Set.of("target", "build", "out", "bin");
     private static final String SOURCE = ".java";
     private static final int PROJECT_DEPTH = 2;
@@ -55,6 +56,21 @@ final class SubmissionPaths {
     /** Whether a file is a Java source by its name. */
     static boolean isSource(String path) {
         return path.endsWith(SOURCE);
+    }
+
+    /** Whether a file in a build folder is worth listing. A jar there is the build's output or a library. */
+    static boolean mayHoldCode(String path) {
+        return isSource(path) || path.endsWith(".class") || (Archives.isNamedLikeOne(path) && !path.endsWith(".jar"));
+    }
+
+    /** The source root that a path is under, with a slash at its end; empty if there is none. */
+    static String root(String path) {
+        int at = ("/" + path).indexOf("/" + SOURCE_ROOT);
+        return at < 0 ? "" : path.substring(0, at + SOURCE_ROOT.length());
+    }
+
+    static boolean isTest(String path) {
+        return root(path).isEmpty() && ("/" + path).contains("/src/test/");
     }
 
     /** Whether a path, taken literally, could lead out of the folder that it is relative to. */

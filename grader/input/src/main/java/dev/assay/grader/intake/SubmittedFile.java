@@ -1,55 +1,81 @@
 package dev.assay.grader.intake;
 
-import java.io.IOException;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * A file anywhere in a submission.
+ * One entry of an {@link Inventory}.
  *
- * @param archive the path of the archive that is its tree, with a slash at its end; empty for the submission itself
+ * @param archive the place of the archive that contains it, with a slash at its end; empty for the upload itself
+ * @param isEligible whether it may be graded; other files matter only to the audit
+ * @param checksum its size and checksum; empty unless the inventory is for an audit
  */
-record SubmittedFile(FileTree tree, String archive, FileTree.Entry entry) {
+record SubmittedFile(String archive, FileTree.Entry entry, boolean isEligible, String checksum, Content content) {
+    /** What a file turned out to be. */
+    sealed interface Content {}
+
+    record Text(SourceText text, SourceOutline outline, int sizeBytes) implements Content {}
+
+    record Opened(List<SubmittedFile> files) implements Content {}
+
+    record Unopened(Cause cause, String reason) implements Content {}
+
+    enum Other implements Content {
+        /** An image, a PDF, a class file or a large data file. */
+        DATA,
+        /** HTML or XML that shows no code, such as Javadoc or the settings of an IDE. */
+        MARKUP
+    }
+
+    enum Cause {
+        /** It belongs to a tool, a library or the instructor. */
+        NOT_WORK,
+        TOO_LARGE,
+        UNREADABLE,
+        /** It is an archive that is unsupported, damaged or beyond a limit. */
+        ARCHIVE
+    }
+
+    /** The files, each followed by everything inside it. */
+    static Stream<SubmittedFile> all(List<SubmittedFile> files) {
+        return files.stream().flatMap(file -> Stream.concat(Stream.of(file), all(file.inside())));
+    }
+
+    List<SubmittedFile> inside() {
+        return content instanceof Opened opened ? opened.files() : List.of();
+    }
+
+    SubmittedFile with(Content other) {
+        return new SubmittedFile(archive, entry, isEligible, checksum, other);
+    }
+
+    boolean isUnopened(Cause cause) {
+        return content instanceof Unopened unopened && unopened.cause() == cause;
+    }
+
+    boolean isArchive() {
+        return content instanceof Opened || isUnopened(Cause.ARCHIVE);
+    }
+
+    boolean isSource() {
+        return isEligible && SubmissionPaths.isSource(path()) && !isArchive();
+    }
+
+    SourceOutline outline() {
+        return content instanceof Text text ? text.outline() : SourceOutline.UNKNOWN;
+    }
+
+    String path() {
+        return entry.path();
+    }
+
     /** Its path in the submission, which may lead through archives. */
     String place() {
-        return archive + entry.path();
+        return archive + path();
     }
 
     /** Its place, safe to print. */
     String shown() {
         return SubmissionPaths.shown(place());
-    }
-
-    String name() {
-        return entry.path().substring(entry.path().lastIndexOf('/') + 1);
-    }
-
-    /** Whether an editor or a build has probably made it. It is never graded, and matters only if a class has no other work. */
-    boolean isByproduct() {
-        boolean isUpload = name().equals(".java")
-                || (Archives.isNamedLikeOne(name()) && !name().startsWith("._"))
-                || (SubmissionPaths.isSource(name()) && name().startsWith("#"));
-        return entry.kind() == FileTree.Kind.SKIPPED || (IgnoredNames.isFile(name()) && !isUpload);
-    }
-
-    /** Whether its name has a class's name as a word, in any case. */
-    boolean isNamedAfter(String type) {
-        String name = LabClasses.simpleName(type).toLowerCase(Locale.ROOT);
-        String own = name().toLowerCase(Locale.ROOT);
-        return own.contains(name)
-                && Pattern.compile("(?<!\\p{L})" + Pattern.quote(name) + "(?!\\p{L})")
-                        .matcher(own)
-                        .find();
-    }
-
-    /** Its contents; empty if it is too large or cannot be read. A file that is graded is read again, with the reason. */
-    Optional<byte[]> peek(int maxBytes) {
-        try {
-            return entry.kind() == FileTree.Kind.FILE ? tree.read(entry, maxBytes) : Optional.empty();
-        } catch (IOException | Rejected e) {
-            DiskFailure.throwIfCauseOf(e);
-            return Optional.empty();
-        }
     }
 }

@@ -41,8 +41,7 @@ final class TestSources {
                     .put(path.substring(root + SubmittedSources.TEST_ROOT.length()), file);
             return true;
         }
-        if (!JUNIT_IMPORT.matcher(file.text()).find()
-                || outline.qualifiedTypes().stream().anyMatch(labClasses::contains)) {
+        if (!importsJUnit(file) || file.declaresAny(labClasses)) {
             return false;
         }
         String folder =
@@ -58,6 +57,10 @@ final class TestSources {
                 BinaryOperator.minBy(Comparator.comparing((Project.Source one) -> !one.isWellNamed())
                         .thenComparingInt(one -> one.path().length())));
         return true;
+    }
+
+    static boolean importsJUnit(Project.Source file) {
+        return file.text().contains("junit") && JUNIT_IMPORT.matcher(file.text()).find();
     }
 
     boolean isEmpty() {

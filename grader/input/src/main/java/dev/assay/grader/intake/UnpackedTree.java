@@ -11,7 +11,7 @@ import org.apache.commons.compress.MemoryLimitException;
 
 /**
  * An archive that has no directory to pick files by, and is therefore unpacked from its beginning to its end: tar and
- * 7z. What intake may ask for is kept in a temporary file: small files, and archives within the archive.
+ * 7z. The listed files are kept in a temporary file.
  */
 final class UnpackedTree implements FileTree {
     private final ArchiveListing listing;
@@ -90,11 +90,8 @@ final class UnpackedTree implements FileTree {
     void add(String name, Kind kind, Contents contents) throws IOException, Rejected {
         Optional<String> path = listing.add(name, kind);
         if (path.isPresent() && kind == Kind.FILE) {
-            long maxBytes = Archives.isNamedLikeOne(path.get()) ? limits.archiveBytes() : limits.sourceBytes();
-            long length = FileTree.transfer(contents.open(), maxBytes, scratch);
-            if (length <= maxBytes) {
-                ranges.put(path.get(), new Range(keptBytes, length));
-            }
+            long length = FileTree.transfer(contents.open(), limits.unpackedBytes(), scratch);
+            ranges.put(path.get(), new Range(keptBytes, length));
             keptBytes += length;
         }
     }
@@ -105,18 +102,20 @@ final class UnpackedTree implements FileTree {
     }
 
     @Override
-    public List<String> sourcesInBuildFolders() {
-        return listing.sourcesInBuildFolders();
+    public List<Entry> builtFiles() {
+        return listing.builtFiles();
     }
 
     @Override
     public boolean copy(Entry entry, long maxBytes, OutputStream out) throws IOException {
         Range range = ranges.get(entry.path());
-        if (range == null || range.length() > maxBytes) {
-            return false;
-        }
-        new ChannelRange(scratch.channel(), range.start(), range.length()).transferTo(out);
-        return true;
+        return FileTree.transfer(new ChannelRange(scratch.channel(), range.start(), range.length()), range.length(), maxBytes, out);
+    }
+
+    @Override
+    public String checksum(Entry entry) throws IOException {
+        Range range = ranges.get(entry.path());
+        return FileTree.checksumOf(new ChannelRange(scratch.channel(), range.start(), range.length()));
     }
 
     @Override

@@ -145,8 +145,17 @@ final class ZipTree implements FileTree {
     }
 
     @Override
-    public List<String> sourcesInBuildFolders() {
-        return listing.sourcesInBuildFolders();
+    public List<Entry> builtFiles() {
+        return listing.builtFiles();
+    }
+
+    /** An encrypted file may state no checksum, but its data starts with a random salt. */
+    @Override
+    public String checksum(Entry entry) throws IOException {
+        Header header = headers.get(entry.path());
+        return (header.flags() & ENCRYPTED) != 0 && header.crc() == 0
+                ? FileTree.checksumOf(new ChannelRange(zip, header.offset(), header.name().length + Archives.BLOCK_BYTES))
+                : header.bytes() + ":" + Integer.toUnsignedLong(header.crc());
     }
 
     @Override
@@ -155,9 +164,6 @@ final class ZipTree implements FileTree {
         String path = SubmissionPaths.shown(entry.path());
         if ((header.flags() & ENCRYPTED) != 0) {
             throw Rejected.ungradable(path + " is password-protected; create the archive without a password");
-        }
-        if (Long.compareUnsigned(header.bytes(), maxBytes) > 0) {
-            return false;
         }
         try (Inflater inflater = new Inflater(true)) {
             ByteBuffer local = at(header.offset(), LOCAL_BYTES);
@@ -168,7 +174,9 @@ final class ZipTree implements FileTree {
             }
             long start = header.offset() + LOCAL_BYTES + nameBytes + Short.toUnsignedInt(local.getShort(28));
             // No packer makes data twice as long. Without this bound, empty blocks would be work that nothing counts.
-            InputStream packed = new ChannelRange(zip, start, Math.min(header.packedBytes(), 2 * header.bytes() + 1024));
+            boolean fits = Long.compareUnsigned(header.bytes(), maxBytes) <= 0;
+            long wanted = fits ? header.bytes() : Archives.BLOCK_BYTES;
+            InputStream packed = new ChannelRange(zip, start, Math.min(header.packedBytes(), 2 * wanted + 1024));
             InputStream contents = switch (header.method()) {
                 case STORED -> packed;
                 case DEFLATED -> new InflaterInputStream(packed, inflater, 8192);
@@ -177,11 +185,11 @@ final class ZipTree implements FileTree {
                         .formatted(path, header.method()));
             };
             CRC32 crc = new CRC32();
-            long length = FileTree.transfer(contents, header.bytes(), new CheckedOutputStream(out, crc));
-            if (length != header.bytes() || (int) crc.getValue() != header.crc()) {
+            long length = FileTree.transfer(contents, wanted, new CheckedOutputStream(out, crc));
+            if (fits && (length != header.bytes() || (int) crc.getValue() != header.crc())) {
                 throw damaged("%s does not match the size or checksum in the directory".formatted(path));
             }
-            return true;
+            return fits;
         } catch (EOFException | ZipException e) {
             throw damaged("%s cannot be unpacked".formatted(path));
         }

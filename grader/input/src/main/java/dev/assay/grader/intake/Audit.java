@@ -1,0 +1,174 @@
+package dev.assay.grader.intake;
+
+import dev.assay.grader.intake.Project.Source;
+import dev.assay.grader.intake.SubmittedFile.Cause;
+import dev.assay.grader.intake.SubmittedFile.Opened;
+import dev.assay.grader.intake.SubmittedFile.Other;
+import dev.assay.grader.intake.SubmittedFile.Text;
+import dev.assay.grader.intake.SubmittedFile.Unopened;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares the graded sources with everything else in an {@link Inventory}. It reads nothing itself. */
+final class Audit {
+    private static final int MAX_ITEMS = 10;
+    private static final int MAX_DOUBT_CHARS = 600;
+    private static final Pattern DERIVED = Pattern.compile("\\._.*|.*\\.(class(\\..*)?|sw[op])");
+    private static final Pattern LAYOUT = Pattern.compile("&#?\\w++;|\\W");
+
+    private final LabClasses lab;
+    private final List<Source> taken;
+    private final List<Source> others;
+    private final Copies copies;
+    private final Map<SubmittedFile, String> doubts = new LinkedHashMap<>();
+    private final Set<String> traced = new HashSet<>();
+
+    /** {@code taken} has the graded files, each with the path under which it is graded. */
+    Audit(List<SubmittedFile> files, List<Source> taken, LabScope scope) {
+        this.lab = scope.lab();
+        this.taken = taken;
+        Set<String> graded = taken.stream().map(one -> one.file().place()).collect(Collectors.toSet());
+        others = possibleWork(files, scope).filter(one -> !graded.contains(one.file().place())).toList();
+        copies = new Copies(lab, taken, others);
+        taken.forEach(source -> check(source, "does not declare that class"));
+        others.forEach(source -> check(source, "was left out"));
+    }
+
+    /** The files that a student may have written. An archive stands for its files, and a document for itself too. */
+    static Stream<Source> possibleWork(List<SubmittedFile> files, LabScope scope) {
+        boolean hasRoot = files.stream().anyMatch(file -> !SubmissionPaths.root(file.path()).isEmpty());
+        return files.stream().map(scope::source).flatMap(source -> switch (source.file().content()) {
+            case Opened(List<SubmittedFile> inside) -> {
+                boolean isDocument = !Archives.isNamedLikeOne(source.path())
+                        && SubmittedFile.all(inside).noneMatch(SubmittedFile::isSource);
+                Stream<Source> parts = possibleWork(inside, scope);
+                yield isDocument ? Stream.concat(Stream.of(source), parts.filter(Audit::mayBeCode)) : parts;
+            }
+            case Unopened unopened -> unopened.cause() == Cause.NOT_WORK ? Stream.empty() : Stream.of(source);
+            case Text _, Other _ -> {
+                // A project has the sources of the contract and the testbed, each in the folder of its package.
+                boolean isOutsideRoot = hasRoot && source.path().equals(source.file().path());
+                boolean isSupplied = isOutsideRoot && !source.isOfLab() && source.isInItsPackageFolder();
+                boolean isRelevant = source.file().isEligible()
+                        || (source.outline().isWhole() && !TestSources.importsJUnit(source))
+                        || scope.lab().all().stream().anyMatch(source.entry()::isNamedAfter);
+                boolean isMarkup = source.file().content() == Other.MARKUP;
+                yield isRelevant && !isSupplied && !isMarkup ? Stream.of(source) : Stream.empty();
+            }
+        });
+    }
+
+    private static boolean mayBeCode(Source part) {
+        return part.text().contains("{") || part.file().content() instanceof Unopened;
+    }
+
+    private void check(Source source, String fate) {
+        String shown = source.file().shown();
+        if (source.file().content() instanceof Unopened unopened) {
+            // An archive or a source may be a better version of any class, and there is no way to try it.
+            boolean isArchive = unopened.cause() == Cause.ARCHIVE && !source.path().endsWith(".jar");
+            boolean isVersion = source.file().isSource() && lab.all().stream().anyMatch(source.entry()::isNamedAfter);
+            if (isVersion || (isArchive && source.file().isEligible()) || !copies.unwritten().isEmpty()) {
+                doubts.put(source.file(), "%s was left out: %s".formatted(shown, unopened.reason()));
+            }
+            return;
+        }
+        List<String> counterparts = copies.counterparts(source);
+        List<String> held = counterparts.isEmpty()
+                ? lab.assigned().stream().filter(type -> mayHold(source, type)).toList()
+                : counterparts.stream().filter(type -> !copies.isSkeletonAs(source, type)).toList();
+        if (!counterparts.isEmpty() && !copies.unwritten().containsAll(held)) {
+            held.forEach(type -> copies.add(source, type));
+        } else if (!held.isEmpty()) {
+            traced.addAll(held);
+            doubts.put(source.file(), describe(source, held.getFirst(), fate));
+        }
+    }
+
+    /** Whether a file that cannot be tried as a copy shows signs of work on a class. */
+    private boolean mayHold(Source source, String type) {
+        String name = LabClasses.simpleName(type);
+        Optional<Source> graded = copies.graded(type);
+        if (graded.isPresent() && (source.outline().isWhole() || graded.get().equals(source))) {
+            return false;
+        }
+        boolean isDeclared = LabClasses.hasDeclaration(source.text(), name);
+        boolean isNamed = source.entry().isNamedAfter(type);
+        if (!copies.unwritten().contains(type)) {
+            return isNamed && isDeclared && source.text().startsWith("{\\rtf");
+        }
+        boolean isProse = !source.text().isBlank() && !source.text().contains("{") && !source.file().isSource();
+        // Class files, swap files and coverage reports are made from the skeleton as well.
+        return (isDeclared || (isNamed && !isProse))
+                && graded.stream().noneMatch(skeleton -> DERIVED.matcher(source.entry().name()).matches()
+                        || letters(source).contains(letters(skeleton)));
+    }
+
+    private static String letters(Source source) {
+        return LAYOUT.matcher(source.text()).replaceAll("");
+    }
+
+    private static String describe(Source source, String type, String fate) {
+        String name = LabClasses.simpleName(type);
+        SourceOutline outline = source.outline();
+        if (!outline.isWhole() || !outline.types().contains(name) || source.declaresAny(Set.of(type))) {
+            return "%s may be in %s, which %s".formatted(type, source.file().shown(), fate);
+        }
+        String actual = outline.packageName().isEmpty() ? "without a package" : "in package " + outline.packageName();
+        String expected = type.equals(name) ? "have no package" : "be " + type;
+        return "%s declares %s %s, but it must %s".formatted(source.file().shown(), name, actual, expected);
+    }
+
+    /** {@code contents} gives the bytes of the files that are kept for staff. */
+    IntakeReport report(
+            SubmittedSources sources, String upload, Function<List<SubmittedFile>, SortedMap<String, byte[]>> contents) {
+        List<String> reasons = new ArrayList<>(doubts.values());
+        Set<SubmittedFile> kept = new LinkedHashSet<>(doubts.keySet());
+        List<IntakeReport.Copy> tried = copies.build(sources, kept);
+        for (Source source : taken) {
+            // A graded file is stored anyway, except for its original encoding.
+            kept.remove(source.file());
+            if (source.content().filter(SourceText::mayBeGarbled).isPresent()) {
+                kept.add(source.file());
+                reasons.add(source.file().shown() + " is not UTF-8, so its strings may be misread");
+            }
+        }
+        reasons.replaceAll(reason -> PrintableText.line(reason, MAX_DOUBT_CHARS));
+        Stream<String> absent = lab.assigned().stream().filter(type -> copies.graded(type).isEmpty());
+        return new IntakeReport(
+                reasons.stream().limit(MAX_ITEMS).toList(),
+                absent.filter(type -> !traced.contains(type)).toList(),
+                notes(sources.notes()),
+                contents.apply(List.copyOf(kept)),
+                upload,
+                tried,
+                taken.stream().allMatch(one -> lab.isSkeleton(one) || one.stem().endsWith("-info")));
+    }
+
+    private List<String> notes(List<Diagnostic> warnings) {
+        List<String> notes = new ArrayList<>();
+        warnings.forEach(one -> notes.add((one.file() + " " + one.message()).strip()));
+        List<String> warned = warnings.stream().map(Diagnostic::file).toList();
+        List<String> rest = others.stream()
+                .filter(source -> source.file().isEligible() && !warned.contains(source.path()))
+                .map(source -> source.file().shown())
+                .filter(shown -> !warned.contains(shown))
+                .toList();
+        if (!rest.isEmpty()) {
+            notes.add("left out: " + String.join(", ", rest.subList(0, Math.min(rest.size(), MAX_ITEMS)))
+                    + (rest.size() > MAX_ITEMS ? " and %d more".formatted(rest.size() - MAX_ITEMS) : ""));
+        }
+        return notes;
+    }
+}

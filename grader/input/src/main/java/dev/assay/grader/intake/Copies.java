@@ -1,0 +1,188 @@
+package dev.assay.grader.intake;
+
+import dev.assay.grader.intake.Project.Source;
+import dev.assay.grader.io.JavaLexer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the files that could take the place of a class, and builds the submissions in which they do. */
+final class Copies {
+    private final LabClasses lab;
+    private final List<Source> taken;
+    private final List<Source> others;
+    private final Map<String, Source> graded = new TreeMap<>();
+    private final Set<String> unwritten = new TreeSet<>();
+    private final Map<String, Set<String>> words = new HashMap<>();
+    private final Map<String, Set<String>> members = new HashMap<>();
+    private final Set<String> used;
+
+    /** By the place of a copy, its files by the classes that they replace. */
+    private final Map<String, Map<String, Source>> byPlace = new LinkedHashMap<>();
+
+    Copies(LabClasses lab, List<Source> taken, List<Source> others) {
+        this.lab = lab;
+        this.taken = taken;
+        this.others = others;
+        taken.forEach(source -> source.outline().qualifiedTypes().forEach(type -> graded.put(type, source)));
+        lab.assigned().stream().filter(type -> graded(type).stream().allMatch(lab::isSkeleton)).forEach(unwritten::add);
+        used = needed(graded);
+    }
+
+    Optional<Source> graded(String type) {
+        return Optional.ofNullable(graded.get(type));
+    }
+
+    /** The assigned classes that are absent or still the skeleton's. */
+    Set<String> unwritten() {
+        return unwritten;
+    }
+
+    /** The classes that a file could replace: the one that it declares, or else those whose methods it has. */
+    List<String> counterparts(Source source) {
+        boolean isTaken = taken.contains(source);
+        // Notes that quote a class are not a copy of it, unless the file is named after the class.
+        boolean isCode = source.outline().isWhole()
+                || SubmissionPaths.isSource(source.path())
+                || source.entry().isNamedAfter(source.className());
+        if (!isCode || source.className().isEmpty() || (isTaken && source.declaresAny(lab.all()))) {
+            return List.of();
+        }
+        boolean isUsed = source.declaresAny(used);
+        if (isUsed && !isTaken) {
+            return source.outline().qualifiedTypes().stream().filter(used::contains).limit(1).toList();
+        }
+        // A class that is in use, or that belongs to another lab, is not a spare version of written work.
+        boolean isSpare = !isUsed && (source.isOfLab() || !source.isInItsPackageFolder());
+        List<String> namesakes = Stream.concat(unwritten.stream(), isUsed ? Stream.empty() : used.stream())
+                .filter(type -> source.outline().types().stream().anyMatch(LabClasses.simpleName(type)::equalsIgnoreCase))
+                .limit(1)
+                .toList();
+        if (!namesakes.isEmpty() || TestSources.importsJUnit(source)) {
+            return isSpare || unwritten.containsAll(namesakes) ? namesakes : List.of();
+        }
+        TreeMap<Double, List<String>> byShare = new TreeMap<>(Map.of(0.0, List.of()));
+        for (String type : isSpare ? lab.assigned() : unwritten) {
+            Set<String> wanted = members(lab.skeletonText(type));
+            wanted = wanted.isEmpty() ? members(graded(type).map(Source::text).orElse("")) : wanted;
+            double shared = wanted.stream().filter(members(source.text())::contains).count();
+            // Half of the methods are enough, because work may be unfinished. If none are known, any spare class may do.
+            if (wanted.isEmpty() ? isSpare && unwritten.contains(type) : 2 * shared >= wanted.size()) {
+                byShare.computeIfAbsent(wanted.isEmpty() ? 0.5 : shared / wanted.size(), _ -> new ArrayList<>()).add(type);
+            }
+        }
+        return byShare.lastEntry().getValue();
+    }
+
+    private Set<String> members(String text) {
+        return members.computeIfAbsent(text, ClassText::members);
+    }
+
+    boolean isSkeletonAs(Source source, String type) {
+        return SourceText.haveSameCode(ClassText.renamed(source, type, Map.of(type, source)), lab.skeletonText(type));
+    }
+
+    /** A folder or archive is one copy, and so are an editor's backups. Any other file beside the work is its own. */
+    void add(Source source, String type) {
+        boolean isBeside = taken.stream().anyMatch(one -> one.origin().equals(source.origin()));
+        String place = isBeside && !source.entry().isByproduct() ? source.file().place() : source.origin();
+        Map<String, Source> copy = byPlace.computeIfAbsent(place, _ -> new TreeMap<>());
+        if (copy.containsValue(source) || copy.putIfAbsent(type, source) != null) {
+            byPlace.put(source.file().place() + " as " + type, Map.of(type, source));
+        }
+    }
+
+    /** The copies that differ from the graded code and from each other. {@code kept} receives their files. */
+    List<IntakeReport.Copy> build(SubmittedSources sources, Set<SubmittedFile> kept) {
+        Map<Set<List<String>>, IntakeReport.Copy> byCode = new LinkedHashMap<>();
+        Map<String, Source> changed = new TreeMap<>();
+        BiConsumer<String, Map<String, Source>> offer = (place, copy) -> {
+            Map<String, Source> own = new TreeMap<>(copy);
+            own.keySet().removeIf(type -> graded(type).filter(one -> one.hasCode(ClassText.renamed(copy.get(type), type, copy))).isPresent());
+            if (!own.isEmpty() && byCode.size() < IntakeReport.MAX_COPIES) {
+                List<SourceFile> files = substituted(sources, copy, kept);
+                String shown = copy.size() == 1 || place.isEmpty() ? names(own) : SubmissionPaths.shown(place);
+                byCode.putIfAbsent(
+                        files.stream().map(file -> SourceText.code(file.text()).toList()).collect(Collectors.toSet()),
+                        new IntakeReport.Copy(shown, SubmittedSources.of(files, List.of())));
+                own.forEach(changed::putIfAbsent);
+            }
+        };
+        byPlace.forEach(offer);
+        // A file may work only with the copy of a class that it uses. Trying that must not exceed the limit on copies.
+        for (String type : List.copyOf(changed.keySet())) {
+            Map<String, Source> together = new TreeMap<>(changed);
+            together.keySet().retainAll(reachable(Stream.of(type), changed));
+            boolean isTried = byPlace.values().stream().anyMatch(copy -> copy.entrySet().containsAll(together.entrySet()));
+            if (!isTried && byCode.size() + 1 < IntakeReport.MAX_COPIES) {
+                offer.accept("", together);
+            }
+        }
+        return List.copyOf(byCode.values());
+    }
+
+    private static String names(Map<String, Source> copy) {
+        return SubmissionPaths.shown(copy.values().stream().map(one -> one.file().place()).collect(Collectors.joining(" with ")));
+    }
+
+    /** The program with a copy's files and their helpers. Classes that it does not need might not compile with them. */
+    private List<SourceFile> substituted(SubmittedSources sources, Map<String, Source> copy, Set<SubmittedFile> kept) {
+        Map<String, Source> pool = new TreeMap<>(graded);
+        Set<String> origins = copy.values().stream().map(Source::origin).collect(Collectors.toSet());
+        others.stream()
+                .filter(one -> one.isWellNamed() && origins.contains(one.origin()))
+                .forEach(one -> one.outline().qualifiedTypes().forEach(type -> pool.putIfAbsent(type, one)));
+        copy.values().forEach(one -> one.outline().qualifiedTypes().forEach(pool::remove));
+        pool.putAll(copy);
+        Map<String, String> paths = new HashMap<>();
+        sources.files().forEach(file -> paths.put(file.text(), file.path()));
+        Map<String, SourceFile> files = new TreeMap<>();
+        for (String type : needed(pool)) {
+            Source source = pool.get(type);
+            String folder = type.substring(0, type.lastIndexOf('.') + 1).replace('.', '/');
+            String path = graded(type).map(one -> paths.get(one.text())).orElse(folder + source.classNameAs(type) + ".java");
+            if (copy.containsKey(type) || !files.containsKey(path)) {
+                files.put(path, SourceFile.of(path, ClassText.renamed(source, type, copy)));
+                kept.add(source.file());
+            }
+        }
+        return List.copyOf(files.values());
+    }
+
+    /** The lab's classes, the student's tests, and the classes that they use. */
+    private Set<String> needed(Map<String, Source> pool) {
+        Predicate<String> isTest = type -> graded(type).filter(one -> one.path().startsWith(SubmittedSources.TEST_ROOT)).isPresent();
+        return reachable(pool.keySet().stream().filter(isTest.or(lab.all()::contains)), pool);
+    }
+
+    private Set<String> reachable(Stream<String> roots, Map<String, Source> pool) {
+        Set<String> found = new TreeSet<>(roots.toList());
+        for (Deque<String> unread = new ArrayDeque<>(found); !unread.isEmpty() && found.size() < pool.size(); ) {
+            String next = unread.pop();
+Source user = pool.get(next);
+            Set<String> named = words.computeIfAbsent(user.text(), text -> Set.copyOf(JavaLexer.words(text).toList()));
+            pool.forEach((type, source) -> {
+                boolean isNamed = !Collections.disjoint(named, source.outline().types());
+                // The package of a file that is moved or renamed says nothing about what it can use.
+                boolean isMoved = !user.declaresAny(Set.of(next)) || !source.declaresAny(Set.of(type));
+                if (isNamed && (isMoved || user.sees(source)) && found.add(type)) {
+                    unread.add(type);
+                }
+            });
+        }
+        return found;
+    }
+}

@@ -1,0 +1,76 @@
+package dev.assay.grader.intake;
+
+import dev.assay.grader.intake.FileTree.Entry;
+import dev.assay.grader.intake.FileTree.Kind;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Tells from the layout of one folder or archive which of its files may be graded. */
+record FileRoles(List<String> projectFolders, List<String> packFolders, LabScope scope) {
+    private static final Pattern MANIFEST = Pattern.compile("(|.*/)labs/[^/]+/lab\\.json");
+    private static final int MAX_FOLDERS = 20;
+
+    enum Role {
+        SOURCE,
+        /** May be a misnamed source or an archive. */
+        OTHER,
+        /** Never graded, but may have some of the work. */
+        SPARE,
+        /** Belongs to a tool, a library or the instructor. */
+        FOREIGN
+    }
+
+    static FileRoles of(List<Entry> entries, LabScope scope) {
+        List<String> paths = entries.stream().map(Entry::path).sorted().toList();
+        // A pack's skeleton can be a student's work, as in a clone of Assay, unless the pack is inside another project.
+        List<String> packs = paths.stream()
+                .map(MANIFEST::matcher)
+                .filter(Matcher::matches)
+                .map(manifest -> manifest.group(1))
+                .distinct()
+                .limit(MAX_FOLDERS)
+                .flatMap(pack -> paths.stream().anyMatch(path -> isSourceOutside(path, pack))
+                        ? Stream.of(pack + "solutions/", pack + "labs/", pack + "skeletons/")
+                        : Stream.of(pack + "solutions/"))
+                .toList();
+        Stream<String> projects = paths.stream()
+                .map(SubmissionPaths::root)
+                .filter(root -> !root.isEmpty() && packs.stream().noneMatch(root::startsWith))
+                .map(root -> root.substring(0, root.length() - SubmissionPaths.SOURCE_ROOT.length()));
+        return new FileRoles(projects.distinct().limit(MAX_FOLDERS).toList(), packs, scope);
+    }
+
+    private static boolean isSourceOutside(String path, String pack) {
+        return SubmissionPaths.isSource(path) && !SubmissionPaths.isIgnored(path) && !path.startsWith(pack);
+    }
+
+    /** The role of an entry in an archive that has the role {@code outer}. */
+    Role of(Entry entry, Role outer) {
+        String path = entry.path();
+        boolean isSource = SubmissionPaths.isSource(path);
+        boolean isNamed = scope.lab().all().stream().anyMatch(entry::isNamedAfter);
+        boolean isLabClass = isNamed && scope.lab().all().contains(path.replace(".class", "").replace('/', '.'));
+        boolean isOfLibrary = outer == Role.FOREIGN && !isLabClass && !(isSource && isNamed);
+        boolean isAuxiliary = SubmissionPaths.root(path).isEmpty() && projectFolders.stream().anyMatch(path::startsWith);
+        boolean looksLikeWork = Archives.isNamedLikeOne(path) || entry.name().toLowerCase(Locale.ROOT).contains(".java");
+        boolean isHandout = isAuxiliary && !looksLikeWork && (path.endsWith(".md") || path.endsWith(".html"));
+        boolean isOfTool = switch (entry.kind()) {
+            case FILE -> path.endsWith(".class") && !isNamed;
+            case BUILT -> path.endsWith(".class");
+            case LINK, OTHER -> !looksLikeWork || entry.isByproduct();
+            case SKIPPED, UNREADABLE, SUBMODULE -> SubmissionPaths.skippedFolderOf(path + "/").isPresent();
+        };
+        if (isOfLibrary || isHandout || isOfTool || packFolders.stream().anyMatch(path::startsWith)) {
+            return Role.FOREIGN;
+        }
+        boolean mayBeGraded =
+                SubmissionPaths.isTest(path) ? isSource && scope.takesTests() : isNamed || looksLikeWork || !isAuxiliary;
+        if (!mayBeGraded || outer == Role.SPARE || entry.kind() != Kind.FILE || entry.isByproduct()) {
+            return Role.SPARE;
+        }
+        return isSource ? Role.SOURCE : Role.OTHER;
+    }
+}

@@ -1,0 +1,28 @@
+package dev.assay.grader.intake;
+
+import dev.assay.grader.intake.Project.Source;
+import java.util.Set;
+
+/**
+ * What the intake looks for.
+ *
+ * @param studentPackage the lab's package; empty if every source counts as the lab's
+ * @param classes for a JUnit lab, its classes; a project that has one of them is the lab's, with all its sources
+ * @param takesTests whether the student's tests are part of the submission
+ * @param tested the classes that belong to the program even if their source has tests
+ */
+record LabScope(String studentPackage, Set<String> classes, boolean takesTests, Set<String> tested, LabClasses lab) {
+    boolean isInPackageFolder(String path) {
+        return ("/" + path).contains("/" + studentPackage.replace('.', '/') + "/");
+    }
+
+    Source source(SubmittedFile file) {
+        String root = SubmissionPaths.root(file.path());
+        String path = file.path().substring(root.length());
+        String declared = file.outline().packageName();
+        boolean isByFolder = path.startsWith(studentPackage.replace('.', '/') + "/")
+                || (root.isEmpty() && declared.isEmpty() && isInPackageFolder(path));
+        boolean isByPackage = studentPackage.isEmpty() || (declared + ".").startsWith(studentPackage + ".");
+        return new Source(file, path, isByPackage || isByFolder);
+    }
+}

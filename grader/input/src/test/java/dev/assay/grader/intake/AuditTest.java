@@ -1,0 +1,179 @@
+package dev.assay.grader.intake;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Work outside the graded sources becomes a doubt or a copy, and the rest of an ordinary upload becomes neither. */
+class AuditTest {
+    private static final String SHOP = "src/main/java/shop/";
+    private static final String STUB = cart("throw new UnsupportedOperationException(\"total is not implemented\");");
+    private static final String WRITTEN = cart("return 1;");
+    private static final String OTHER = cart("return 2;");
+    private static final Intake INTAKE = new Intake()
+            .forPackage("shop")
+            .expecting(new LabClasses(
+                    new TreeSet<>(Set.of("shop.Cart")),
+                    new TreeSet<>(Set.of("shop.Cart")),
+                    new TreeMap<>(Map.of("shop.Cart", SourceFile.of("shop/Cart.java", STUB)))));
+
+    @TempDir
+    Path work;
+
+    private static String cart(String body) {
+        return "package shop; public class Cart { Cart() {} int total() {\n" + body + "\n} }";
+    }
+
+    @BeforeEach
+    void writeCart() throws IOException {
+        write(SHOP + "Cart.java", WRITTEN);
+    }
+
+    private Path write(String path, String text) throws IOException {
+        Files.createDirectories(work.resolve(path).getParent());
+        return Files.writeString(work.resolve(path), text);
+    }
+
+    private static IntakeReport report(Path upload) throws Rejected {
+        return INTAKE.receive(upload.toString()).report();
+    }
+
+    private void assertOneCopy(String... texts) throws Rejected {
+        IntakeReport report = report(work);
+        assertEquals(List.of(), report.doubts());
+        assertEquals(1, report.copies().size());
+        List<SourceFile> files = report.copies().getFirst().sources().files();
+        assertEquals("shop/Cart.java", files.getFirst().path());
+        assertEquals(List.of(texts), files.stream().map(SourceFile::text).toList());
+    }
+
+    private void assertDoubt(String place) throws Rejected {
+        IntakeReport report = report(work);
+        assertTrue(report.doubts().toString().contains(place), report::toString);
+        assertEquals(List.of(), report.copies());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SHOP + "Cart.java.bak", SHOP + "Cart.java~", "old/Cart.java", "out/Cart.java", "final.txt"})
+    void a_differing_file_is_a_copy_of_written_work_and_a_doubt_beside_the_skeleton(String place) throws Exception {
+        write(place, OTHER);
+        assertOneCopy(OTHER);
+        assertEquals(Set.of(place), report(work).leftOut().keySet());
+        write(SHOP + "Cart.java", STUB);
+        write(SHOP + "Item.java", "package shop; class Item {}");
+        assertDoubt(place);
+    }
+
+    @Test
+    void an_unused_class_with_the_same_methods_is_tried_under_the_assigned_name() throws Exception {
+        write(SHOP + "Basket.java", OTHER.replace("Cart", "Basket"));
+        write(SHOP + "Demo.java", "package shop; class Demo { int sum = new Basket().total(); }");
+        assertOneCopy(OTHER);
+    }
+
+    @Test
+    void a_class_without_its_package_is_tried_in_it() throws Exception {
+        write("Cart.java", OTHER.replace("package shop; ", ""));
+        assertOneCopy(OTHER);
+    }
+
+    @Test
+    void a_misspelled_class_is_a_doubt_with_or_without_the_skeleton() throws Exception {
+        write(SHOP + "Crat.java", OTHER.replace("Cart", "Crat"));
+        Path skeleton = write(SHOP + "Cart.java", STUB);
+        assertDoubt("Crat.java");
+        Files.delete(skeleton);
+        assertDoubt("Crat.java");
+    }
+
+    @Test
+    void a_folder_is_one_copy_with_its_helpers() throws Exception {
+        String helper = "package shop; class Sum { int total() { return 2; } }";
+        write("old/Cart.java", cart("return new Sum().total();"));
+        write("old/Sum.java", helper);
+        assertOneCopy(cart("return new Sum().total();"), helper);
+    }
+
+    @Test
+    void equal_copies_count_once_and_at_most_six_are_built() throws Exception {
+        write("a/Cart.java", OTHER);
+        write("b/Cart.java", OTHER + "// again");
+        write("c/Cart.java", WRITTEN + "// again");
+        write(SHOP + "CartOld.java", STUB.replace("Cart", "CartOld"));
+        assertOneCopy(OTHER);
+        for (int i = 0; i < 9; i++) {
+            write("v" + i + "/Cart.java", cart("return -" + i + ";"));
+        }
+        assertEquals(6, report(work).copies().size());
+    }
+
+    @Test
+    void reports_libraries_and_build_output_beside_a_starter_are_no_doubt() throws Exception {
+        assertFalse(report(work).isStarter());
+        write(SHOP + "Cart.java", STUB);
+        write("report.pdf", "%PDF" + "x".repeat(300_000));
+        write("data.csv", "1,2\n".repeat(100_000));
+        write("gradle/wrapper/gradle-wrapper.jar", "PK");
+        write(".assay/originals.zip", "PK");
+        write("target/classes/shop/Cart.class", "\0");
+        write("coverage/Cart.java.html", "<pre>" + STUB.replace("\"", "&quot;"));
+        write("contract/kit/Priced.java", "package kit; public interface Priced { int total(); }");
+        write("src/test/java/CartTest.java", "import org.junit.Test; class CartTest { @Test void total() {} }");
+        assertEquals(List.of(), report(work).doubts());
+        assertTrue(report(work).isStarter());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"final.rar", "final", "target/final.rar", "src/test/final.zip"})
+    void an_unopened_archive_beside_a_starter_is_a_doubt(String place) throws Exception {
+        write(SHOP + "Cart.java", STUB);
+        write(place, "Rar!" + "x".repeat(300_000));
+        assertDoubt(place + " was left out: the archive format RAR");
+    }
+
+    @Test
+    void a_large_archive_beside_a_starter_is_graded() throws Exception {
+        ArchiveBuilder inner = ArchiveBuilder.Kind.TAR.builder().with(SHOP + "Cart.java", OTHER);
+        inner.file("demo.mp4", new byte[17 << 20]);
+        ArchiveBuilder outer = ArchiveBuilder.Kind.TAR.builder().with(SHOP + "Cart.java", STUB);
+        outer.file("final.tar", inner.bytes());
+        Path upload = Files.write(work.resolve("upload.tar"), outer.bytes());
+        assertEquals(OTHER, INTAKE.read(upload.toString()).files().getFirst().text());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ZIP", "TAR_GZ"})
+    void an_upload_is_its_files_however_they_are_packed(ArchiveBuilder.Kind kind, @TempDir Path temp) throws Exception {
+        String video = "\0".repeat(300_000);
+        write("demo.mp4", video + 1);
+        write(".DS_Store", "\0");
+        ArchiveBuilder archive = kind.builder().with("demo.mp4", video + 1).with(SHOP + "Cart.java", WRITTEN);
+        String packed = report(Files.write(temp.resolve(kind.fileName), archive.bytes())).upload();
+        assertEquals(packed, report(work).upload());
+        write("demo.mp4", video + 2);
+        assertNotEquals(packed, report(work).upload());
+    }
+
+    @Test
+    void an_unreadable_upload_is_its_bytes() throws Exception {
+        String first = report(write("a.rar", "Rar!1")).upload();
+        assertEquals(first, report(write("b.rar", "Rar!1")).upload());
+        assertNotEquals(first, report(write("a.rar", "Rar!2")).upload());
+    }
+}
