@@ -61,7 +61,7 @@ final class Audit {
                 boolean isOutsideRoot = hasRoot && source.path().equals(source.file().path());
                 boolean isSupplied = isOutsideRoot && !source.isOfLab() && source.isInItsPackageFolder();
                 boolean isRelevant = source.file().isEligible()
-                        || (source.outline().isWhole() && !TestSources.importsJUnit(source))
+                        || (source.outline().isWhole() && !SubmissionPaths.isTest(source.path()))
                         || scope.lab().all().stream().anyMatch(source.entry()::isNamedAfter);
                 boolean isMarkup = source.file().content() == Other.MARKUP;
                 yield isRelevant && !isSupplied && !isMarkup ? Stream.of(source) : Stream.empty();
@@ -88,7 +88,7 @@ final class Audit {
         List<String> held = counterparts.isEmpty()
                 ? lab.assigned().stream().filter(type -> mayHold(source, type)).toList()
                 : counterparts.stream().filter(type -> !copies.isSkeletonAs(source, type)).toList();
-        if (!counterparts.isEmpty() && !copies.unwritten().containsAll(held)) {
+        if (!counterparts.isEmpty() && !copies.isOnlyWork(source, held)) {
             held.forEach(type -> copies.add(source, type));
         } else if (!held.isEmpty()) {
             traced.addAll(held);

@@ -37,7 +37,8 @@ final class ClassText {
     static String renamed(Source source, String type, Map<String, Source> copy) {
         Map<String, String> names = new HashMap<>();
         copy.forEach((target, one) -> names.put(one.className(), one.classNameAs(target)));
-        String text = JavaLexer.tokens(source.text())
+        names.entrySet().removeIf(name -> name.getKey().equals(name.getValue()));
+        String text = names.isEmpty() ? source.text() : JavaLexer.tokens(source.text())
                 .map(token -> names.getOrDefault(token.text(), token.text()))
                 .collect(Collectors.joining());
         String target = type.substring(0, Math.max(0, type.lastIndexOf('.')));

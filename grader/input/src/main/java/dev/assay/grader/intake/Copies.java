@@ -5,8 +5,10 @@ import dev.assay.grader.io.JavaLexer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,9 @@ import java.util.stream.Stream;
 
 /** Finds the files that could take the place of a class, and builds the submissions in which they do. */
 final class Copies {
+    /** Many classes may have the same methods, such as programs with only a main method. */
+    private static final int MAX_COUNTERPARTS = 3;
+
     private final LabClasses lab;
     private final List<Source> taken;
     private final List<Source> others;
@@ -74,6 +79,10 @@ final class Copies {
         if (!namesakes.isEmpty() || TestSources.importsJUnit(source)) {
             return isSpare || unwritten.containsAll(namesakes) ? namesakes : List.of();
         }
+        return isSpare || isTaken ? withSameMethods(source, isSpare) : List.of();
+    }
+
+    private List<String> withSameMethods(Source source, boolean isSpare) {
         TreeMap<Double, List<String>> byShare = new TreeMap<>(Map.of(0.0, List.of()));
         for (String type : isSpare ? lab.assigned() : unwritten) {
             Set<String> wanted = members(lab.skeletonText(type));
@@ -84,7 +93,24 @@ final class Copies {
                 byShare.computeIfAbsent(wanted.isEmpty() ? 0.5 : shared / wanted.size(), _ -> new ArrayList<>()).add(type);
             }
         }
-        return byShare.lastEntry().getValue();
+        return byShare.lastEntry().getValue().stream()
+                .sorted(Comparator.comparingLong(type -> unwritten.contains(type) ? 0 : missingWords(type, source)))
+                .limit(MAX_COUNTERPARTS)
+                .toList();
+    }
+
+    private long missingWords(String type, Source source) {
+        return words(graded.get(type)).stream().filter(word -> !words(source).contains(word)).count();
+    }
+
+    /** Whether a file may be the only work on these classes. A helper beside the skeleton's class is tried instead. */
+    boolean isOnlyWork(Source source, List<String> types) {
+        boolean isHelper = taken.contains(source) && source.declaresAny(used);
+        return unwritten.containsAll(types) && !(isHelper && graded.keySet().containsAll(types));
+    }
+
+    private Set<String> words(Source source) {
+        return words.computeIfAbsent(source.text(), text -> Set.copyOf(JavaLexer.words(text).toList()));
     }
 
     private Set<String> members(String text) {
@@ -100,6 +126,9 @@ final class Copies {
         boolean isBeside = taken.stream().anyMatch(one -> one.origin().equals(source.origin()));
         String place = isBeside && !source.entry().isByproduct() ? source.file().place() : source.origin();
         Map<String, Source> copy = byPlace.computeIfAbsent(place, _ -> new TreeMap<>());
+        if (copy.containsKey(type) && words(copy.get(type)).contains(source.className()) && !source.className().equals(copy.get(type).className())) {
+            return; // It is a helper of that copy.
+        }
         if (copy.containsValue(source) || copy.putIfAbsent(type, source) != null) {
             byPlace.put(source.file().place() + " as " + type, Map.of(type, source));
         }
@@ -107,17 +136,18 @@ final class Copies {
 
     /** The copies that differ from the graded code and from each other. {@code kept} receives their files. */
     List<IntakeReport.Copy> build(SubmittedSources sources, Set<SubmittedFile> kept) {
-        Map<Set<List<String>>, IntakeReport.Copy> byCode = new LinkedHashMap<>();
+        Map<Set<String>, IntakeReport.Copy> byCode = new LinkedHashMap<>();
+        Map<String, String> codes = new HashMap<>();
         Map<String, Source> changed = new TreeMap<>();
         BiConsumer<String, Map<String, Source>> offer = (place, copy) -> {
             Map<String, Source> own = new TreeMap<>(copy);
-            own.keySet().removeIf(type -> graded(type).filter(one -> one.hasCode(ClassText.renamed(copy.get(type), type, copy))).isPresent());
+            own.keySet().removeIf(type -> isUnchanged(type, copy));
             if (!own.isEmpty() && byCode.size() < IntakeReport.MAX_COPIES) {
                 List<SourceFile> files = substituted(sources, copy, kept);
                 String shown = copy.size() == 1 || place.isEmpty() ? names(own) : SubmissionPaths.shown(place);
-                byCode.putIfAbsent(
-                        files.stream().map(file -> SourceText.code(file.text()).toList()).collect(Collectors.toSet()),
-                        new IntakeReport.Copy(shown, SubmittedSources.of(files, List.of())));
+                Set<String> code = new HashSet<>();
+                files.forEach(file -> code.add(codes.computeIfAbsent(file.text(), SourceText::plainCode)));
+                byCode.putIfAbsent(code, new IntakeReport.Copy(shown, SubmittedSources.of(files, List.of())));
                 own.forEach(changed::putIfAbsent);
             }
         };
@@ -132,6 +162,10 @@ final class Copies {
             }
         }
         return List.copyOf(byCode.values());
+    }
+
+    private boolean isUnchanged(String type, Map<String, Source> copy) {
+        return graded.containsKey(type) && graded.get(type).hasCode(ClassText.renamed(copy.get(type), type, copy));
     }
 
     private static String names(Map<String, Source> copy) {
@@ -156,6 +190,8 @@ final class Copies {
             String path = graded(type).map(one -> paths.get(one.text())).orElse(folder + source.classNameAs(type) + ".java");
             if (copy.containsKey(type) || !files.containsKey(path)) {
                 files.put(path, SourceFile.of(path, ClassText.renamed(source, type, copy)));
+            }
+            if (!copy.containsKey(type) || !isUnchanged(type, copy)) {
                 kept.add(source.file());
             }
         }
@@ -172,10 +208,9 @@ final class Copies {
         Set<String> found = new TreeSet<>(roots.toList());
         for (Deque<String> unread = new ArrayDeque<>(found); !unread.isEmpty() && found.size() < pool.size(); ) {
             String next = unread.pop();
-Source user = pool.get(next);
-            Set<String> named = words.computeIfAbsent(user.text(), text -> Set.copyOf(JavaLexer.words(text).toList()));
+            Source user = pool.get(next);
             pool.forEach((type, source) -> {
-                boolean isNamed = !Collections.disjoint(named, source.outline().types());
+                boolean isNamed = !Collections.disjoint(words(user), source.outline().types());
                 // The package of a file that is moved or renamed says nothing about what it can use.
                 boolean isMoved = !user.declaresAny(Set.of(next)) || !source.declaresAny(Set.of(type));
                 if (isNamed && (isMoved || user.sees(source)) && found.add(type)) {

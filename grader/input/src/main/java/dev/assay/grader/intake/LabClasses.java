@@ -1,18 +1,10 @@
 package dev.assay.grader.intake;
 
-import dev.assay.grader.io.JavaLexer;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Deque;
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * What a lab expects in a submission. Classes are top-level types with their qualified names.
@@ -48,34 +40,5 @@ public record LabClasses(
         return source.outline().qualifiedTypes().stream()
                 .filter(skeleton::containsKey)
                 .anyMatch(type -> source.hasCode(skeleton.get(type).text()));
-    }
-
-    /**
-     * The skeleton's files that a submission lacks, and that its sources or the tests refer to. A submission without any
-     * of the lab's classes gets none.
-     *
-     * @param used the classes that the tests need
-     */
-    public List<SourceFile> lackedBy(List<SourceFile> files, Collection<String> used) {
-        NavigableMap<String, SourceFile> absent = new TreeMap<>(skeleton);
-        boolean isOfLab = false;
-        for (SourceFile file : files) {
-            List<String> types = SourceOutline.of(file.path(), file.text()).qualifiedTypes();
-            isOfLab |= types.stream().anyMatch(all::contains);
-            absent.entrySet()
-                    .removeIf(one -> types.contains(one.getKey())
-                            || ("/" + file.path()).endsWith("/" + simpleName(one.getKey()) + ".java"));
-        }
-        List<SourceFile> lacked = new ArrayList<>();
-        for (Deque<SourceFile> unread = new ArrayDeque<>(files); isOfLab && !unread.isEmpty() && !absent.isEmpty(); ) {
-            Set<String> words = JavaLexer.words(unread.pop().text()).collect(Collectors.toSet());
-            for (String type : List.copyOf(absent.keySet())) {
-                if (used.contains(type) || words.contains(simpleName(type))) {
-                    lacked.add(absent.remove(type));
-                    unread.add(lacked.getLast());
-                }
-            }
-        }
-        return lacked;
     }
 }

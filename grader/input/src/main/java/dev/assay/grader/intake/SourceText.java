@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -48,7 +49,7 @@ record SourceText(String text, boolean isGuess) {
 
     /** Whether another code page would give another program. */
     boolean mayBeGarbled() {
-        return isGuess && code(text).anyMatch(token -> token.chars().anyMatch(c -> c > 0x7F));
+        return isGuess && plainCode(text).chars().anyMatch(c -> c > 0x7F);
     }
 
     /** Whether two sources are equal, apart from comments and spacing. Stops at the first difference. */
@@ -57,8 +58,12 @@ record SourceText(String text, boolean isGuess) {
         return one.equals(other) || (code(one).allMatch(token -> theirs.hasNext() && token.equals(theirs.next())) && !theirs.hasNext());
     }
 
-    /** The tokens of a source, without comments and spacing. */
-    static Stream<String> code(String source) {
+    /** A source without its comments and spacing. */
+    static String plainCode(String source) {
+        return code(source).collect(Collectors.joining(" "));
+    }
+
+    private static Stream<String> code(String source) {
         return JavaLexer.tokens(source).filter(JavaLexer.Token::isCode).map(JavaLexer.Token::decoded);
     }
 }

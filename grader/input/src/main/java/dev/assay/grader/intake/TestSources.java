@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
  * folders that import JUnit.
  */
 final class TestSources {
-    private static final String MAIN_ROOT = "src/main/java/";
     private static final Pattern JUNIT_IMPORT =
             Pattern.compile("(?m)(?:^|;)[ \\t]*import\\s+(?:static\\s+)?(?:org\\.junit|junit\\.framework)\\.");
 
@@ -31,7 +30,7 @@ final class TestSources {
     boolean take(Project.Source file, Set<String> labClasses) {
         String path = file.entry().path();
         SourceOutline outline = file.outline();
-        if (!(SubmissionPaths.isSource(path) || outline.isWhole()) || ("/" + path).contains("/" + MAIN_ROOT)) {
+        if (!(SubmissionPaths.isSource(path) || outline.isWhole()) || !SubmissionPaths.root(path).isEmpty()) {
             return false;
         }
         int root = ("/" + path).indexOf("/" + SubmittedSources.TEST_ROOT);
@@ -74,7 +73,7 @@ final class TestSources {
      */
     SortedMap<String, Project.Source> of(String programRoot) {
         if (!programRoot.isEmpty()) {
-            return byProject.getOrDefault(programRoot.substring(0, programRoot.length() - MAIN_ROOT.length()), loose);
+            return byProject.getOrDefault(programRoot.replaceFirst("src/main/java/$", ""), loose);
         }
         SortedMap<String, Project.Source> tests = new TreeMap<>(loose);
         byProject.keySet().stream()
