@@ -121,6 +121,12 @@ public record GradeInputs(
         return release + "+" + HexFormat.of().formatHex(digest.digest()).substring(0, VERSION_DIGITS);
     }
 
+    /** Whether {@code newer} has the same lab, and the same skeleton if these inputs record one. */
+    public boolean hasSameLabAs(GradeInputs newer) {
+        return labDigest.equals(newer.labDigest)
+                && (skeletonDigest.isEmpty() || skeletonDigest.equals(newer.skeletonDigest));
+    }
+
     /** Which inputs are known to differ in {@code newer}, such as "the lab, Java"; empty if none does. */
     public String differenceTo(GradeInputs newer) {
         List<String> others = new ArrayList<>();

@@ -286,9 +286,9 @@ public record ClassUpdate(
 
     /** Grades the spare copies that could raise a grade. Those of an outdated attempt wait until it is regraded. */
     private boolean tryCopies(Assignment assignment, Term term, Gradebook grades) throws InterruptedException {
-        String digest = grader.identity(assignment.lab()).labDigest();
+        GradeInputs current = grader.identity(assignment.lab());
         List<Result> work = term.untested(assignment.name()).stream()
-                .filter(one -> one.attempt().grade().key().identity().labDigest().equals(digest))
+                .filter(one -> one.attempt().grade().key().identity().hasSameLabAs(current))
                 .flatMap(one -> one.untriedCopies().stream())
                 .distinct()
                 .map(Result::stored)

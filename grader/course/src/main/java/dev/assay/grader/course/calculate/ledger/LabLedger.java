@@ -256,7 +256,7 @@ final class LabLedger {
         Map<Receipt.Copy, StoredScore> scores = new HashMap<>();
         for (Receipt.Copy copy : receipt.map(Receipt::copies).orElse(List.of())) {
             StoredGrade tried = lab.grades().get(Submission.ofCopy(row, copy).key());
-            if (tried != null && tried.key().identity().labDigest().equals(own.key().identity().labDigest())) {
+            if (tried != null && own.key().identity().hasSameLabAs(tried.key().identity())) {
                 scores.put(copy, tried.score());
             }
         }
