@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Chooses the files of a lab's solutions that a student is unlikely to write independently. */
+/** Chooses the files of a lab's reference and alternative solutions that a student is unlikely to write independently. */
 final class SolutionFiles {
-    /** A file counts if students would have to write this many of its tokens, which is about six statements. */
-    private static final int MIN_TOKENS = 60;
+    /** A file counts if students would have to write this many of its tokens, which is about four statements. */
+    private static final int MIN_TOKENS = 40;
 
     /** The limit if no file of the reference solution reaches {@link #MIN_TOKENS}. */
     private static final int MIN_TOKENS_IN_SHORT_LAB = 15;
@@ -61,10 +61,8 @@ final class SolutionFiles {
             }
             List<SourceFile> all = new ArrayList<>(reference.files());
             List<String> skipped = new ArrayList<>();
-            for (Overlay.Kind kind : List.of(Overlay.Kind.UNUSUAL, Overlay.Kind.FLAWED)) {
-                Overlay.all(project.resolve(place), place, kind, reference, skipped)
-                        .forEach(one -> all.addAll(one.submission().files()));
-            }
+            Overlay.all(project.resolve(place), place, Overlay.Kind.UNUSUAL, reference, skipped)
+                    .forEach(one -> all.addAll(one.submission().files()));
             return new SolutionDigests(files.digests(all, MIN_TOKENS), false, skipped);
         } catch (Rejected | InvalidLab | CharacterCodingException e) {
             return SolutionDigests.unreadable(place + ": " + e.getMessage());
