@@ -1,0 +1,108 @@
+package dev.assay.grader.course.workflow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.update.Gradebook;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Another version of the work withholds a grade unless grading shows that it is no better. */
+@Tag("slow")
+class SpareCopiesTest {
+    @TempDir
+    private Path folder;
+
+    private CalcCourse course;
+
+    @BeforeEach
+    void submit() throws Exception {
+        course = new CalcCourse(folder);
+        course.submit("in/ada/src/main/java", stats("1"));
+        course.write("in/ada/old/Stats.java", stats("99"));
+        course.submit("in/ben/src/main/java", stats("2"));
+    }
+
+    /** Only the value 1 earns points. */
+    private static String stats(String value) {
+        return CalcCourse.STATS.replace("1", value);
+    }
+
+    private Attempt attempt(String student) {
+        try (Gradebook book = course.open()) {
+            return book.ledger().counted("kv", student).getLast();
+        }
+    }
+
+    private void assertUpdate(String exported, String said) throws Exception {
+        course.update();
+        assertEquals(exported, course.exported(), course.output::toString);
+        assertTrue(course.output.toString().contains(said), course.output::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 100 50, trying 5 spare", "6, 100 -, more than 5 copies"})
+    void atMostFiveAreTriedAndOnlyIfTheGradeCouldRise(int copies, String exported, String said) throws Exception {
+        for (int i = 0; i < copies; i++) {
+            course.write("in/ben/old" + i + "/Stats.java", stats("3" + i));
+        }
+        assertUpdate(exported, said);
+        assertEquals(5, attempt("ben").copyScores().size());
+        assertEquals(Map.of(), attempt("ada").copyScores());
+    }
+
+    @Test
+    void aCopyThatDoesNotCompileGetsANote() throws Exception {
+        course.write("in/ben/old/Stats.java", stats("unknown"));
+        assertUpdate("100 50", "does not compile");
+    }
+
+    @Test
+    void aCopyIsTriedOnceForEachVersionOfTheLab() throws Exception {
+        course.write("in/ben/old/Stats.java", stats("1"));
+        assertUpdate("100 -", "would score 100 instead of 50");
+        course.update();
+        assertFalse(course.output.toString().contains("trying"), course.output::toString);
+
+        course.pointsPerClass = 40;
+        assertUpdate("80 -", "would score 80 instead of 40");
+    }
+
+    @Test
+    void acceptingCopiesReleasesNoUncompilableWorkAndRevealsNoScore() throws Exception {
+        course.write("in/ben/old/Stats.java", stats("1"));
+        course.submit("in/cy", stats("unknown"));
+        course.update();
+        course.term().problems().stream()
+                .filter(problem -> problem.type() == ProblemType.DOUBTFUL_COPY)
+                .forEach(problem -> course.decide(problem.acceptance()));
+
+        assertUpdate("100 50 -", "cannot be compiled");
+        String feedback = Files.readString(folder.resolve("feedback/kv/students/ben/feedback.txt"));
+        assertFalse(feedback.contains("would score"), feedback);
+    }
+
+    @Test
+    void erasingAStudentRemovesOnlyTheirCopies() throws Exception {
+        course.write("in/ben/old/Stats.java", stats("3"));
+        course.update();
+        List<String> copies = List.of(
+                attempt("ada").copies().getFirst().sources(), attempt("ben").copies().getFirst().sources());
+
+        try (Gradebook book = course.open()) {
+            book.erase(book.ledger().classList().withId("ben").orElseThrow(), "On request.");
+            assertEquals(List.of(true, false), copies.stream().map(book.store()::hasSources).toList());
+        }
+    }
+}

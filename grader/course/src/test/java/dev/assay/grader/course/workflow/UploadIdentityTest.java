@@ -1,0 +1,177 @@
+package dev.assay.grader.course.workflow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.intake.IntakeReport;
+import dev.assay.grader.io.Folders;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Reading an upload again changes nothing, and another upload is another attempt. */
+@Tag("slow")
+class UploadIdentityTest {
+    private static final String ON_TIME = "ben_502_910_";
+    private static final String LATE = "ben_LATE_502_955_";
+
+    @TempDir
+    private Path folder;
+
+    private CalcCourse course;
+    private int downloads;
+
+    @BeforeEach
+    void prepare() throws Exception {
+        course = new CalcCourse(folder);
+        course.write("class.csv", "Student,ID,SIS User ID,Section\nBen,502,ben,A\n");
+        configure("best", "'in'");
+    }
+
+    private void configure(String attempts, String submissions) throws Exception {
+        course.configure("""
+                'attempts': '%s', 'classList': 'class.csv', 'late': {'percentPerDay': 10, 'mostDays': 7},
+                'labs': {'kv': {'due': '2020-10-09 23:59', 'submissions': %s}}""".formatted(attempts, submissions));
+    }
+
+    /** Replaces the download. Its index differs each time, so that it is always read. */
+    private void download(String name, byte[] bytes) throws Exception {
+        Folders.delete(folder.resolve("in"));
+        course.write("in/" + name, bytes);
+        course.write("in/index.html", "Download " + ++downloads);
+        course.update();
+    }
+
+    private static byte[] project(String report) throws Exception {
+        return UploadAccidentsTest.zip(Map.of(
+                "Stats.java", CalcCourse.STATS.getBytes(StandardCharsets.UTF_8),
+                "report.txt", report.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static byte[] rarTooLargeToKeep(String letter) {
+        return ("Rar!\32\7\0" + letter.repeat(IntakeReport.MAX_KEPT_BYTES)).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private List<Attempt> attempts() {
+        return course.term().marks().getFirst().basis().standing().attempts();
+    }
+
+    private void assertGrade(String exported, int attempts) {
+        assertEquals(exported, course.exported(), course.output::toString);
+        assertEquals(attempts, attempts().size());
+    }
+
+    /** Leaves the receipts as version 0.7.0 wrote them. */
+    private void forgetHashes() throws Exception {
+        try (Gradebook book = course.open();
+                Connection connection = book.store().source().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("update fact set value = json_remove(value, '$.identity', '$.copies', '$.isStarter')"
+                    + " where kind = 'RECEIPT'");
+            statement.execute("delete from setting where name like '%checksum%'");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"A draft.", "The finished report."})
+    void aLateUploadOfTheSameCodeIsRetimedAlone(String report) throws Exception {
+        download(ON_TIME + "hw.zip", project("A draft."));
+        download(LATE + "hw.zip", project(report));
+        assertGrade("50", 2);
+
+        course.decide(new Decision.Retime(
+                attempts().getLast().reference("kv", "canvas:502"), Instant.parse("2020-10-11T12:00:00Z")));
+        assertGrade("50", 2);
+
+        configure("last", "'in'");
+        download(LATE + "hw.zip", project(report));
+        assertGrade("40", 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRosterGivesItsTimeOnlyToTheLateUpload(boolean hasHash) throws Exception {
+        download(ON_TIME + "hw.zip", project(""));
+        if (!hasHash) {
+            forgetHashes();
+        }
+        course.write("times.csv", "student,path,submitted_at\nben,in/" + LATE + "hw.zip,2020-10-11 12:00");
+        configure("best", "['in', 'times.csv']");
+        download(LATE + "hw.zip", project(""));
+        assertGrade("50", 2);
+    }
+
+    @Test
+    void anExtensionInCanvasAddsNoAttempt() throws Exception {
+        download(LATE + "hw.zip", project(""));
+        download(LATE.replace("_LATE", "") + "hw.zip", project(""));
+        assertGrade("50", 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRepairStaysWithItsUnreadableUpload(boolean hasHash) throws Exception {
+        download(ON_TIME + "hw.rar", rarTooLargeToKeep("a"));
+        if (!hasHash) {
+            forgetHashes();
+            course.update();
+        }
+        course.submit("repairs/kv/ben/code", CalcCourse.STUB);
+        download(ON_TIME + "hw.rar", rarTooLargeToKeep("a"));
+        assertGrade("50", 1);
+
+        download("ben_502_955_hw.rar", rarTooLargeToKeep("b"));
+        assertGrade("-", 2);
+    }
+
+    @Test
+    void aCorrectionStaysWithItsUnreadableUpload() throws Exception {
+        download(ON_TIME + "hw.rar", rarTooLargeToKeep("a"));
+        correctTo70();
+        download("ben_502_955_hw.rar", rarTooLargeToKeep("b"));
+        assertEquals(List.of(70_00, 0), attempts().stream().map(Attempt::points).toList());
+    }
+
+    @Test
+    void aCorrectionFollowsIdenticalSources() throws Exception {
+        configure("last", "'in'");
+        download(ON_TIME + "hw.zip", project(""));
+        correctTo70();
+        download("ben_502_955_hw.zip", project("A report."));
+        assertGrade("70", 2);
+    }
+
+    private void correctTo70() {
+        try (Gradebook book = course.open()) {
+            book.correct("kv", attempts().getLast(), Optional.empty(), Optional.of(70_00), "Graded on paper.");
+        }
+    }
+
+    @Test
+    void aPartialResubmissionIsNotedAlthoughItDoesNotCount() throws Exception {
+        course.submit("in/ben", CalcCourse.STATS);
+        course.configure("'attempts': 'best', 'labs': {'kv': {'submissions': 'in'}}");
+        course.update();
+        download("ben/Stats.java", CalcCourse.STATS.getBytes(StandardCharsets.UTF_8));
+
+        assertGrade("100", 2);
+        assertEquals(
+                List.of(ProblemType.PARTIAL_RESUBMISSION),
+                course.term().problems().stream().map(Problem::type).toList());
+    }
+}
