@@ -2,8 +2,10 @@ package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.workflow.SharedTerm;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.io.Folders;
 import java.io.IOException;
@@ -21,7 +23,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 
-/** Plays random terms, and compares the grades after each update with a model and finally with a fresh database. */
+/** Plays random terms, and compares the grades after each update with a model, a fresh database or the earlier grades. */
 @Tag("slow")
 class UpdatePropertyTest {
     private static final int ROUNDS = 10;
@@ -73,6 +75,42 @@ class UpdatePropertyTest {
             assertEquals(grades(course), freshGrades(model, folder.resolve("fresh")));
         } finally {
             course.close();
+            Folders.delete(folder);
+        }
+    }
+
+    @Tag("nightly")
+    @Property(tries = 25, seed = "54", shrinking = ShrinkingMode.OFF)
+    void staffWorkSideBySideInMoreTerms(@ForAll long seed) throws Exception {
+        staffWorkSideBySide(seed);
+    }
+
+    /** An update without an edit changes no grade, and another upload never lowers the best attempt's. */
+    @Property(tries = 4, seed = "53", shrinking = ShrinkingMode.OFF)
+    void staffWorkSideBySide(@ForAll long seed) throws Exception {
+        Path folder = Files.createTempDirectory("term");
+        Random random = new Random(seed);
+        boolean isBest = random.nextInt(3) > 0;
+        try {
+            SharedTerm term = new SharedTerm(folder, random, isBest ? "best" : "last");
+            for (int round = 0; round < ROUNDS; round++) {
+                Map<String, Integer> before = term.grades();
+                boolean isUpload = random.nextBoolean();
+                if (isUpload) {
+                    term.upload();
+                } else {
+                    term.repair();
+                }
+                Map<String, Integer> after = term.grades();
+                if (isUpload && isBest) {
+                    before.forEach((id, points) -> assertTrue(after.get(id) >= points, term::toString));
+                }
+                String exported = term.exported();
+                term.update();
+                assertEquals(after, term.grades(), term::toString);
+                assertEquals(exported, term.exported(), term::toString);
+            }
+        } finally {
             Folders.delete(folder);
         }
     }

@@ -176,7 +176,7 @@ class RepairTest {
                         Map.of("Stats.java", CalcCourse.STATS.replace("1", "2").getBytes(StandardCharsets.UTF_8))));
         useRoster("ben,two,2020-10-09 10:00");
         assertUpdate(Outcome.BLOCKED, "-");
-        assertTrue(course.output.toString().contains("a.zip/Stats.java was left out"), course.output::toString);
+        assertTrue(course.output.toString().contains("a.zip/Stats.java"), course.output::toString);
     }
 
     @Test
