@@ -200,6 +200,9 @@ class JUnitLabIT {
                 json(card),
                 "The tests expect the method `String label()` in Account, which does not have it.",
                 "was not submitted, so the skeleton's file was used");
+
+        files.put("Money.java", "class Cash {}");
+        assertContains(json(grade(files)), "The tests expect the class Money");
     }
 
     @Test
