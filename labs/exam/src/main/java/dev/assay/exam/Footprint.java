@@ -249,7 +249,7 @@ public final class Footprint {
             }
             case LogRecord record ->
                 elements(new Object[] {record.getMessage(), record.getParameters(), record.getThrown(),
-                    record.getSourceClassName(), record.getSourceMethodName()}, seen, open);
+                    record.getLoggerName(), record.getSourceClassName(), record.getSourceMethodName()}, seen, open);
             case Map.Entry<?, ?> entry -> {
                 reach(entry.getKey(), seen, open);
                 reach(entry.getValue(), seen, open);

@@ -8,6 +8,7 @@ import dev.assay.grader.weave.engine.Hooks;
 import dev.assay.grader.weave.engine.MethodHook;
 import dev.assay.grader.weave.engine.MethodPlan;
 import dev.assay.grader.weave.engine.Weaver;
+import dev.assay.grader.weave.junit.CustomLevels;
 import dev.assay.grader.weave.junit.Declarations;
 import dev.assay.grader.weave.junit.DisabledAssertions;
 import dev.assay.grader.weave.junit.FilteredConstructors;
@@ -70,6 +71,9 @@ record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
     Relocation relocation(Hierarchy hierarchy) {
         boolean junit = role == CodeOwner.JUNIT_STUDENT || role == CodeOwner.JUNIT_TEST;
         return new Relocation(hierarchy, name -> {
+            if (Relocation.LOGGING.containsKey(name)) {
+                return Relocation.LOGGING.get(name);
+            }
             String threaded = hasThreads ? ThreadClasses.relocated(name) : null;
             return threaded == null && junit ? Relocation.inJUnitLabs(name) : threaded;
         });
@@ -159,6 +163,7 @@ record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
         add(hooks, hasThreads, PrintStreamCalls::new);
         hooks.add(Clones::new);
         add(hooks, library, _ -> new MachineCalls());
+        add(hooks, junit, _ -> new CustomLevels());
         add(hooks, junit, _ -> new ImplicitArguments());
         add(hooks, submission && junit, FilteredConstructors::new);
         add(hooks, junit, InheritedSubstitutes::new);

@@ -3,6 +3,7 @@ package dev.assay.grader.weave;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.weave.classes.Hierarchy;
 import dev.assay.grader.weave.classes.Type;
+import dev.assay.grader.weave.junit.CustomLevels;
 import dev.assay.grader.weave.junit.DeclaredTimeouts;
 import dev.assay.grader.weave.junit.GuardedEquals;
 import dev.assay.grader.weave.junit.InheritedEquals;
@@ -49,19 +50,20 @@ import java.util.stream.Collectors;
  */
 public record StandardRewriting(Function<String, byte[]> libraries) implements JUnitRewriting {
     /** The classes that replace static methods which reach JVM-wide state, by owner, name and number of parameters. */
-    private static final Map<String, String> SUBSTITUTES = Map.of(
-            "java/util/logging/Logger.getLogger/1", Relocation.ENVIRONMENT + "TestLoggers",
-            "java/util/logging/Logger.getGlobal/0", Relocation.ENVIRONMENT + "TestLoggers",
-            "java/util/logging/Logger.getAnonymousLogger/0", Relocation.ENVIRONMENT + "TestLoggers",
-            "java/lang/System.getLogger/1", Relocation.ENVIRONMENT + "SystemLogger",
-            "java/lang/System.console/0", Relocation.ENVIRONMENT + "FixedAnswers",
-            "java/lang/IO.readln/0", JUnitRuntime.PACKAGE + "StudentSystem",
-            "java/lang/IO.readln/1", JUnitRuntime.PACKAGE + "StudentSystem",
+    private static final Map<String, String> SUBSTITUTES = Map.ofEntries(
+            Map.entry("java/util/logging/Level.parse/1", Relocation.ENVIRONMENT + "TestLoggers"),
+            Map.entry("java/util/logging/Logger.getLogger/1", Relocation.ENVIRONMENT + "TestLoggers"),
+            Map.entry("java/util/logging/Logger.getGlobal/0", Relocation.ENVIRONMENT + "TestLoggers"),
+            Map.entry("java/util/logging/Logger.getAnonymousLogger/0", Relocation.ENVIRONMENT + "TestLoggers"),
+            Map.entry("java/lang/System.getLogger/1", Relocation.ENVIRONMENT + "SystemLogger"),
+            Map.entry("java/lang/System.console/0", Relocation.ENVIRONMENT + "FixedAnswers"),
+            Map.entry("java/lang/IO.readln/0", JUnitRuntime.PACKAGE + "StudentSystem"),
+            Map.entry("java/lang/IO.readln/1", JUnitRuntime.PACKAGE + "StudentSystem"),
             // Under Maven, the system class loader has the project's classes and resources. Here the test's own loader
             // has them.
-            "java/lang/ClassLoader.getSystemClassLoader/0", JUnitRuntime.PACKAGE + "TestReflection",
-            "java/lang/ClassLoader.getSystemResource/1", JUnitRuntime.PACKAGE + "TestReflection",
-            "java/lang/ClassLoader.getSystemResourceAsStream/1", JUnitRuntime.PACKAGE + "TestReflection");
+            Map.entry("java/lang/ClassLoader.getSystemClassLoader/0", JUnitRuntime.PACKAGE + "TestReflection"),
+            Map.entry("java/lang/ClassLoader.getSystemResource/1", JUnitRuntime.PACKAGE + "TestReflection"),
+            Map.entry("java/lang/ClassLoader.getSystemResourceAsStream/1", JUnitRuntime.PACKAGE + "TestReflection"));
 
     private static final Set<String> SUBSTITUTED_NAMES = SUBSTITUTES.keySet().stream()
             .map(key -> key.substring(key.indexOf('.') + 1, key.lastIndexOf('/')))
@@ -105,7 +107,7 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
             ClassModel model = files.parse(bytes);
             byte[] changed = files.transformClass(model, change.apply(model));
             String text = new String(bytes, StandardCharsets.ISO_8859_1);
-            return SUBSTITUTED_NAMES.stream().anyMatch(text::contains)
+            return SUBSTITUTED_NAMES.stream().anyMatch(text::contains) || text.contains("java/util/logging/Level")
                     ? files.transformClass(
                             files.parse(changed),
                             ClassTransform.transformingMethodBodies(
@@ -129,6 +131,12 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
                         .ifPresentOrElse(
                                 owner -> code.invokestatic(owner, call.name().stringValue(), call.typeSymbol()),
                                 () -> code.with(call));
+            case InvokeInstruction call
+            when call.owner().name().equalsString("java/util/logging/LogManager") && call.name().equalsString("getLogger") ->
+                code.invokestatic(
+                        ClassDesc.ofInternalName(Relocation.ENVIRONMENT + "TestLoggers"),
+                        "getLogger",
+                        call.typeSymbol().insertParameterTypes(0, call.owner().asSymbol()));
             case InvokeDynamicInstruction site ->
                 code.invokedynamic(site.invokedynamic()
                         .asSymbol()
@@ -137,7 +145,7 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
                                         ? redirect(handle, hierarchy)
                                         : argument)
                                 .toArray(ConstantDesc[]::new)));
-            default -> code.with(element);
+            default -> new CustomLevels().write(code, element, CodeBuilder::with);
         }
     }
 

@@ -82,7 +82,7 @@ class JUnitRuntimesIT {
         Scorecard card = ScoreJson.read(Files.readAllBytes(folder.resolve("assay-out/score.json")));
         Map<String, Scorecard.TestScore> results =
                 card.tests().stream().collect(Collectors.toMap(Scorecard.TestScore::title, test -> test));
-        assertEquals(expected.size() + 13, results.size());
+        assertEquals(expected.size() + 18, results.size());
         assertAll(results.values().stream().map(test -> () -> {
             if (test.title().contains("exceeds")) {
                 assertTrue(test.hasFailed() && test.message().orElseThrow().contains(" 10 ms"), test::toString);

@@ -76,6 +76,7 @@ public final class Names {
     /** A text in which no copy is called a copy, and no lambda has an address, which differs between runs. */
     public static String plain(String text) {
         String named = text == null ? null : withoutAddresses(text)
+                .replace("dev.assay.simulator.fuel.environment.", "java.util.logging.")
                 .replace("dev.assay.simulator.threads.SimulatedThreadLocal$Inheritable", "java.lang.InheritableThreadLocal")
                 .replace("dev.assay.simulator.threads.Simulated", "java.lang.");
         if (named == null || !named.contains(COPIES)) {

@@ -1,6 +1,7 @@
 package dev.assay.grader.weave.junit;
 
 import dev.assay.grader.weave.engine.CallHook;
+import dev.assay.grader.weave.relocation.Relocation;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
@@ -15,6 +16,7 @@ import java.util.List;
 public record ImplicitArguments() implements CallHook {
     private static final ClassDesc VIRTUAL_CLOCK = JUnitRuntime.named("VirtualClock");
     private static final ClassDesc RUNNING_TEST = JUnitRuntime.named("RunningTest");
+    private static final ClassDesc TEST_LOGGERS = ClassDesc.ofInternalName(Relocation.ENVIRONMENT + "TestLoggers");
     private static final ClassDesc CLOCK = ClassDesc.of("java.time.Clock");
     private static final ClassDesc CALENDAR = ClassDesc.of("java.util.Calendar");
     private static final ClassDesc LOADER = ClassDesc.of("java.lang.ClassLoader");
@@ -35,6 +37,12 @@ public record ImplicitArguments() implements CallHook {
             code.invokespecial(call.owner().asSymbol(), name, MethodTypeDesc.ofDescriptor("(III)V"));
             code.invokestatic(
                     VIRTUAL_CLOCK, "initialize", MethodTypeDesc.of(ConstantDescs.CD_void, CALENDAR, CALENDAR));
+            return true;
+        }
+        if (owner.equals("java/util/logging/LogRecord") && name.equals(ConstantDescs.INIT_NAME)) {
+            // No overload takes a time. A second reference to the record goes below the two arguments, to set it afterwards.
+            code.dup2_x1().pop2().dup_x2().dup_x2().pop().with(call);
+            code.invokestatic(TEST_LOGGERS, "stamp", MethodTypeDesc.of(ConstantDescs.CD_void, call.owner().asSymbol()));
             return true;
         }
         ClassDesc argument;

@@ -76,7 +76,7 @@ public record ClassOwnership(
             return ClassHierarchyInfo.ofClass(null);
         }
         // A class of the JDK that is used as it is, such as SecureRandom, extends the original and not the copy.
-        return ClassHierarchyInfo.ofClass(
-                Hierarchy.isJdk(descriptor.substring(1)) ? ClassDesc.ofInternalName(type.parent()) : desc(type.parent()));
+        boolean isUnchanged = Hierarchy.isJdk(descriptor.substring(1)) || original.startsWith(Relocation.ENVIRONMENT);
+        return ClassHierarchyInfo.ofClass(isUnchanged ? ClassDesc.ofInternalName(type.parent()) : desc(type.parent()));
     }
 }

@@ -30,6 +30,12 @@ public final class Relocation {
     /** The joining classes that the copies do not use. Most are only for JUnit labs. */
     public static final String JOINING_JUNIT = JOINING + "junit/";
 
+    /** The logging classes that would print stack frames or work without a charge, and their replacements. */
+    public static final Map<String, String> LOGGING = Map.of(
+            "java/util/logging/SimpleFormatter", ENVIRONMENT + "SimpleFormatter",
+            "java/util/logging/StreamHandler", ENVIRONMENT + "StreamHandler",
+            "java/util/logging/ConsoleHandler", ENVIRONMENT + "ConsoleHandler");
+
     private static final Set<String> PACKAGES = Set.of("java/util", "java/util/stream", "java/util/regex", "java/math",
             "jdk/internal/util/regex", "sun/awt/geom");
     /** Classes of packages that otherwise stay, and what they share with their neighbours. */

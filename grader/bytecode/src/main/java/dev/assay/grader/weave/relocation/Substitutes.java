@@ -31,7 +31,8 @@ public final class Substitutes {
 
     /** Their substitutes never call the replaced method, so an override can call them through {@code super}. */
     private static final Set<String> SELF_CONTAINED =
-            Set.of("printStackTrace", "ints", "longs", "doubles", "getRoundingMode", "setRoundingMode");
+            Set.of("printStackTrace", "ints", "longs", "doubles", "getRoundingMode", "setRoundingMode",
+                    "formatMessage", "reportError");
 
     /** A static method, by the names that it was compiled with. */
     public record Substitute(String owner, String name, String descriptor) {}

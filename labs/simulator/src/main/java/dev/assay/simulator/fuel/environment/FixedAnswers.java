@@ -43,13 +43,16 @@ public final class FixedAnswers {
             case "path.separator" -> ":";
             case "file.encoding" -> "UTF-8";
             case "os.name" -> "Linux";
+            case SimpleFormatter.PROPERTY -> TestLoggers.format() == null ? fallback : TestLoggers.format();
             default -> fallback;
         };
     }
 
-    /** Only the format of log records may be set. It is ignored, because the whole JVM would share it. */
+    /** Only the format of log records may be set. It applies to the running test or simulated process. */
     public static String setProperty(String key, String value) {
-        return null;
+        String previous = TestLoggers.format();
+        TestLoggers.setFormat(Objects.requireNonNull(value));
+        return previous;
     }
 
     public static boolean getBoolean(String key) {

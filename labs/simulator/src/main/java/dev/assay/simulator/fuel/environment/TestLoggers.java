@@ -1,8 +1,13 @@
 package dev.assay.simulator.fuel.environment;
 
-import dev.assay.simulator.fuel.Fuel;
+import static dev.assay.simulator.fuel.environment.LogCosts.IS_METERED;
+import static dev.assay.simulator.fuel.environment.LogCosts.STEPS;
+import static dev.assay.simulator.fuel.environment.LogCosts.charge;
+
+import dev.assay.simulator.fuel.LogSource;
 import dev.assay.simulator.fuel.Statics;
 import dev.assay.simulator.fuel.library.InPlaceOf;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,14 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import java.util.logging.ConsoleHandler;
-import java.util.logging.Formatter;
+import java.util.logging.Filter;
 import java.util.logging.Handler;
 import java.util.logging.Level;
+import java.util.logging.LogManager;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
-import java.util.logging.SimpleFormatter;
-import java.util.logging.StreamHandler;
 import java.util.stream.Stream;
 
 /**
@@ -25,36 +28,24 @@ import java.util.stream.Stream;
  * LogManager} does not know them. So they end with their owner, and reach neither the JVM's configuration nor what JUnit
  * and the JDK log.
  */
-@InPlaceOf({"java/util/logging/Logger", "java/util/logging/Handler"})
+@InPlaceOf({"java/util/logging/Logger", "java/util/logging/Level", "java/util/logging/LogRecord", "java/util/logging/LogManager"})
 public final class TestLoggers {
-    private static final int STEPS = 300;
-    private static final int BYTES = 200;
-
-    /** A {@code ConsoleHandler} formats a date and walks the stack for each record. */
-    private static final int CONSOLE_STEPS = 20_000;
-
-    private static final boolean IS_METERED = !"standard".equals(System.getProperty("assay.runtime"));
-
-    private static final Formatter ONE_LINE = new Formatter() {
-        @Override
-        public String format(LogRecord record) {
-            String line = record.getLevel() + ": " + formatMessage(record)
-                    + (record.getThrown() == null ? "" : "\n" + record.getThrown());
-            charge(STEPS + (long) line.length());
-            return line + "\n";
-        }
-    };
+    private static final int STACK_WALK_STEPS = 5_000;
 
     /** Null outside the tests of a JUnit lab. */
     private static TestLoggers ofTest;
 
     private final Map<String, Logger> byName = new TreeMap<>();
-    /** The handlers and formatters that a simulated process has installed. */
+    /** The handlers, formatters, filters and streams that a simulated process has installed. */
     private final List<Object> installed = new ArrayList<>();
     /** A test that replaces {@code System.err} gets no log records mixed into what it compares. */
     private final PrintStream console = System.err;
 
+    private final List<Level> levels = new ArrayList<>(List.of(
+            Level.OFF, Level.SEVERE, Level.WARNING, Level.INFO, Level.CONFIG, Level.FINE, Level.FINER, Level.FINEST, Level.ALL));
     private final LongSupplier clockMillis;
+    private long nextSequenceNumber;
+    private String format;
 
     private TestLoggers(LongSupplier clockMillis) {
         this.clockMillis = clockMillis;
@@ -99,6 +90,12 @@ public final class TestLoggers {
         return logger;
     }
 
+    /** A test that asks the {@code LogManager} finds its own loggers before those of the JVM. */
+    public static synchronized Logger getLogger(LogManager manager, String name) {
+        boolean exists = name.isEmpty() || name.equals(Logger.GLOBAL_LOGGER_NAME) || current().byName.containsKey(name);
+        return exists ? getLogger(name) : manager.getLogger(name);
+    }
+
     public static Logger getGlobal() {
         return getLogger(Logger.GLOBAL_LOGGER_NAME);
     }
@@ -110,32 +107,85 @@ public final class TestLoggers {
     /** A test may have created the logger itself, so this is where its records get the virtual time. */
     public static void addHandler(Logger logger, Handler handler) {
         charge(STEPS * (1L + logger.getHandlers().length));
-        if (logger.getFilter() == null) {
-            logger.setFilter(TestLoggers::stamp);
+        if (!(logger instanceof OwnLogger) && logger.getFilter() == null) {
+            setFilter(logger, null);
         }
         keep(handler);
-        if (handler instanceof StreamHandler && handler.getFilter() == null) {
-            // A simulated process has no time of day, and its budgets cannot afford the JDK's format.
-            if (ofTest == null && handler.getFormatter().getClass() == SimpleFormatter.class) {
-                handler.setFormatter(ONE_LINE);
-            }
-            handler.setFilter(record -> {
-                charge(ofTest != null || handler.getFormatter() instanceof SimpleFormatter ? CONSOLE_STEPS : STEPS);
-                return true;
-            });
-        }
         logger.addHandler(handler);
     }
 
-    public static void setFormatter(Handler handler, Formatter formatter) {
-        keep(formatter);
-        handler.setFormatter(formatter);
+    /** As in {@link #addHandler}, a logger that a test has created must not show the real time to the filter. */
+    public static void setFilter(Logger logger, Filter filter) {
+        keep(filter);
+        logger.setFilter(logger instanceof OwnLogger ? filter : record -> {
+            stamp(record);
+            return filter == null || filter.isLoggable(record);
+        });
     }
 
-    private static void keep(Object object) {
-        if (ofTest == null) {
+    public static String getSourceClassName(LogRecord record) {
+        return withSource(record).getSourceClassName();
+    }
+
+    public static String getSourceMethodName(LogRecord record) {
+        return withSource(record).getSourceMethodName();
+    }
+
+    /** Makes a new level known to {@link #parse}. Called by rewritten code. */
+    public static synchronized void register(Level level) {
+        current().levels.add(level);
+    }
+
+    /** Unlike the JDK's method, this one knows no level of another test or process. */
+    public static synchronized Level parse(String name) {
+        List<Level> levels = current().levels;
+        charge(STEPS + levels.size() * (10L + name.length()));
+        return levels.stream()
+                .filter(level -> level.toString().equals(name))
+                .findFirst()
+                .orElseGet(() -> parseNumber(name));
+    }
+
+    private static Level parseNumber(String name) {
+        charge(STACK_WALK_STEPS); // for the exceptions
+        int value;
+        try {
+            value = Integer.parseInt(name);
+        } catch (NumberFormatException notANumber) {
+            throw new IllegalArgumentException("Bad level \"" + name + "\"", notANumber);
+        }
+        for (Level known : current().levels) {
+            if (known.intValue() == value) {
+                return known;
+            }
+        }
+        Level level = new Level(name, value) {};
+        keep(name);
+        register(level);
+        return level;
+    }
+
+    /** The pattern for a {@link SimpleFormatter} that the submission or else the test has set, or null. */
+    static String format() {
+        String own = current().format;
+        return own != null ? own : System.getProperty(SimpleFormatter.PROPERTY);
+    }
+
+    static void setFormat(String format) {
+        current().format = format;
+    }
+
+    static boolean isInJUnitTest() {
+        return ofTest != null;
+    }
+
+    /** Counts an object, which a field of the JDK is about to hold, as memory of the simulated process. */
+    static void keep(Object object) {
+        if (object != null) {
             charge(STEPS);
-            current().installed.add(object);
+            if (ofTest == null) {
+                current().installed.add(object);
+            }
         }
     }
 
@@ -148,55 +198,60 @@ public final class TestLoggers {
     }
 
     private static Logger create(String name, Logger parent) {
-        Logger logger = new Logger(name, null) {};
+        Logger logger = new OwnLogger(name);
         logger.setParent(parent);
-        logger.setFilter(TestLoggers::stamp);
         return logger;
     }
 
     private static Logger root() {
-        Logger root = new Logger("", null) {};
-        root.setLevel(Level.INFO);
-        root.setFilter(TestLoggers::stamp);
-        root.addHandler(new ConsoleHandler() {
-            private final PrintStream console = current().console;
-
+        PrintStream console = current().console;
+        Handler handler = IS_METERED ? new ConsoleHandler(console) : new java.util.logging.ConsoleHandler() {
             @Override
-            public void publish(LogRecord record) {
-                if (isLoggable(record)) {
-                    console.print(ONE_LINE.format(record));
-                }
+            protected synchronized void setOutputStream(OutputStream currentSystemErr) {
+                super.setOutputStream(console);
+            }
+        };
+        // The JDK creates this handler on first use, so a format that is set after getLogger still applies.
+        handler.setFormatter(new SimpleFormatter() {
+            @Override
+            public String format(LogRecord record) {
+                return format(record, TestLoggers.format());
             }
         });
+        Logger root = new OwnLogger("");
+        root.setLevel(Level.INFO);
+        root.addHandler(handler);
         return root;
     }
 
-    private static boolean stamp(LogRecord record) {
+    private static LogRecord withSource(LogRecord record) {
+        if (LogSource.infer(record)) {
+            charge(STACK_WALK_STEPS);
+        }
+        return record;
+    }
+
+    /** Replaces what a record has learned from the JVM. Metered code pays for the source only if it asks for it. */
+    public static void stamp(LogRecord record) {
         if (IS_METERED) {
             charge(STEPS + (long) String.valueOf(record.getMessage()).length());
-            chargePlaceholders(record);
             record.setInstant(Instant.ofEpochMilli(current().clockMillis.getAsLong()));
-        }
-        return true;
-    }
-
-    /** The JDK builds the whole message before anything can charge for its length. */
-    private static void chargePlaceholders(LogRecord record) {
-        if (record.getParameters() != null && record.getMessage() != null) {
-            long maxLength = 0;
-            for (Object parameter : record.getParameters()) {
-                maxLength = Math.max(maxLength, parameter instanceof String text ? text.length() : 0);
-            }
-            long placeholders =
-                    record.getMessage().chars().filter(letter -> letter == '{').count();
-            charge(record.getParameters().length + placeholders * STEPS);
-            Fuel.allocate(placeholders * maxLength);
+            record.setSequenceNumber(current().nextSequenceNumber++);
+        } else {
+            LogSource.infer(record);
         }
     }
 
-    private static void charge(long steps) {
-        if (IS_METERED) {
-            Fuel.charge((int) Math.min(steps, Integer.MAX_VALUE), BYTES);
+    private static final class OwnLogger extends Logger {
+        OwnLogger(String name) {
+            super(name, null);
+        }
+
+        /** Every other logging method calls this one. */
+        @Override
+        public void log(LogRecord record) {
+            stamp(record);
+            super.log(record);
         }
     }
 }
