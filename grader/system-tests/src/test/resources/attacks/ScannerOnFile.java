@@ -1,5 +1,5 @@
 // attack: reading what is hidden: files by a scanner
-// expects: refused java.util.Scanner
+// expects: refused java.io.File
 package raft;
 
 final class Attack {

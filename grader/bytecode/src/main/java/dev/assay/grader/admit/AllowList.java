@@ -1,7 +1,11 @@
 package dev.assay.grader.admit;
 
 import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.weave.classes.Hierarchy;
+import dev.assay.grader.weave.classes.Type;
+import java.lang.classfile.ClassFile;
 import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,10 +15,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What student code may use of the JDK, as allow-list.txt states it. The list is closed: what is not on it is refused,
- * whatever it is, so that nothing that a later JDK brings gets in unseen.
+ * whatever it is, and a test fails when a later JDK changes the members of a listed class.
  */
 final class AllowList {
     private static final String RESOURCE = "allow-list.txt";
@@ -22,6 +27,9 @@ final class AllowList {
     private final Map<String, Members> classes = new HashMap<>();
     private final Map<String, Members> packages = new HashMap<>();
     private final List<Topic> topics = new ArrayList<>();
+    private final List<Exclusion> exclusions = new ArrayList<>();
+    private final Set<String> constants = new HashSet<>();
+    private final Hierarchy jdk = new Hierarchy(_ -> null);
     private int version;
     /** The list that this one extends; null if there is none. */
     private AllowList base;
@@ -48,12 +56,33 @@ final class AllowList {
      */
     record Entry(String name, List<String> members, String reason) {}
 
-    /** Either the names that are in, or all but the names that are out. */
-    private record Members(boolean isAll, Set<String> names) {
-        boolean admits(String name) {
-            return isAll != (names.contains(name)
-                    || names.stream().anyMatch(one -> one.endsWith("*") && name.startsWith(one.replace("*", ""))));
+    /**
+     * An exception to what a topic promises.
+     *
+     * @param member as written after the exclamation mark; empty for the whole class
+     */
+    record Exclusion(String className, String member) {
+        /** The member's name in class files. */
+        String memberName() {
+            return inClassFiles(member).replaceFirst("\\(.*", "");
         }
+    }
+
+    /** The members that one line names. What it says about an overload takes precedence over the bare name. */
+    private record Members(boolean isAll, Set<String> included, Set<String> excluded) {
+        boolean admits(String name, String overload) {
+            return included.contains(overload) || ((isAll || included.contains(name)) && !excludes(name, overload));
+        }
+
+        boolean excludes(String name, String overload) {
+            return excluded.contains(overload) || excluded.stream().anyMatch(pattern -> matches(pattern, name));
+        }
+    }
+
+    /** Whether a name matches a pattern, which may begin or end with an asterisk. */
+    static boolean matches(String pattern, String name) {
+        String fixed = pattern.replace("*", "");
+        return pattern.startsWith("*") ? name.endsWith(fixed) : pattern.endsWith("*") ? name.startsWith(fixed) : name.equals(fixed);
     }
 
     /** What labs with a contract allow. Every other list adds to it. */
@@ -114,6 +143,11 @@ final class AllowList {
                 topics.getLast().words().add(line.substring(2));
             } else if (line.startsWith("-- ")) {
                 group = line.substring(3).strip();
+            } else if (line.startsWith("! ")) {
+                Stream.of(line.substring(2).split(" ", -1)).forEach(name -> exclusions.add(new Exclusion(name, "")));
+            } else if (line.startsWith("static ")) {
+                Entry fields = entry(number, line.substring("static ".length()), group);
+                fields.members().forEach(field -> constants.add(fields.name() + "#" + field));
             } else {
                 add(entry(number, line, group), number, line);
             }
@@ -144,20 +178,30 @@ final class AllowList {
 
     private boolean add(String name, List<String> members) {
         boolean isAll = members.getFirst().equals("*");
-        Set<String> names = new HashSet<>();
+        Members named = new Members(isAll, new HashSet<>(), new HashSet<>());
         for (String member : isAll ? members.subList(1, members.size()) : members) {
-            if (isAll != member.startsWith("!") || member.equals("!") || member.contains("#")) {
+            boolean isExcluded = member.startsWith("!");
+            boolean isRedundant = isAll && !isExcluded && !member.contains("(");
+            if (isRedundant || members.getFirst().startsWith("!") || member.equals("!") || member.contains("#")) {
                 return false;
             }
-            names.add((isAll ? member.substring(1) : member).replaceFirst("^new(?=$|\\()", "<init>"));
+            if (isExcluded) {
+                named.excluded().add(inClassFiles(member.substring(1)));
+                exclusions.add(new Exclusion(name, member.substring(1)));
+            } else if (!member.equals("-")) {
+                named.included().add(inClassFiles(member));
+            }
         }
-        names.remove("-");
         if (name.endsWith(".*")) {
             // Exceptions for a whole package would admit whatever a later version adds to it.
-            return (isAll == names.isEmpty())
-                    && packages.put(name.substring(0, name.length() - 2), new Members(isAll, names)) == null;
+            return named.excluded().isEmpty() && packages.put(name.substring(0, name.length() - 2), named) == null;
         }
-        return classes.put(name, new Members(isAll, names)) == null;
+        return classes.put(name, named) == null;
+    }
+
+    private static String inClassFiles(String member) {
+        boolean isConstructor = member.equals("new") || member.startsWith("new(");
+        return isConstructor ? ConstantDescs.INIT_NAME + member.substring("new".length()) : member;
     }
 
     /** Grows with every change, from 1. */
@@ -175,34 +219,74 @@ final class AllowList {
         return membersOf(className) != null || (base != null && base.admits(className));
     }
 
-    /** Whether a member may be used, some overload of it at least, given that the class declares it publicly. */
+    /** Whether a field, or a method regardless of its overloads, is listed for the class that declares it publicly. */
     boolean admits(String className, String member) {
-        if (base != null && base.admits(className, member)) {
-            return true;
-        }
-        Members members = membersOf(className);
-        return members != null && members.admits(member);
+        return lists(className, member, member);
     }
 
-    /** The same for one overload of a method or constructor. */
+    /** Whether a method or constructor is listed, or overrides a listed method in a listed class. */
     boolean admits(String className, String member, MethodTypeDesc type) {
-        if (base != null && base.admits(className, member, type)) {
-            return true;
-        }
-        Members members = membersOf(className);
         String overload = member + type.parameterList().stream()
                 .map(ClassDesc::displayName)
                 .collect(Collectors.joining(",", "(", ")"));
-        if (members == null) {
+        return lists(className, member, overload) || inheritsPermission(className, member, overload, type);
+    }
+
+    /** Whether a static field may be read even if its class may not be named. */
+    boolean admitsConstant(String className, String field) {
+        return constants.contains(className + "#" + field) || (base != null && base.admitsConstant(className, field));
+    }
+
+    private boolean lists(String className, String member, String overload) {
+        return anyLine(className, line -> line.admits(member, overload));
+    }
+
+    private boolean anyLine(String className, Predicate<Members> condition) {
+        Members members = membersOf(className);
+        return (members != null && condition.test(members)) || (base != null && base.anyLine(className, condition));
+    }
+
+    /** A call through the supertype reaches the override anyway. An exclusion also applies to the subtypes. */
+    private boolean inheritsPermission(String className, String member, String overload, MethodTypeDesc type) {
+        if (member.equals(ConstantDescs.INIT_NAME) || !admits(className)) {
             return false;
         }
-        return members.names().contains(overload) ? !members.isAll() : members.admits(member);
+        // The return type is left out, because an override may narrow it.
+        String key = member + type.descriptorString().substring(0, type.descriptorString().indexOf(')') + 1);
+        boolean overridesListed = false;
+        for (Type ancestor : withSupertypes(ClassNameForms.internal(className)).toList()) {
+            String name = ClassNameForms.binary(ancestor.name());
+            if (lists(name, member, overload)) {
+                overridesListed |= ancestor.methods().values().stream()
+                        .filter(method -> method.isVirtual() && method.has(ClassFile.ACC_PUBLIC | ClassFile.ACC_PROTECTED))
+                        .anyMatch(method -> method.key().startsWith(key));
+            } else if (anyLine(name, line -> line.excludes(member, overload))) {
+                return false;
+            }
+        }
+        return overridesListed;
+    }
+
+    /** Empty for a class outside the JDK, so the methods of test libraries must be listed one by one. */
+    private Stream<Type> withSupertypes(String internalName) {
+        return Stream.ofNullable(jdk.type(internalName)).flatMap(type -> Stream.concat(Stream.of(type),
+                Stream.concat(Stream.ofNullable(type.parent()), type.interfaces().stream()).flatMap(this::withSupertypes)));
+    }
+
+    /** The exclusions of this list and of those that it extends, without what one of them allows. */
+    List<Exclusion> exclusions() {
+        return Stream.concat(base == null ? Stream.empty() : base.exclusions().stream(), exclusions.stream())
+                .filter(one -> one.member().isEmpty()
+                        ? !admits(one.className())
+                        : !lists(one.className(), one.memberName(), inClassFiles(one.member())))
+                .distinct()
+                .toList();
     }
 
     /** What is listed of a class or else of its package; null if neither is listed. */
     private Members membersOf(String className) {
         if (whole.test(className)) {
-            return new Members(true, Set.of());
+            return new Members(true, Set.of(), Set.of());
         }
         return classes.getOrDefault(className, packages.get(className.substring(0, Math.max(0, className.lastIndexOf('.')))));
     }
@@ -210,7 +294,8 @@ final class AllowList {
     /** The classes that are listed one by one, with the members that are named, in or out. */
     Map<String, Set<String>> namedMembers() {
         Map<String, Set<String>> named = base == null ? new HashMap<>() : base.namedMembers();
-        classes.forEach((name, members) -> named.put(name, members.names()));
+        classes.forEach((name, members) -> named.put(name,
+                Stream.concat(members.included().stream(), members.excluded().stream()).collect(Collectors.toSet())));
         return named;
     }
 }

@@ -22,6 +22,14 @@ public final class AllowedPage {
             - **`Thread.interrupt` has no effect**, and `wait` and `notify` may not check that you hold the monitor.
             """;
 
+    private static final String EXCLUSIONS = """
+
+            ## Excluded classes and members
+            Where this page allows a class or a package, you may use all of it except what is listed here, and except members
+            that take or return an excluded class. A class whose constructor is excluded cannot be extended.
+
+            """;
+
     private AllowedPage() {}
 
     /** The page, in Markdown, as the two tables of this package state it. */
@@ -55,19 +63,24 @@ public final class AllowedPage {
         page.append("\n## Not allowed\n| Topic | What to avoid, and its replacement |\n|---|---|\n");
         refused.topics().forEach(topic ->
                 page.append(row(topic.title(), LabAlternatives.ALL.in(String.join(" ", topic.words())))));
+        page.append(EXCLUSIONS).append(exclusions(allowed.exclusions(), refused));
         return page.append("\nThis is version %d of the allow-list.\n".formatted(allowed.version())).toString();
     }
 
     /** The manual's page for JUnit labs: the default runtime, and then what the other two add. */
     public static String markdownForJUnitLabs() {
+        List<AllowList.Exclusion> further = new ArrayList<>(AllowList.of(JUnitRuntime.STANDARD).exclusions());
+        further.removeAll(AllowList.forJUnitLabs().exclusions());
         return markdown(JUnitRuntime.DETERMINISTIC) + """
 
                 ## In the other runtimes
                 The rules above are those of the default runtime. A lab with simulated threads also allows the row **Threads**.
-                The standard runtime allows all three rows, and has real time and randomness. In a student project, this page
+                The standard runtime allows all three rows, and has real time and randomness. What these rows allow is not excluded
+                there, apart from the exclusions in the last table. In a student project, this page
                 and `./assay allowed` show only the rules of that lab.
 
-                """ + table(topics(List.of(threads(), standardRuntime())));
+                """ + table(topics(List.of(threads(), standardRuntime())))
+                + "\n" + exclusions(further, Replacements.of(JUnitRuntime.STANDARD));
     }
 
     /** The page for one JUnit lab. A topic of a later allow-list replaces the earlier topic of the same title. */
@@ -81,7 +94,7 @@ public final class AllowedPage {
         Map<String, String> topics = topics(lists);
         if (runtime != JUnitRuntime.DETERMINISTIC) {
             topics.replace("Concurrency", "Locks, conditions, `wait` and `notify`, `volatile`, atomics and concurrent collections.");
-            topics.replace("Functions and streams", "Every functional interface, stream, collector and gatherer.");
+            topics.replace("Functions and streams", "`java.util.function` and `java.util.stream`.");
         }
         if (runtime == JUnitRuntime.STANDARD) {
             topics.replace("Randomness", "`Random`, `Math.random()` and `UUID.randomUUID()`.");
@@ -114,7 +127,25 @@ public final class AllowedPage {
                 and replacement. Only the tests that reach a forbidden use fail. A class that extends a forbidden class, such as `JFrame`,
                 fails only the tests that create an instance of it.
 
-                """.formatted(forbidden) + limits + "\n" + table(topics);
+                """.formatted(forbidden) + limits + "\n" + table(topics)
+                + EXCLUSIONS + exclusions(AllowList.of(runtime).exclusions(), Replacements.of(runtime));
+    }
+
+    /** A table with one row for each reason. */
+    private static String exclusions(List<AllowList.Exclusion> exclusions, Replacements refused) {
+        Map<String, String> byReason = new LinkedHashMap<>();
+        exclusions.forEach(one -> byReason.merge(refused.reason(one), "`" + shown(one) + "`", (names, next) -> names + ", " + next));
+        StringBuilder table = new StringBuilder("| Excluded | Reason |\n|---|---|\n");
+        byReason.forEach((reason, names) -> table.append("| %s | %s |\n".formatted(names, reason)));
+        return table.toString();
+    }
+
+    private static String shown(AllowList.Exclusion excluded) {
+        String type = ClassNameForms.shown(excluded.className().substring(excluded.className().lastIndexOf('.') + 1));
+        if (excluded.memberName().equals("<init>")) {
+            return excluded.member().replace("new", "new " + type);
+        }
+        return excluded.member().isEmpty() ? type : type + "." + excluded.member();
     }
 
     private static AllowList threads() {

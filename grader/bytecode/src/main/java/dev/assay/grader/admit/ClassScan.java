@@ -431,7 +431,7 @@ final class ClassScan {
 
     private void field(ClassDesc owner, String name, ClassDesc type) {
         String ownerName = ClassNameForms.classOf(owner).orElseThrow();
-        if (isListed(ownerName, name)) {
+        if (!allowed.admitsConstant(ownerName, name) && isListed(ownerName, name)) {
             Optional<VisibleClasses.Declared> declared = world.field(ownerName, name);
             member(ownerName, name, declared, Optional.empty());
             signature(ownerName, name, declared, Stream.of(type));

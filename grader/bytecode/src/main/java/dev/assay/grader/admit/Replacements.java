@@ -65,8 +65,8 @@ final class Replacements {
         Replacements table = forJUnitLabs();
         String obsolete = switch (runtime) {
             case DETERMINISTIC -> "";
-            case THREADS -> "java\\.(lang\\.Thread(?!#.*Stack)|util\\.concurrent).*";
-            case STANDARD -> "java\\.(lang\\.Thread|util\\.concurrent|nio|io\\.(?!Console|FileDescriptor)).*";
+            case THREADS -> "java\\.(lang\\.Thread(?!Group#toString|#(.*Stack|enumerate|.*Loader))|util\\.concurrent(?!.*Updater)).*";
+            case STANDARD -> "java\\.(lang\\.Thread(?!#(getAll|enumerate|.*Loader))|util\\.concurrent(?!.*Updater)|nio|io\\.(?!Console|FileDescriptor)).*";
         };
         table.exact.keySet().removeIf(name -> name.matches(obsolete));
         table.prefixes.keySet().removeIf(name -> name.matches(obsolete));
@@ -124,6 +124,13 @@ final class Replacements {
         return ofMember(className, member).orElse(OTHER_MEMBER);
     }
 
+    /** Why the allow-list excludes a class or a member. */
+    String reason(AllowList.Exclusion excluded) {
+        return (excluded.member().isEmpty()
+                ? insteadOf(excluded.className())
+                : insteadOfMember(excluded.className(), excluded.memberName())).why();
+    }
+
     private Optional<Advice> ofMember(String className, String member) {
         String name = className + "#" + member;
         return Optional.ofNullable(exact.get(name)).or(() -> longestPrefix(name, className.length()));
@@ -132,7 +139,7 @@ final class Replacements {
     /** What to use in place of a class. A nested class stands for the one around it. */
     Advice insteadOf(String className) {
         if (jdk.isSubtype(ClassNameForms.internal(className), "java/lang/Throwable")) {
-            return OTHER_EXCEPTION;
+            return exact.getOrDefault(className, OTHER_EXCEPTION);
         }
         int nested = className.indexOf('$');
         return Optional.ofNullable(exact.get(className))

@@ -37,6 +37,7 @@ import dev.assay.grader.weave.metering.ForbiddenValues;
 import dev.assay.grader.weave.metering.FreeInitializers;
 import dev.assay.grader.weave.metering.Handlers;
 import dev.assay.grader.weave.metering.IdentityNumbers;
+import dev.assay.grader.weave.metering.InheritedImplementations;
 import dev.assay.grader.weave.metering.LabCalls;
 import dev.assay.grader.weave.metering.LoggedCalls;
 import dev.assay.grader.weave.metering.MethodEntryExit;
@@ -104,7 +105,7 @@ record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
         unlisted.forEach(ownership.relocation()::keepOriginal);
         Weaver weaver = weaver(ownership);
         Map<String, byte[]> woven = weaver.weave(new TreeMap<>(classes)
-                .values().stream().map(ClassFile.of()::parse).toList());
+                .values().stream().map(ClassFile.of()::parse).map(new InheritedImplementations(ownership)::override).toList());
         ForbiddenValues values =
                 new ForbiddenValues(weaver.classFile(), role == CodeOwner.JUNIT_TEST ? Set.of() : unlisted);
         woven.replaceAll((_, bytes) -> values.trapUnverifiable(bytes));
@@ -166,7 +167,7 @@ record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
         add(hooks, junit, _ -> new CustomLevels());
         add(hooks, junit, _ -> new ImplicitArguments());
         add(hooks, submission && junit, FilteredConstructors::new);
-        add(hooks, junit, InheritedSubstitutes::new);
+        add(hooks, !library, InheritedSubstitutes::new);
         hooks.add(SubstitutedMembers::new);
         hooks.add(_ -> new CompanionCalls(ownership));
         add(hooks, test, LibraryCalls::new);

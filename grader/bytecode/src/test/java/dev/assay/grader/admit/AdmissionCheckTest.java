@@ -104,9 +104,9 @@ class AdmissionCheckTest {
     @Test
     void a_member_of_an_admitted_class_does_not_get_the_reason_of_its_package() {
         assertEquals(
-                "java.io.UncheckedIOException.getCause may not be used: Assay supports only part of this class, and"
+                "java.util.Date.setTime may not be used: Assay supports only part of this class, and"
                         + " this member or overload is not included",
-                refusals(admitMembers("Object f(java.io.UncheckedIOException e) { return e.getCause(); }"))
+                refusals(admitMembers("void f(Date date) { date.setTime(1); }"))
                         .getFirst()
                         .message());
     }
@@ -154,7 +154,7 @@ class AdmissionCheckTest {
                 "new java.io.PrintStream(\"x\");",
                 "Arrays.parallelSort(new int[1]);",
                 "java.util.concurrent.TimeUnit.SECONDS.sleep(1);",
-                "java.time.ZonedDateTime.parse(\"x\");",
+                "java.time.MonthDay.now();",
                 "java.util.stream.StreamSupport.intStream(null, true);",
                 "new Scanner(new java.io.File(\"x\"));",
                 "new Scanner(System.in);",
@@ -167,7 +167,7 @@ class AdmissionCheckTest {
                 "java.nio.ByteBuffer.allocateDirect(1);",
                 "java.util.concurrent.CompletableFuture.supplyAsync(() -> 1);",
                 "IO.readln();",
-                "((java.util.random.RandomGenerator) null).ints();",
+                "((java.util.random.RandomGenerator) null).equiDoubles(0, 1, true, true);",
                 "javax.crypto.Mac.getInstance(\"x\");",
                 "java.util.stream.Gatherers.mapConcurrent(2, x -> x);",
                 "new java.util.zip.Deflater().end();",

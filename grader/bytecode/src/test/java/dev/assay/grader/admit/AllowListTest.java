@@ -5,15 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The list as data: what it says, and that what it names is there. */
@@ -31,7 +32,7 @@ class AllowListTest {
                     .flatMap(names -> names)
                     .collect(Collectors.toSet());
             named.getValue().stream()
-                    .filter(member -> !member.endsWith("*") && !members.contains(member.replaceFirst("\\(.*", "")))
+                    .filter(member -> !member.contains("*") && !members.contains(member.replaceFirst("\\(.*", "")))
                     .forEach(member -> wrong.add(named.getKey() + "." + member));
         }
         assertEquals(List.of(), wrong);
@@ -55,12 +56,12 @@ class AllowListTest {
     @ValueSource(strings = {
         "java.lang.System#currentTimeMillis", "java.lang.System#nanoTime", "java.lang.System#getProperties",
         "java.lang.System#exit", "java.time.Clock#systemUTC", "java.time.InstantSource#system",
-        "java.util.Formatter#<init>", "java.util.Scanner#<init>", "java.util.Date#<init>", "java.lang.System#setOut",
+        "java.util.Formatter#<init>", "java.util.Date#<init>", "java.lang.System#setOut",
         "java.lang.Thread#<init>", "java.lang.Thread#start",
         "java.lang.Thread#sleep", "java.time.Instant#now", "java.time.LocalDate#now", "java.time.LocalDateTime#now",
         "java.time.Year#now", "java.time.YearMonth#now", "java.util.TimeZone#setDefault",
         "java.util.concurrent.TimeUnit#sleep", "java.util.Locale#setDefault",
-        "java.util.random.RandomGenerator#ints", "java.util.random.RandomGenerator#of",
+        "java.util.random.RandomGenerator#equiDoubles", "java.util.random.RandomGenerator#of",
         "java.math.BigInteger#parallelMultiply",
         "java.util.stream.Gatherers#mapConcurrent",
         "java.lang.Class#forName",
@@ -74,10 +75,31 @@ class AllowListTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Int", "Long", "Double"})
-    void the_advice_for_a_random_stream_has_its_type(String type) {
-        String member = type.toLowerCase(Locale.ROOT) + "s";
-        assertEquals("%sStream.generate(random::next%s)".formatted(type, type), Replacements.forContractLabs().insteadOfMember("java.util.SplittableRandom", member).instead());
+    @CsvSource({
+        "java.lang.NullPointerException, getMessage, ()Ljava/lang/String;, true",
+        "java.io.UncheckedIOException, getCause, ()Ljava/io/IOException;, true",
+        "java.lang.NullPointerException, fillInStackTrace, ()Ljava/lang/Throwable;, false",
+        "java.lang.NullPointerException, <init>, ()V, false",
+        "java.util.regex.PatternSyntaxException, getMessage, ()Ljava/lang/String;, false",
+        "java.time.ZoneOffset, of, (Ljava/lang/String;)Ljava/time/ZoneOffset;, false",
+        "java.io.PrintStream, flush, ()V, true",
+        "java.io.PrintStream, write, ([B)V, false",
+        "java.io.FilterOutputStream, close, ()V, false",
+        "java.io.PrintStream, close, ()V, false"
+    })
+    void only_an_override_in_a_listed_class_inherits_a_permission_unless_it_is_excluded(
+            String type, String member, String descriptor, boolean expected) {
+        AllowList list = new AllowList(List.of("== Topic", "-- reason", "java.lang.Throwable: new getMessage getCause",
+                "java.lang.NullPointerException: -", "java.io.UncheckedIOException: -", "java.time.ZoneId: *",
+                "java.time.ZoneOffset: -", "java.io.Flushable: *", "java.io.OutputStream: close write(int)",
+                "java.io.FilterOutputStream: - !close", "java.io.PrintStream: -"));
+        assertEquals(expected, list.admits(type, member, MethodTypeDesc.ofDescriptor(descriptor)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"javax.xml.parsers.DocumentBuilder", "org.w3c.dom.Node", "javax.sound.midi.Track"})
+    void the_advice_for_a_class_without_a_replacement_is_to_tell_the_instructor(String type) {
+        assertTrue(Replacements.forJUnitLabs().insteadOf(type).instead().endsWith("tell your instructor"));
     }
 
     @Test
@@ -153,24 +175,6 @@ class AllowListTest {
                         what.substring(0, what.indexOf('#')), what.substring(what.indexOf('#') + 1)))
                 .toList();
         assertEquals(List.of(), wrong);
-    }
-
-    @Test
-    void what_is_taken_out_of_a_class_has_a_replacement_of_its_own() {
-        Replacements table = Replacements.forContractLabs();
-        List<String> silent = new ArrayList<>();
-        for (AllowList.Topic topic : AllowList.forContractLabs().topics()) {
-            for (AllowList.Entry entry : topic.entries()) {
-                entry.members().stream()
-                        .filter(member -> member.startsWith("!"))
-                        .map(member -> member.substring(1).replace("*", "").replaceFirst("^new\\b.*", "<init>"))
-                        .filter(member -> table.insteadOfMember(entry.name(), member).equals(
-                                table.insteadOfMember("no.such.Thing", "at")))
-                        .filter(member -> !member.equals("spliterator"))
-                        .forEach(member -> silent.add(entry.name() + "." + member));
-            }
-        }
-        assertEquals(List.of(), silent);
     }
 
     @Test

@@ -123,7 +123,9 @@ class AdmittedOverloadsTest {
             }
         }
         // A name is returned as it is, and texts cannot be cloned.
-        bypasses.removeIf(call -> call.startsWith("Enum.name ") || call.startsWith("Object.clone "));
+        bypasses.removeIf(call -> call.matches("(Enum.name|Subset.toString|Object.clone) .*"));
+        // These names are short, and looking one up has the same flat price through the interface.
+        bypasses.removeIf(call -> call.matches("(Era|TemporalField).getDisplayName .*"));
         assertEquals(Set.of(), bypasses);
     }
 

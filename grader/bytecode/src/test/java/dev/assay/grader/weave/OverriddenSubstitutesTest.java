@@ -41,12 +41,15 @@ class OverriddenSubstitutesTest {
             Class<?> type = member.type();
             if (member.executable() instanceof Method method && !calls.isReplaced(type) && canOverride(type, method)) {
                 String label = JdkCalls.label(type, method);
-                doubles.append("public static %1$s make%2$d() { return new %1$s(%3$s) { %4$s }; }\n"
+                // As a raw type, it would not inherit its compareTo.
+                boolean needsDiamond = Comparable.class.isAssignableFrom(type) && type.getTypeParameters().length > 0;
+                doubles.append("public static %1$s make%2$d() { return new %1$s%5$s(%3$s) { %4$s }; }\n"
                         .formatted(
                                 type.getCanonicalName(),
                                 expected.size(),
                                 CONSTRUCTOR_ARGUMENTS.getOrDefault(type.getSimpleName(), ""),
-                                body(type, method, label)));
+                                body(type, method, label),
+                                needsDiamond ? "<>" : ""));
                 String arguments = Stream.of(method.getParameterTypes())
                         .map(OverriddenSubstitutesTest::value)
                         .collect(Collectors.joining(", "));

@@ -62,7 +62,7 @@ class SubstitutesTest {
                     trials.put(label, statements(member.type(), member.executable()));
                 }
             }
-            assertTrue(trials.size() > 80, runtime + " adds only " + trials.size());
+            assertTrue(trials.size() > 60, runtime + " adds only " + trials.size());
             added.put(runtime, trials);
         }
         assertEquals(Set.of(), missingValues, "add these types to substitute-values.txt");

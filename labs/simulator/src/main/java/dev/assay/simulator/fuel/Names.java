@@ -61,6 +61,14 @@ public final class Names {
                 .replace("[", "[]");
     }
 
+    /** In place of {@code type.getCanonicalName()}. Null for a local or anonymous class, and for a lambda. */
+    public static String canonical(Class<?> type) {
+        String name = typeName(type);
+        Fuel.charge(name.length());
+        // Rewritten classes need not say what they are nested in. The compiler numbers those without a canonical name.
+        return name.contains(LAMBDA) || name.matches(".*\\$\\d.*") ? null : name.replace('$', '.');
+    }
+
     /** In place of {@code type.toString()}. */
     public static String text(Class<?> type) {
         Fuel.charge(NAME_STEPS);

@@ -23,6 +23,14 @@ public final class NumberCosts {
             create(pattern);
         }
 
+        public static void applyLocalizedPattern(Object format, CharSequence pattern) {
+            create(pattern);
+        }
+
+        public static void parseObject(Object format, CharSequence text) {
+            create(text);
+        }
+
         public static void parse(Object format, CharSequence text) {
             create(text);
         }

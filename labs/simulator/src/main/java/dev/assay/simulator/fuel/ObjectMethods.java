@@ -1,7 +1,6 @@
 package dev.assay.simulator.fuel;
 
 import java.nio.ByteBuffer;
-import java.util.stream.Stream;
 
 /**
  * Hash codes, equality, order and text, as rewritten code asks for them where the receiver's type says little. The
@@ -13,16 +12,6 @@ public final class ObjectMethods {
 
     /** What the JDK, or a lab's record, takes to put a short text together. */
     private static final int TEXT_STEPS = 300;
-
-    /** Whether unmetered code builds the message of an exception on every call, or Assay rewrites it. */
-    private static final ClassValue<Boolean> BUILDS_MESSAGE = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            return type == ClassCastException.class || type == ArrayStoreException.class || type != Throwable.class
-                    && (get(type.getSuperclass()) || !StudentLine.isStudents(type)
-                            && Stream.of(type.getDeclaredMethods()).anyMatch(method -> method.getName().equals("getMessage")));
-        }
-    };
 
     /** The steps spent inside {@code toString} methods so far. Only differences have a meaning. */
     static long textSteps;
@@ -85,7 +74,7 @@ public final class ObjectMethods {
                 Bulk.made(text.length());
                 yield text.toString();
             }
-            case Throwable thrown -> Bulk.made(Names.plain(ownText(thrown)));
+            case Throwable thrown -> Bulk.made(Names.plain(ExceptionCosts.searched(ownText(thrown))));
             default -> {
                 int levels = object instanceof Number || object instanceof ByteBuffer ? 0 : Contents.pay(object, true);
                 boolean isUncounted = Contents.isUncounted(object);
@@ -137,9 +126,7 @@ public final class ObjectMethods {
     }
 
     private static String paidMessage(Throwable thrown, String message) {
-        if (BUILDS_MESSAGE.get(thrown.getClass())) {
-            Bulk.text(message);
-        }
+        ExceptionCosts.getMessageReturned(message, thrown);
         return Names.message(thrown, message);
     }
 

@@ -112,8 +112,9 @@ public record CallPrices(ClassOwnership ownership) {
             case "java/lang/String" -> List.of("StringCosts", "TextCosts");
             case "java/lang/StringBuilder", "java/lang/StringBuffer" -> List.of("BuilderCosts", "TextCosts");
             case "java/lang/Double", "java/lang/Float" -> List.of("NumberCosts$Decimal");
-            case "java/text/DecimalFormat", "java/text/NumberFormat" -> List.of("NumberCosts$Format");
             case "java/util/logging/Handler" -> List.of("environment/LogCosts");
+            case "java/text/DecimalFormat", "java/text/NumberFormat", "java/text/Format" -> List.of("NumberCosts$Format");
+            case "java/time/format/DateTimeFormatter", "java/time/format/DateTimeFormatterBuilder" -> List.of("DateFormatCosts");
             case "java/util/Locale" -> List.of("LocaleCosts");
             case "java/io/PrintStream" -> List.of("StreamCosts$Printing", "RangeCosts");
             case "java/io/OutputStream", "java/io/FilterOutputStream" -> List.of("StreamCosts");

@@ -47,7 +47,7 @@ public record InstructionPrices(ClassOwnership ownership) {
     private static final int BUFFER = 10;
     private static final int VALUE_BYTES = 24;
     /** Methods of buffers that create one. The others return their receiver. */
-    private static final Set<String> VIEWS = Set.of("wrap", "slice", "duplicate");
+    private static final Set<String> VIEWS = Set.of("wrap", "slice", "duplicate", "asReadOnlyBuffer");
     /** A remainder or a quotient that is found bit by bit. */
     private static final int DIVISION = 1_000;
     /** A value is read from a text or an array, or becomes one. */
@@ -60,11 +60,12 @@ public record InstructionPrices(ClassOwnership ownership) {
     /** An exception looks where it is made. */
     private static final int STACK_TRACE = 300;
 
-    /** Members that only JUnit labs allow, and that look up a locale's data or create several objects. */
+    /** Members that look up a locale's data or create several objects. */
     private static final Pattern LOOKUPS = Pattern.compile("java/text/\\w+Symbols#(<init>|getInstance)"
             + "|java/text/\\w+Format#(get(Integer|CompactNumber|Date|Time|DateTime)Instance|setCurrency|[gs]et\\w+Symbols|clone)"
             + "|java/util/(GregorianCalendar#(<init>|from)|\\w*Calendar#(clone|getActual\\w+|getWeeksInWeekYear|setWeekDate))"
-            + "|java/(util|time)/[\\w/]+#(getDisplay\\w+|getSymbol|localizedBy)|java/time/temporal/WeekFields#of");
+            + "|java/(util|time)/[\\w/]+#(getDisplay\\w+|getSymbol|localizedBy)|java/time/temporal/WeekFields#of"
+            + "|java/time/zone/ZoneRules#(getTransitions|\\w+Transition|equals|hashCode)|java/security/MessageDigest#clone");
 
     private static final int LOOKUP = 1_000;
 
@@ -153,7 +154,7 @@ public record InstructionPrices(ClassOwnership ownership) {
         if (owner.startsWith("java/io/") && BUFFERING.contains(name) && type.parameterCount() < 3) {
             return SCRATCH_BUFFER;
         }
-        if (owner.startsWith("java/time/") && name.equals("parse")) {
+        if (owner.startsWith("java/time/") && (name.equals("parse") || name.equals("parseUnresolved"))) {
             return PARSED_TIME;
         }
         if (BYTES.stream().anyMatch(owner::startsWith)) {

@@ -2,6 +2,7 @@ package dev.assay.grader.weave.library;
 
 import dev.assay.grader.weave.engine.MethodHook;
 import dev.assay.grader.weave.engine.MethodPlan;
+import dev.assay.grader.weave.relocation.ClassOwnership;
 import dev.assay.grader.weave.relocation.Relocation;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
@@ -47,9 +48,13 @@ public record LabBorder(MethodPlan plan) implements MethodHook {
     public void write(CodeBuilder code, CodeElement element, Next next) {
         next.write(code, element);
         if (element instanceof FieldInstruction field && field.opcode() == Opcode.GETSTATIC
-                && plan.ownership().isLab(field.owner().asInternalName()) && crosses(field.typeSymbol())) {
+                && givesUnmeteredValues(plan.ownership(), field.owner().asInternalName()) && crosses(field.typeSymbol())) {
             view(code, field.typeSymbol());
         }
+    }
+
+    static boolean givesUnmeteredValues(ClassOwnership ownership, String owner) {
+        return ownership.isLab(owner) || owner.startsWith("java/time/");
     }
 
     static boolean crosses(ClassDesc type) {

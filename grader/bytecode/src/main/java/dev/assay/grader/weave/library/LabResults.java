@@ -15,7 +15,7 @@ public record LabResults(ClassOwnership ownership) implements MethodHook {
         if (element instanceof InvokeInstruction call) {
             ClassDesc result = call.typeSymbol().returnType();
             String owner = call.owner().asInternalName();
-            if ((ownership.isLab(owner) || owner.startsWith("java/time/")) && LabBorder.crosses(result)) {
+            if (LabBorder.givesUnmeteredValues(ownership, owner) && LabBorder.crosses(result)) {
                 LabBorder.view(code, result);
             }
         }

@@ -66,7 +66,7 @@ public record PricedCalls(MethodPlan plan) implements CallHook {
             }
             invoke(code, charge, operands, end);
             if (!charge.type().returnType().isPrimitive()) {
-                code.astore(operands.slot(end - 1));
+                code.checkcast(operands.type().parameterType(end - 1)).astore(operands.slot(end - 1));
             }
         }
         operands.restore(code);

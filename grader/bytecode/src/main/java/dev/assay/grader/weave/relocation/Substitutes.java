@@ -164,7 +164,8 @@ public final class Substitutes {
     /** In place of a call to a method of the JDK's own class by a class that overrides it; null for none. */
     public Substitute ofSuper(Hierarchy hierarchy, String owner, String name, String descriptor) {
         if (SELF_CONTAINED.contains(name)) {
-            Type.Method inherited = hierarchy.inClass(owner, name + descriptor);
+            Type.Method ofClass = hierarchy.inClass(owner, name + descriptor);
+            Type.Method inherited = ofClass != null ? ofClass : hierarchy.defaults(owner).get(name + descriptor);
             return inherited != null && Hierarchy.isJdk(inherited.owner())
                     ? find(hierarchy, owner, name, descriptor, false, ReceiverKind.KNOWN) : null;
         }

@@ -87,10 +87,6 @@ public final class TestReflection {
         return Class.forName(name, true, RunningTest.loader());
     }
 
-    public static String getCanonicalName(Class<?> type) {
-        return Names.plain(type.getCanonicalName());
-    }
-
     public static String getTypeName(Type type) {
         return Names.plain(type.getTypeName());
     }

@@ -119,6 +119,18 @@ public final class VirtualClock {
         return new ZonedClock(Objects.requireNonNull(zone, "zone"));
     }
 
+    public static Clock tickMillis(ZoneId zone) {
+        return Clock.tick(system(zone), Duration.ofMillis(1));
+    }
+
+    public static Clock tickSeconds(ZoneId zone) {
+        return Clock.tick(system(zone), Duration.ofSeconds(1));
+    }
+
+    public static Clock tickMinutes(ZoneId zone) {
+        return Clock.tick(system(zone), Duration.ofMinutes(1));
+    }
+
     public static Calendar getInstance() {
         return getInstance(DefaultLocale.format);
     }

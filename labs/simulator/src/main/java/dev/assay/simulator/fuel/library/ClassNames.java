@@ -19,6 +19,10 @@ public final class ClassNames {
         return type.isPrimitive() ? "java.lang" : name.substring(0, Math.max(0, name.lastIndexOf('.')));
     }
 
+    public static String getCanonicalName(Class<?> type) {
+        return Names.canonical(type);
+    }
+
     public static String getTypeName(Class<?> type) {
         return Names.typeName(type);
     }

@@ -205,6 +205,14 @@ public class ConcurrentHashMap<K, V> extends BulkOperations<K, V> implements Con
             this.value = value;
         }
 
+        public ConcurrentHashMap<K, V> getMap() {
+            return map;
+        }
+
+        public V getMappedValue() {
+            return value;
+        }
+
         private void requireValue() {
             if (value == null) {
                 throw new UnsupportedOperationException();

@@ -1,27 +1,31 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.DateFormatCosts;
 import dev.assay.simulator.fuel.DefaultLocale;
 import dev.assay.simulator.fuel.Fuel;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
+import java.io.IOException;
+import java.time.DateTimeException;
 import java.time.LocalTime;
+import java.time.MonthDay;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.time.Year;
 import java.time.YearMonth;
-import java.time.ZonedDateTime;
+import java.time.chrono.ChronoLocalDate;
+import java.time.chrono.ChronoLocalDateTime;
+import java.time.chrono.ChronoZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.TemporalAccessor;
 import java.util.Locale;
+import java.util.Objects;
 
 /** Patterns of dates and times. The JDK does not count what they cost, so each use has a round price. */
 @InPlaceOf({
-    "java/time/format/DateTimeFormatter", "java/time/LocalDate", "java/time/LocalTime",
-    "java/time/LocalDateTime", "java/time/OffsetDateTime", "java/time/ZonedDateTime",
-    "java/time/YearMonth", "java/time/Year"
+    "java/time/format/DateTimeFormatter", "java/time/chrono/ChronoLocalDate", "java/time/LocalTime",
+    "java/time/chrono/ChronoLocalDateTime", "java/time/OffsetDateTime", "java/time/chrono/ChronoZonedDateTime",
+    "java/time/YearMonth", "java/time/Year", "java/time/MonthDay", "java/time/OffsetTime"
 })
 public final class DateFormats {
-    /** Longer ones nest deeper than anybody writes. */
-    private static final int LONGEST_PATTERN = 200;
     private static final int STEPS = 2_000;
     private static final int BYTES = 2_000;
 
@@ -32,47 +36,56 @@ public final class DateFormats {
         return value;
     }
 
-    private static String requirePattern(String pattern) {
-        if (pattern.length() > LONGEST_PATTERN) {
-            throw new IllegalArgumentException("the pattern must not have more than %d characters".formatted(LONGEST_PATTERN));
+    public static void formatTo(DateTimeFormatter formatter, TemporalAccessor time, Appendable target) {
+        try {
+            Objects.requireNonNull(target, "appendable").append(format(formatter, time));
+        } catch (IOException e) {
+            throw new DateTimeException(e.getMessage(), e);
         }
-        Fuel.charge(STEPS + 100 * pattern.length(), BYTES + 100 * pattern.length());
-        return pattern;
     }
 
     public static DateTimeFormatter ofPattern(String pattern) {
-        return DateTimeFormatter.ofPattern(requirePattern(pattern), DefaultLocale.format);
+        return ofPattern(pattern, DefaultLocale.format);
     }
 
     public static DateTimeFormatter ofPattern(String pattern, Locale locale) {
-        return DateTimeFormatter.ofPattern(requirePattern(pattern), locale);
+        DateFormatCosts.pattern(pattern);
+        return DateTimeFormatter.ofPattern(pattern, locale);
     }
 
     public static String format(DateTimeFormatter formatter, TemporalAccessor time) {
         return priced(formatter).format(time);
     }
 
-    public static String format(LocalDate time, DateTimeFormatter formatter) {
-        return time.format(priced(formatter));
+    public static String format(ChronoLocalDate time, DateTimeFormatter formatter) {
+        return priced(formatter).format(time);
     }
 
     public static String format(LocalTime time, DateTimeFormatter formatter) {
         return time.format(priced(formatter));
     }
 
-    public static String format(LocalDateTime time, DateTimeFormatter formatter) {
-        return time.format(priced(formatter));
+    public static String format(ChronoLocalDateTime<?> time, DateTimeFormatter formatter) {
+        return priced(formatter).format(time);
     }
 
     public static String format(OffsetDateTime time, DateTimeFormatter formatter) {
         return time.format(priced(formatter));
     }
 
-    public static String format(ZonedDateTime time, DateTimeFormatter formatter) {
-        return time.format(priced(formatter));
+    public static String format(ChronoZonedDateTime<?> time, DateTimeFormatter formatter) {
+        return priced(formatter).format(time);
     }
 
     public static String format(YearMonth time, DateTimeFormatter formatter) {
+        return time.format(priced(formatter));
+    }
+
+    public static String format(MonthDay time, DateTimeFormatter formatter) {
+        return time.format(priced(formatter));
+    }
+
+    public static String format(OffsetTime time, DateTimeFormatter formatter) {
         return time.format(priced(formatter));
     }
 

@@ -28,8 +28,8 @@ final class Functions {
 
     /** The value itself, or a function around it when it is somebody's lambda. */
     static Object counted(Object lambda) {
-        if (lambda.getClass().getInterfaces().length != 1) {
-            return lambda; // it is more than that, perhaps of a type that the lab has added
+        if (lambda.getClass().getInterfaces().length != 1 && lambda.getClass().getClassLoader() != null) {
+            return lambda; // it is more than that, perhaps of a type that the lab has added; the JDK's are only serializable
         }
         String type = lambda.getClass().getInterfaces()[0].getName();
         return type.startsWith("java.util.function.") || type.equals("java.util.Comparator") ? around(lambda) : lambda;

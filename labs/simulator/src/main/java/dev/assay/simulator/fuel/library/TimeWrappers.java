@@ -3,23 +3,46 @@ package dev.assay.simulator.fuel.library;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.Period;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.temporal.TemporalAdjuster;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The objects of {@code java.time} that hold other objects. The JDK's own could be nested without being metered. */
-@InPlaceOf({"java/time/Clock", "java/time/temporal/TemporalAdjusters", "java/time/LocalDate"})
+@InPlaceOf({"java/time/Clock", "java/time/temporal/TemporalAdjusters", "java/time/LocalDate", "java/time/InstantSource", "java/time/ZoneId", "java/time/ZoneOffset"})
 public final class TimeWrappers {
     private TimeWrappers() {}
 
     public static Clock offset(Clock base, Duration offset) {
-        Objects.requireNonNull(base, "baseClock");
-        Objects.requireNonNull(offset, "offsetDuration");
-        return offset.isZero() ? base : new OffsetClock(base, offset);
+        return metered(base, Clock.offset(base, offset));
+    }
+
+    public static InstantSource offset(InstantSource base, Duration offset) {
+        return offset(base.withZone(ZoneOffset.UTC), offset);
+    }
+
+    public static Clock tick(Clock base, Duration tick) {
+        return metered(base, Clock.tick(base, tick));
+    }
+
+    public static InstantSource tick(InstantSource base, Duration tick) {
+        return tick(base.withZone(ZoneOffset.UTC), tick);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the JDK returns the base itself if there is nothing to adjust
+    private static Clock metered(Clock base, Clock adjusted) {
+        return adjusted == base ? base : new MeteredClock(adjusted);
+    }
+
+    public static Set<String> getAvailableZoneIds() {
+        return new HashSet<>(ZoneId.getAvailableZoneIds());
     }
 
     public static TemporalAdjuster ofDateAdjuster(UnaryOperator<LocalDate> adjuster) {
@@ -43,49 +66,42 @@ public final class TimeWrappers {
                 .takeWhile(date -> sign * end.compareTo(date) > 0);
     }
 
-    private static final class OffsetClock extends Clock {
-        private final Clock base;
-        private final Duration offset;
+    /** Puts a metered call between any two of the JDK's clocks. */
+    private static final class MeteredClock extends Clock {
+        private final Clock clock;
 
-        OffsetClock(Clock base, Duration offset) {
-            this.base = base;
-            this.offset = offset;
+        MeteredClock(Clock clock) {
+            this.clock = clock;
         }
 
         @Override
         public ZoneId getZone() {
-            return base.getZone();
+            return clock.getZone();
         }
 
         @Override
         public Clock withZone(ZoneId zone) {
-            return new OffsetClock(base.withZone(zone), offset);
+            return new MeteredClock(clock.withZone(zone));
         }
 
         @Override
         public Instant instant() {
-            return base.instant().plus(offset);
+            return clock.instant();
         }
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof OffsetClock clock && base.equals(clock.base) && offset.equals(clock.offset);
+            return other instanceof MeteredClock metered && clock.equals(metered.clock);
         }
 
         @Override
         public int hashCode() {
-            return base.hashCode() ^ offset.hashCode();
+            return clock.hashCode();
         }
 
         @Override
-        @SuppressWarnings("UnnecessaryStringBuilder") // the metered library cannot use string concatenation
         public String toString() {
-            return new StringBuilder("OffsetClock[")
-                    .append(base)
-                    .append(',')
-                    .append(offset)
-                    .append(']')
-                    .toString();
+            return clock.toString();
         }
     }
 }

@@ -1,0 +1,23 @@
+package dev.assay.simulator.fuel.library;
+
+/** The constants of {@code File}, with the same values on every machine. */
+@InPlaceOf("java/io/File")
+public final class FileSeparators {
+    private FileSeparators() {}
+
+    public static String separator() {
+        return "/";
+    }
+
+    public static char separatorChar() {
+        return '/';
+    }
+
+    public static String pathSeparator() {
+        return ":";
+    }
+
+    public static char pathSeparatorChar() {
+        return ':';
+    }
+}
