@@ -36,7 +36,7 @@ public final class Archives {
 
     /** Whether a file is named like an archive, of a kind that can be read or not. */
     public static boolean isNamedLikeOne(String fileName) {
-        return stem(fileName).isPresent();
+        return !SubmissionPaths.isSource(fileName) && stem(fileName).isPresent();
     }
 
     /** Whether a file starts like an archive, of a kind that can be read or not. */

@@ -60,8 +60,11 @@ final class Audit {
                 // A project has the sources of the contract and the testbed, each in the folder of its package.
                 boolean isOutsideRoot = hasRoot && source.path().equals(source.file().path());
                 boolean isSupplied = isOutsideRoot && !source.isOfLab() && source.isInItsPackageFolder();
+                boolean hasCode = source.outline().isWhole()
+                        || scope.lab().assigned().stream()
+                                .anyMatch(type -> LabClasses.hasDeclaration(source.text(), LabClasses.simpleName(type)));
                 boolean isRelevant = source.file().isEligible()
-                        || (source.outline().isWhole() && !SubmissionPaths.isTest(source.path()))
+                        || (hasCode && !SubmissionPaths.isTest(source.path()))
                         || scope.lab().all().stream().anyMatch(source.entry()::isNamedAfter);
                 boolean isMarkup = source.file().content() == Other.MARKUP;
                 yield isRelevant && !isSupplied && !isMarkup ? Stream.of(source) : Stream.empty();
@@ -105,7 +108,7 @@ final class Audit {
         }
         boolean isDeclared = LabClasses.hasDeclaration(source.text(), name);
         boolean isNamed = source.entry().isNamedAfter(type);
-        if (!copies.unwritten().contains(type)) {
+        if (!(isNamed || isDeclared) || !copies.isUnwritten(type)) {
             return isNamed && isDeclared && source.text().startsWith("{\\rtf");
         }
         boolean isProse = !source.text().isBlank() && !source.text().contains("{") && !source.file().isSource();

@@ -1,7 +1,5 @@
 package dev.assay.grader.intake;
 
-import dev.assay.grader.intake.FileTree.Entry;
-import dev.assay.grader.intake.FileTree.Kind;
 import dev.assay.grader.intake.Project.Source;
 import dev.assay.grader.intake.SubmittedFile.Unopened;
 import java.util.ArrayDeque;
@@ -78,9 +76,9 @@ final class Choice {
             throw Rejected.ungradable("the submission contains no Java source files; " + advice());
         }
         unreadable.forEach(one -> notes.add(Diagnostic.warning(one.file(), "was ignored: " + one.message())));
-        Set<Entry> rest = new HashSet<>(project.map(Project::entries).orElse(List.of()));
+        Set<FileTree.Entry> rest = new HashSet<>(project.map(Project::entries).orElse(List.of()));
         Stream.concat(sources.stream(), tests.values().stream()).forEach(source -> rest.remove(source.entry()));
-        List<String> ignored = rest.stream().map(Entry::path).toList();
+        List<String> ignored = rest.stream().map(FileTree.Entry::path).toList();
         String root = project.map(Project::root).orElse("");
         return new Found(root, sources, tests, ignored, notes.subList(0, Math.min(notes.size(), MAX_NOTES)));
     }
@@ -114,7 +112,7 @@ final class Choice {
                 }
             }
         }
-        List<Entry> entries = entries(tree.stream());
+        List<FileTree.Entry> entries = entries(tree.stream());
         List<Project> found = new ArrayList<>();
         byRoot.forEach((root, sources) -> found.add(new Project(archive, depth, root, sorted(sources), entries)));
         boolean hasLab = found.stream().anyMatch(Project::isOfLab);
@@ -125,7 +123,9 @@ final class Choice {
                 // A jar beside the sources only fills gaps, and one in a folder is not even used for that.
                 file.inside().stream()
                         .filter(one -> one.isSource() && !file.path().contains("/"))
-                        .forEach(one -> candidates.add(scope.source(one)));
+                        .map(scope::source)
+                        .filter(one -> one.declaresAny(scope.lab().all()))
+                        .forEach(candidates::add);
             } else if (file.content() instanceof Unopened unopened && !hasLab) {
                 unreadable.add(Diagnostic.error(SubmissionPaths.shown(file.path()), unopened.reason()));
             } else if (!isFinished && Archives.isNamedLikeOne(file.path())) {
@@ -137,9 +137,9 @@ final class Choice {
         return found;
     }
 
-    private static List<Entry> entries(Stream<SubmittedFile> files) {
-        Stream<Entry> listed = files.map(SubmittedFile::entry).filter(entry -> entry.kind() != Kind.BUILT);
-        return listed.sorted(Comparator.comparing(Entry::path)).toList();
+    private static List<FileTree.Entry> entries(Stream<SubmittedFile> files) {
+        Stream<FileTree.Entry> listed = files.map(SubmittedFile::entry).filter(entry -> entry.kind() != FileTree.Kind.BUILT);
+        return listed.sorted(Comparator.comparing(FileTree.Entry::path)).toList();
     }
 
     /** A project's sources by path. In a JUnit lab, none is the lab's unless one of them has a class of the lab. */
@@ -163,7 +163,7 @@ final class Choice {
         boolean hasClassFiles = false;
         for (SubmittedFile file : SubmittedFile.all(files).toList()) {
             if (file.path().endsWith(".class")) {
-                hasClassFiles |= file.entry().kind() == Kind.FILE;
+                hasClassFiles |= file.entry().kind() == FileTree.Kind.FILE;
             } else if (file.entry().isByproduct() && scope.lab().all().stream().anyMatch(file.entry()::isNamedAfter)) {
                 return file.shown() + " is ignored as an editor's or a build's file; move or rename it";
             }

@@ -30,7 +30,7 @@ final class Copies {
     private final List<Source> taken;
     private final List<Source> others;
     private final Map<String, Source> graded = new TreeMap<>();
-    private final Set<String> unwritten = new TreeSet<>();
+    private final Map<String, Boolean> unwritten = new HashMap<>();
     private final Map<String, Set<String>> words = new HashMap<>();
     private final Map<String, Set<String>> members = new HashMap<>();
     private final Set<String> used;
@@ -43,7 +43,6 @@ final class Copies {
         this.taken = taken;
         this.others = others;
         taken.forEach(source -> source.outline().qualifiedTypes().forEach(type -> graded.put(type, source)));
-        lab.assigned().stream().filter(type -> graded(type).stream().allMatch(lab::isSkeleton)).forEach(unwritten::add);
         used = needed(graded);
     }
 
@@ -51,19 +50,27 @@ final class Copies {
         return Optional.ofNullable(graded.get(type));
     }
 
-    /** The assigned classes that are absent or still the skeleton's. */
-    Set<String> unwritten() {
-        return unwritten;
+    /** Whether a class is assigned, and absent or still the skeleton's. */
+    boolean isUnwritten(String type) {
+        return lab.assigned().contains(type)
+                && unwritten.computeIfAbsent(type, _ -> graded(type).stream().allMatch(lab::isSkeleton));
+    }
+
+    List<String> unwritten() {
+        return lab.assigned().stream().filter(this::isUnwritten).toList();
     }
 
     /** The classes that a file could replace: the one that it declares, or else those whose methods it has. */
     List<String> counterparts(Source source) {
         boolean isTaken = taken.contains(source);
+        if (source.outline().types().isEmpty() || (isTaken && source.declaresAny(lab.all()))) {
+            return List.of();
+        }
         // Notes that quote a class are not a copy of it, unless the file is named after the class.
         boolean isCode = source.outline().isWhole()
                 || SubmissionPaths.isSource(source.path())
                 || source.entry().isNamedAfter(source.className());
-        if (!isCode || source.className().isEmpty() || (isTaken && source.declaresAny(lab.all()))) {
+        if (!isCode) {
             return List.of();
         }
         boolean isUsed = source.declaresAny(used);
@@ -72,29 +79,29 @@ final class Copies {
         }
         // A class that is in use, or that belongs to another lab, is not a spare version of written work.
         boolean isSpare = !isUsed && (source.isOfLab() || !source.isInItsPackageFolder());
-        List<String> namesakes = Stream.concat(unwritten.stream(), isUsed ? Stream.empty() : used.stream())
+        List<String> namesakes = Stream.concat(unwritten().stream(), isUsed ? Stream.empty() : used.stream())
                 .filter(type -> source.outline().types().stream().anyMatch(LabClasses.simpleName(type)::equalsIgnoreCase))
                 .limit(1)
                 .toList();
         if (!namesakes.isEmpty() || TestSources.importsJUnit(source)) {
-            return isSpare || unwritten.containsAll(namesakes) ? namesakes : List.of();
+            return isSpare || unwritten().containsAll(namesakes) ? namesakes : List.of();
         }
         return isSpare || isTaken ? withSameMethods(source, isSpare) : List.of();
     }
 
     private List<String> withSameMethods(Source source, boolean isSpare) {
         TreeMap<Double, List<String>> byShare = new TreeMap<>(Map.of(0.0, List.of()));
-        for (String type : isSpare ? lab.assigned() : unwritten) {
+        for (String type : isSpare ? lab.assigned() : unwritten()) {
             Set<String> wanted = members(lab.skeletonText(type));
             wanted = wanted.isEmpty() ? members(graded(type).map(Source::text).orElse("")) : wanted;
             double shared = wanted.stream().filter(members(source.text())::contains).count();
             // Half of the methods are enough, because work may be unfinished. If none are known, any spare class may do.
-            if (wanted.isEmpty() ? isSpare && unwritten.contains(type) : 2 * shared >= wanted.size()) {
+            if (wanted.isEmpty() ? isSpare && isUnwritten(type) : 2 * shared >= wanted.size()) {
                 byShare.computeIfAbsent(wanted.isEmpty() ? 0.5 : shared / wanted.size(), _ -> new ArrayList<>()).add(type);
             }
         }
         return byShare.lastEntry().getValue().stream()
-                .sorted(Comparator.comparingLong(type -> unwritten.contains(type) ? 0 : missingWords(type, source)))
+                .sorted(Comparator.comparingLong(type -> isUnwritten(type) ? 0 : missingWords(type, source)))
                 .limit(MAX_COUNTERPARTS)
                 .toList();
     }
@@ -106,7 +113,7 @@ final class Copies {
     /** Whether a file may be the only work on these classes. A helper beside the skeleton's class is tried instead. */
     boolean isOnlyWork(Source source, List<String> types) {
         boolean isHelper = taken.contains(source) && source.declaresAny(used);
-        return unwritten.containsAll(types) && !(isHelper && graded.keySet().containsAll(types));
+        return unwritten().containsAll(types) && !(isHelper && graded.keySet().containsAll(types));
     }
 
     private Set<String> words(Source source) {

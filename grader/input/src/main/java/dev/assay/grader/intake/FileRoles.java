@@ -1,7 +1,5 @@
 package dev.assay.grader.intake;
 
-import dev.assay.grader.intake.FileTree.Entry;
-import dev.assay.grader.intake.FileTree.Kind;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -9,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Tells from the layout of one folder or archive which of its files may be graded. */
-record FileRoles(List<String> projectFolders, List<String> packFolders, LabScope scope) {
+record FileRoles(List<String> projectFolders, List<String> packFolders, boolean hasLabSource, LabScope scope) {
     private static final Pattern MANIFEST = Pattern.compile("(|.*/)labs/[^/]+/lab\\.json");
     private static final int MAX_FOLDERS = 20;
 
@@ -23,8 +21,8 @@ record FileRoles(List<String> projectFolders, List<String> packFolders, LabScope
         FOREIGN
     }
 
-    static FileRoles of(List<Entry> entries, LabScope scope) {
-        List<String> paths = entries.stream().map(Entry::path).sorted().toList();
+    static FileRoles of(List<FileTree.Entry> entries, LabScope scope) {
+        List<String> paths = entries.stream().map(FileTree.Entry::path).sorted().toList();
         // A pack's skeleton can be a student's work, as in a clone of Assay, unless the pack is inside another project.
         List<String> packs = paths.stream()
                 .map(MANIFEST::matcher)
@@ -40,7 +38,10 @@ record FileRoles(List<String> projectFolders, List<String> packFolders, LabScope
                 .map(SubmissionPaths::root)
                 .filter(root -> !root.isEmpty() && packs.stream().noneMatch(root::startsWith))
                 .map(root -> root.substring(0, root.length() - SubmissionPaths.SOURCE_ROOT.length()));
-        return new FileRoles(projects.distinct().limit(MAX_FOLDERS).toList(), packs, scope);
+        boolean hasLabSource = scope.lab().all().stream()
+                .map(type -> type.replace('.', '/') + ".java")
+                .anyMatch(source -> paths.stream().anyMatch(path -> path.endsWith(source)));
+        return new FileRoles(projects.distinct().limit(MAX_FOLDERS).toList(), packs, hasLabSource, scope);
     }
 
     private static boolean isSourceOutside(String path, String pack) {
@@ -48,12 +49,12 @@ record FileRoles(List<String> projectFolders, List<String> packFolders, LabScope
     }
 
     /** The role of an entry in an archive that has the role {@code outer}. */
-    Role of(Entry entry, Role outer) {
+    Role of(FileTree.Entry entry, Role outer) {
         String path = entry.path();
         boolean isSource = SubmissionPaths.isSource(path);
         boolean isNamed = scope.lab().all().stream().anyMatch(entry::isNamedAfter);
         boolean isLabClass = isNamed && scope.lab().all().contains(path.replace(".class", "").replace('/', '.'));
-        boolean isOfLibrary = outer == Role.FOREIGN && !isLabClass && !(isSource && isNamed);
+        boolean isOfLibrary = outer == Role.FOREIGN && !isLabClass && !(isSource && (isNamed || hasLabSource));
         boolean isAuxiliary = SubmissionPaths.root(path).isEmpty() && projectFolders.stream().anyMatch(path::startsWith);
         boolean looksLikeWork = Archives.isNamedLikeOne(path) || entry.name().toLowerCase(Locale.ROOT).contains(".java");
         boolean isHandout = isAuxiliary && !looksLikeWork && (path.endsWith(".md") || path.endsWith(".html"));
@@ -68,7 +69,7 @@ record FileRoles(List<String> projectFolders, List<String> packFolders, LabScope
         }
         boolean mayBeGraded =
                 SubmissionPaths.isTest(path) ? isSource && scope.takesTests() : isNamed || looksLikeWork || !isAuxiliary;
-        if (!mayBeGraded || outer == Role.SPARE || entry.kind() != Kind.FILE || entry.isByproduct()) {
+        if (!mayBeGraded || outer == Role.SPARE || entry.kind() != FileTree.Kind.FILE || entry.isByproduct()) {
             return Role.SPARE;
         }
         return isSource ? Role.SOURCE : Role.OTHER;

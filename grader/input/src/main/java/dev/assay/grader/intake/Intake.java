@@ -1,7 +1,5 @@
 package dev.assay.grader.intake;
 
-import dev.assay.grader.intake.FileTree.Entry;
-import dev.assay.grader.intake.FileTree.Kind;
 import dev.assay.grader.intake.Project.Source;
 import dev.assay.grader.intake.SubmittedFile.Cause;
 import dev.assay.grader.intake.SubmittedFile.Opened;
@@ -135,7 +133,7 @@ public final class Intake {
         List<Source> sources = new ArrayList<>();
         for (SourceFile file : stored.files()) {
             Text text = new Text(new SourceText(file.text(), false), SourceOutline.of(file.path(), file.text()), file.text().length());
-            sources.add(scope.source(new SubmittedFile("", new Entry(file.path(), Kind.FILE), true, "", text)));
+            sources.add(scope.source(new SubmittedFile("", new FileTree.Entry(file.path(), FileTree.Kind.FILE), true, "", text)));
         }
         return new Audit(List.of(), sources, scope).report(stored, "", _ -> new TreeMap<>());
     }

@@ -1,7 +1,6 @@
 package dev.assay.grader.intake;
 
 import dev.assay.grader.intake.FileRoles.Role;
-import dev.assay.grader.intake.FileTree.Entry;
 import dev.assay.grader.intake.SubmittedFile.Cause;
 import dev.assay.grader.intake.SubmittedFile.Content;
 import dev.assay.grader.intake.SubmittedFile.Opened;
@@ -38,7 +37,7 @@ final class Inventory implements AutoCloseable {
     private final LabScope scope;
     private final boolean isForAudit;
     private final UnpackBudget budget;
-    private final IdentityHashMap<Entry, FileTree> trees = new IdentityHashMap<>();
+    private final IdentityHashMap<FileTree.Entry, FileTree> trees = new IdentityHashMap<>();
     private final List<FileTree> opened = new ArrayList<>();
 
     /** Each role has its own allowance, so that a folder full of data cannot keep the sources from being read. */
@@ -69,14 +68,14 @@ final class Inventory implements AutoCloseable {
     }
 
     private List<SubmittedFile> list(FileTree tree, String archive, int depth, Role outer) throws IOException, Rejected {
-        List<Entry> entries = new ArrayList<>(tree.entries());
+        List<FileTree.Entry> entries = new ArrayList<>(tree.entries());
         FileRoles roles = FileRoles.of(entries, scope);
         entries.addAll(isForAudit || roles.projectFolders().isEmpty() ? tree.builtFiles() : List.of());
         // Only so many files are read, so those that are most likely the lab's come first.
-        entries.sort(Comparator.comparing((Entry entry) -> !SubmissionPaths.isSource(entry.path()))
+        entries.sort(Comparator.comparing((FileTree.Entry entry) -> !SubmissionPaths.isSource(entry.path()))
                 .thenComparing(entry -> !scope.isInPackageFolder(entry.path()))
                 .thenComparing(entry -> SubmissionPaths.root(entry.path()).isEmpty())
-                .thenComparing(Entry::path));
+                .thenComparing(FileTree.Entry::path));
         List<SubmittedFile> files = new ArrayList<>();
         entries.forEach(entry -> files.add(read(tree, archive, entry, roles.of(entry, outer))));
         boolean hasSources = files.stream().anyMatch(SubmittedFile::isSource);
@@ -92,7 +91,7 @@ final class Inventory implements AutoCloseable {
         return Archives.isNamedLikeOne(file.path()) && !file.path().endsWith(".jar");
     }
 
-    private SubmittedFile read(FileTree tree, String archive, Entry entry, Role role) {
+    private SubmittedFile read(FileTree tree, String archive, FileTree.Entry entry, Role role) {
         trees.put(entry, tree);
         Content content;
         if (role == Role.FOREIGN || (role == Role.SPARE && !isForAudit)) {

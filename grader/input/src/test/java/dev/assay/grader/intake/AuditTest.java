@@ -111,6 +111,22 @@ class AuditTest {
     }
 
     @Test
+    void a_jar_with_sources_is_a_copy_with_its_helpers() throws Exception {
+        String helper = "package shop; class Sum { static int two = 2; }";
+        ArchiveBuilder jar = ArchiveBuilder.Kind.ZIP.builder().with("shop/Cart.java", cart("return Sum.two;"));
+        Files.write(work.resolve("final.jar"), jar.with("shop/Sum.java", helper).bytes());
+        assertOneCopy(cart("return Sum.two;"), helper);
+    }
+
+    @Test
+    void code_in_a_document_beside_a_starter_is_a_doubt() throws Exception {
+        write(SHOP + "Cart.java", STUB);
+        ArchiveBuilder document = ArchiveBuilder.Kind.ZIP.builder().with("word/document.xml", "<p>" + OTHER + "</p>");
+        Files.write(work.resolve("answer.docx"), document.bytes());
+        assertDoubt("answer.docx");
+    }
+
+    @Test
     void equal_copies_count_once_and_at_most_six_are_built() throws Exception {
         write("a/Cart.java", OTHER);
         write("b/Cart.java", OTHER + "// again");
