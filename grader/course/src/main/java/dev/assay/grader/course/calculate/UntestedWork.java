@@ -74,9 +74,12 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons, Lis
     /** Adds a case to each problem, and returns the reasons that the instructor has not accepted. */
     private static List<String> report(
             Mark mark, Attempt attempt, Map<ProblemType, List<String>> reasons, Problems problems) {
-        Evidence evidence = Evidence.of(attempt.work(), attempt.repair().map(Decision.Repair::digest));
         List<String> unaccepted = new ArrayList<>();
         reasons.forEach((type, texts) -> {
+            // The decision that no copy counts outlasts a repair of the graded code.
+            Evidence evidence = type == ProblemType.DOUBTFUL_COPY
+                    ? Evidence.of(attempt.work())
+                    : Evidence.of(attempt.work(), attempt.repair().map(Decision.Repair::digest));
             String detail = (counts(mark, attempt) ? "" : "a later attempt: ") + String.join("; ", texts);
             problems.add(type, mark.labId(), mark.student(), detail, evidence);
             if (!problems.isAccepted(type, mark.labId(), mark.student().id(), evidence)) {

@@ -37,9 +37,9 @@ public record Attempt(
         return new Decision.SubmissionRef(labId, account, digest(), storedAt(), storedAt().isEmpty() ? upload : "");
     }
 
-    /** The other versions of the work in its upload; none once staff have decided on a repair. */
+    /** The other versions of the work in its upload. A repair does not change them. */
     public List<Receipt.Copy> copies() {
-        return receipt.filter(_ -> repair.isEmpty()).map(Receipt::copies).orElse(List.of());
+        return receipt.map(Receipt::copies).orElse(List.of());
     }
 
     /** The submission whose score counts: its own, or that of its repair. */

@@ -94,6 +94,20 @@ class SpareCopiesTest {
     }
 
     @Test
+    void aRepairEndsTheProblemOnlyIfItScoresAsHighAsTheCopy() throws Exception {
+        String repaired = "repairs/kv/ben/code/src/main/java/Stats.java";
+        course.write("in/ben/old/Stats.java", stats("1"));
+        course.update();
+
+        course.write(repaired, stats("3"));
+        course.write("repairs/kv/ben/repair.json", "{\"deduction\": 5}");
+        assertUpdate("100 -", "would score 100 instead of 50");
+
+        course.write(repaired, stats("1"));
+        assertUpdate("100 95", "the repaired code counts");
+    }
+
+    @Test
     void erasingAStudentRemovesOnlyTheirCopies() throws Exception {
         course.write("in/ben/old/Stats.java", stats("3"));
         course.update();
