@@ -129,9 +129,10 @@ final class Inventory implements AutoCloseable {
         try {
             Optional<SeekableByteChannel> channel = tree.open(file.entry(), maxBytes, budget);
             if (channel.isEmpty()) {
-                String reason = "the archive is larger than %d MB; include only the project's source files";
+                String reason = "the archive is larger than %d MB; include only the project's source files"
+                        .formatted(maxBytes >> 20);
                 Cause cause = maxBytes < limits.archiveBytes() ? Cause.TOO_LARGE : Cause.ARCHIVE;
-                return new Unopened(cause, reason.formatted(maxBytes >> 20));
+                return new Unopened(cause, reason);
             }
             opened.add(Archives.open(channel.get(), limits, budget));
             return new Opened(list(opened.getLast(), depth == 0 ? "" : file.place() + "/", depth, role));
