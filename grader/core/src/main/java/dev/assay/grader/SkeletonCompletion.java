@@ -35,7 +35,8 @@ record SkeletonCompletion(Lab lab, Compiler.Contract contract, Compiler compiler
         Map<String, SourceFile> skeleton = LabIntake.skeleton(lab);
         expected.retainAll(skeleton.keySet());
         Compiled alone = compiler.compile(program, contract);
-        if (alone instanceof Compiled.Classes classes && classes.bytes().keySet().containsAll(expected)) {
+        if (alone instanceof Compiled.Classes classes
+                && classes.bytes().keySet().containsAll(expected)) {
             return alone;
         }
         List<SourceFile> added = needed(available(skeleton, program.files()), program.files(), expected);
@@ -55,19 +56,26 @@ record SkeletonCompletion(Lab lab, Compiler.Contract contract, Compiler compiler
         Map<String, SourceFile> available = new TreeMap<>();
         if (submitted.stream()
                 .flatMap(file -> types(file).stream())
-                .anyMatch(type -> skeleton.containsKey(type) || contract.testedClasses().contains(type))) {
+                .anyMatch(type ->
+                        skeleton.containsKey(type) || contract.testedClasses().contains(type))) {
             available.putAll(skeleton);
         }
-        for (SourceFile file : Stream.concat(submitted.stream(), contract.given().stream()).toList()) {
+        for (SourceFile file :
+                Stream.concat(submitted.stream(), contract.given().stream()).toList()) {
             types(file).forEach(available::remove);
             available.keySet().removeIf(type -> ("/" + file.path()).endsWith("/" + simpleName(type) + ".java"));
         }
         boolean hasOwnEntry = submitted.stream()
                 .filter(this::canBeEntry)
-                .anyMatch(file -> types(file).stream().filter(skeleton::containsKey).map(skeleton::get).noneMatch(this::canBeEntry));
+                .anyMatch(file -> types(file).stream()
+                        .filter(skeleton::containsKey)
+                        .map(skeleton::get)
+                        .noneMatch(this::canBeEntry));
         if (hasOwnEntry) {
             available.remove(contract.entry());
-            available.entrySet().removeIf(one -> contract.testedClasses().contains(one.getKey()) && canBeEntry(one.getValue()));
+            available
+                    .entrySet()
+                    .removeIf(one -> contract.testedClasses().contains(one.getKey()) && canBeEntry(one.getValue()));
         }
         return available;
     }
@@ -77,13 +85,16 @@ record SkeletonCompletion(Lab lab, Compiler.Contract contract, Compiler compiler
         String code = JavaLexer.words(file.text()).collect(Collectors.joining(" "));
         if (lab.manifest().has(Capability.CONTRACT)) {
             String solution = Pattern.quote(simpleName(contract.solution()));
-            return Pattern.compile(" (implements|extends)[^{]{0,500} " + solution + " [{,<]").matcher(code).find();
+            return Pattern.compile(" (implements|extends)[^{]{0,500} " + solution + " [{,<]")
+                    .matcher(code)
+                    .find();
         }
         return lab.manifest().has(Capability.CONSOLE_PROGRAM) && code.contains("void main (");
     }
 
     /** Takes the files of the expected classes out of {@code available}, and those that any other file mentions. */
-    private List<SourceFile> needed(Map<String, SourceFile> available, List<SourceFile> submitted, Set<String> expected) {
+    private List<SourceFile> needed(
+            Map<String, SourceFile> available, List<SourceFile> submitted, Set<String> expected) {
         List<SourceFile> needed = new ArrayList<>();
         Deque<SourceFile> unread = new ArrayDeque<>(submitted);
         unread.addAll(contract.given());
@@ -104,7 +115,9 @@ record SkeletonCompletion(Lab lab, Compiler.Contract contract, Compiler compiler
         return switch (result) {
             case Compiled.Classes classes -> !classes.sources().containsValue(file.path());
             case Compiled.Diagnostics(List<Diagnostic> all) ->
-                all.stream().anyMatch(one -> one.severity() == Diagnostic.Severity.ERROR && one.file().equals(file.path()));
+                all.stream()
+                        .anyMatch(one -> one.severity() == Diagnostic.Severity.ERROR
+                                && one.file().equals(file.path()));
         };
     }
 

@@ -101,14 +101,18 @@ class SkeletonCompletionTest {
 
     private Compiled inContractLab(String... classes) {
         var contract = new Compiler.Contract(List.of(), "shop", "shop.Solution", "java.lang.Runnable");
-        return new SkeletonCompletion(new Lab(SampleLab.MANIFEST, folder), contract, COMPILER).compile(sources(classes));
+        return new SkeletonCompletion(new Lab(SampleLab.MANIFEST, folder), contract, COMPILER)
+                .compile(sources(classes));
     }
 
     private static SubmittedSources sources(String... classes) {
         return SubmittedSources.of(
                 Stream.of(classes)
                         .map(code -> SourceFile.of(
-                                "shop/%s.java".formatted(SourceOutline.of(code).qualifiedTypes().getFirst()),
+                                "shop/%s.java"
+                                        .formatted(SourceOutline.of(code)
+                                                .qualifiedTypes()
+                                                .getFirst()),
                                 "package shop; " + code))
                         .toList(),
                 List.of());

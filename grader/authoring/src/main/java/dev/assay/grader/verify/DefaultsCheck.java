@@ -97,10 +97,16 @@ final class DefaultsCheck {
                                     || KnownSolution.notPassed(examined.outcomes())
                                             .isEmpty());
                     if (score > lab.skeletonFloor() && !isExempt && reported.add(passed)) {
-                        boolean earnsMost = 2 * score > lab.tests().stream().mapToInt(LabManifest.Test::points).sum();
+                        boolean earnsMost = 2 * score
+                                > lab.tests().stream()
+                                        .mapToInt(LabManifest.Test::points)
+                                        .sum();
                         List<String> helpers = earnsMost && lab.has(Capability.IMPORTED_MATERIALS)
                                 ? new EmptiedHelpers(stubs, programs.get(i), reference)
-                                        .find(built, program -> failsAssertion(examiner.examine(examiner.prepare(program), request), passed))
+                                        .find(
+                                                built,
+                                                program -> failsAssertion(
+                                                        examiner.examine(examiner.prepare(program), request), passed))
                                 : List.of();
                         messages.add(earned(subject, score, passed, helpers));
                     }
@@ -119,7 +125,8 @@ final class DefaultsCheck {
         return result instanceof SolutionResult.Examined examined
                 && examined.outcomes().stream()
                         .filter(outcome -> outcome.rule().equals("assertion"))
-                        .anyMatch(outcome -> tests.stream().anyMatch(test -> test.id().equals(outcome.testId())));
+                        .anyMatch(outcome ->
+                                tests.stream().anyMatch(test -> test.id().equals(outcome.testId())));
     }
 
     private static String earned(String subject, int score, List<LabManifest.Test> passed, List<String> helpers) {
@@ -127,7 +134,11 @@ final class DefaultsCheck {
             return ("%s earns %s points, because tests rely on code that the skeleton leaves empty: %s. If students"
                             + " must write that code, put the expected values into the tests. If the course provides it,"
                             + " import again with --update --supplied %s")
-                    .formatted(subject, VerifyReport.points(score), String.join(", ", helpers), String.join(" --supplied ", helpers));
+                    .formatted(
+                            subject,
+                            VerifyReport.points(score),
+                            String.join(", ", helpers),
+                            String.join(" --supplied ", helpers));
         }
         return ("%s earns %s points in %s. Make each of these tests also require a result that takes work, or list"
                         + " such an earlier test in its `needs`")

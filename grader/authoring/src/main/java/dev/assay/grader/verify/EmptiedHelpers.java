@@ -59,13 +59,15 @@ record EmptiedHelpers(Compiled.Classes skeleton, Compiled.Classes empty, Compile
     }
 
     private Set<String> withUsedClasses(List<String> classes) {
-        return ClassReferences.closure(classes, name -> reference.bytes().get(name.replace('/', '.'))).keySet();
+        return ClassReferences.closure(classes, name -> reference.bytes().get(name.replace('/', '.')))
+                .keySet();
     }
 
     private List<String> emptiedFiles(Collection<String> classes) {
         return classes.stream()
                 .map(name -> name.replace('/', '.'))
-                .filter(name -> !Arrays.equals(skeleton.bytes().get(name), empty.bytes().get(name)))
+                .filter(name ->
+                        !Arrays.equals(skeleton.bytes().get(name), empty.bytes().get(name)))
                 .map(reference.sources()::get)
                 .distinct()
                 .toList();

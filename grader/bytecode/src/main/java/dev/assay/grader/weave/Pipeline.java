@@ -105,7 +105,10 @@ record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
         unlisted.forEach(ownership.relocation()::keepOriginal);
         Weaver weaver = weaver(ownership);
         Map<String, byte[]> woven = weaver.weave(new TreeMap<>(classes)
-                .values().stream().map(ClassFile.of()::parse).map(new InheritedImplementations(ownership)::override).toList());
+                .values().stream()
+                        .map(ClassFile.of()::parse)
+                        .map(new InheritedImplementations(ownership)::override)
+                        .toList());
         ForbiddenValues values =
                 new ForbiddenValues(weaver.classFile(), role == CodeOwner.JUNIT_TEST ? Set.of() : unlisted);
         woven.replaceAll((_, bytes) -> values.trapUnverifiable(bytes));

@@ -132,7 +132,8 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
                                 owner -> code.invokestatic(owner, call.name().stringValue(), call.typeSymbol()),
                                 () -> code.with(call));
             case InvokeInstruction call
-            when call.owner().name().equalsString("java/util/logging/LogManager") && call.name().equalsString("getLogger") ->
+            when call.owner().name().equalsString("java/util/logging/LogManager")
+                    && call.name().equalsString("getLogger") ->
                 code.invokestatic(
                         ClassDesc.ofInternalName(Relocation.ENVIRONMENT + "TestLoggers"),
                         "getLogger",

@@ -36,16 +36,22 @@ class PromisedClassesTest {
     private static final List<Class<?>> CLASSES = new ArrayList<>();
 
     /** The rules and the page of one kind of lab. */
-    private record Rules(String name, AllowList allowed, List<Exclusion> exclusions, Replacements reasons, String page) {
+    private record Rules(
+            String name, AllowList allowed, List<Exclusion> exclusions, Replacements reasons, String page) {
         Rules(String name, AllowList allowed, Replacements reasons, String page) {
             this(name, allowed, allowed.exclusions(), reasons, page);
         }
 
         static List<Rules> all() {
             List<Rules> all = new ArrayList<>();
-            all.add(new Rules("CONTRACT", AllowList.forContractLabs(), Replacements.forContractLabs(), AllowedPage.markdown()));
+            all.add(new Rules(
+                    "CONTRACT", AllowList.forContractLabs(), Replacements.forContractLabs(), AllowedPage.markdown()));
             for (JUnitRuntime runtime : JUnitRuntime.values()) {
-                all.add(new Rules(runtime.name(), AllowList.of(runtime), Replacements.of(runtime), AllowedPage.markdown(runtime)));
+                all.add(new Rules(
+                        runtime.name(),
+                        AllowList.of(runtime),
+                        Replacements.of(runtime),
+                        AllowedPage.markdown(runtime)));
             }
             return all;
         }
@@ -57,16 +63,20 @@ class PromisedClassesTest {
         /** Whether the member is allowed, or the page names it or a type in its signature. */
         boolean accountsFor(Member member) {
             String owner = member.getDeclaringClass().getName();
-            List<Class<?>> unlisted = signature(member).map(PromisedClassesTest::element)
-                    .filter(type -> !type.isPrimitive() && !allowed.admits(type.getName())).toList();
+            List<Class<?>> unlisted = signature(member)
+                    .map(PromisedClassesTest::element)
+                    .filter(type -> !type.isPrimitive() && !allowed.admits(type.getName()))
+                    .toList();
             boolean isListed = member instanceof Executable code
                     ? allowed.admits(owner, nameOf(member), AdmittedJdk.descriptor(code))
                     : allowed.admits(owner, nameOf(member));
             if (isListed && unlisted.isEmpty()) {
                 return true;
             }
-            return unlisted.stream().anyMatch(this::excludes) || exclusions.stream()
-                    .anyMatch(one -> one.className().equals(owner) && AllowList.matches(one.memberName(), nameOf(member)));
+            return unlisted.stream().anyMatch(this::excludes)
+                    || exclusions.stream()
+                            .anyMatch(one -> one.className().equals(owner)
+                                    && AllowList.matches(one.memberName(), nameOf(member)));
         }
     }
 
@@ -97,7 +107,8 @@ class PromisedClassesTest {
         for (Rules rules : Rules.all()) {
             for (Class<?> type : CLASSES) {
                 if (rules.allowed().admits(type.getName())) {
-                    members(type).filter(member -> !rules.accountsFor(member))
+                    members(type)
+                            .filter(member -> !rules.accountsFor(member))
                             .forEach(member -> unnamed.add(rules.name() + " " + type.getName() + "#" + nameOf(member)));
                 } else if (type.getName().matches(PACKAGES) && !rules.excludes(type.getNestHost())) {
                     unnamed.add(rules.name() + " " + type.getName());
@@ -116,8 +127,10 @@ class PromisedClassesTest {
                 if (reason.matches(".*(not on the allow-list|only part of this class).*")) {
                     unexplained.add(rules.name() + " " + one);
                 }
-                String type = Class.forName(one.className(), false, ClassLoader.getPlatformClassLoader()).getSimpleName();
-                String shown = one.member().isEmpty() || one.memberName().equals("<init>") ? type : type + "." + one.member();
+                String type = Class.forName(one.className(), false, ClassLoader.getPlatformClassLoader())
+                        .getSimpleName();
+                String shown =
+                        one.member().isEmpty() || one.memberName().equals("<init>") ? type : type + "." + one.member();
                 assertTrue(rules.page().lines().anyMatch(row -> row.contains(shown) && row.contains(reason)), shown);
             }
         }
@@ -131,20 +144,32 @@ class PromisedClassesTest {
         List<String> changed = new ArrayList<>();
         for (Class<?> type : CLASSES) {
             List<String> members = members(type)
-                    .map(member -> nameOf(member) + signature(member).map(Class::getName).toList()).sorted().toList();
+                    .map(member -> nameOf(member)
+                            + signature(member).map(Class::getName).toList())
+                    .sorted()
+                    .toList();
             String line = "%s %d %08x".formatted(type.getName(), members.size(), members.hashCode());
             if (!reviewed.contains(line)) {
                 changed.add(line);
             }
         }
-        assertEquals("", String.join("\n", changed), "review the members of these classes, then put these lines in " + REVIEWED);
+        assertEquals(
+                "",
+                String.join("\n", changed),
+                "review the members of these classes, then put these lines in " + REVIEWED);
     }
 
     /** The public and protected members that a class declares, or inherits from a class that no code can name. */
     private static Stream<Member> members(Class<?> type) {
-        Stream<Method> methods = Stream.of(type.getDeclaredMethods()).filter(method -> !method.isSynthetic()
-                || (type.getSuperclass() != null && !isPublic(type.getSuperclass()) && isPublic(element(method.getReturnType()))));
-        return Stream.concat(methods, Stream.<Member[]>of(type.getDeclaredConstructors(), type.getDeclaredFields()).flatMap(Stream::of))
+        Stream<Method> methods = Stream.of(type.getDeclaredMethods())
+                .filter(method -> !method.isSynthetic()
+                        || (type.getSuperclass() != null
+                                && !isPublic(type.getSuperclass())
+                                && isPublic(element(method.getReturnType()))));
+        return Stream.concat(
+                        methods,
+                        Stream.<Member[]>of(type.getDeclaredConstructors(), type.getDeclaredFields())
+                                .flatMap(Stream::of))
                 .filter(member -> (member.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0);
     }
 
@@ -159,7 +184,8 @@ class PromisedClassesTest {
     private static Stream<Class<?>> signature(Member member) {
         return switch (member) {
             case Field field -> Stream.of(field.getType());
-            case Method method -> Stream.concat(Stream.of(method.getReturnType()), Stream.of(method.getParameterTypes()));
+            case Method method ->
+                Stream.concat(Stream.of(method.getReturnType()), Stream.of(method.getParameterTypes()));
             default -> Stream.of(((Executable) member).getParameterTypes());
         };
     }

@@ -27,8 +27,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class OverriddenSubstitutesTest {
     private static final Map<String, String> CONSTRUCTOR_ARGUMENTS = Map.of(
-            "PrintStream", "System.out", "Logger", "null, null", "MessageDigest", "null", "BigInteger", "new byte[1]",
-            "LogRecord", "java.util.logging.Level.INFO, null");
+            "PrintStream",
+            "System.out",
+            "Logger",
+            "null, null",
+            "MessageDigest",
+            "null",
+            "BigInteger",
+            "new byte[1]",
+            "LogRecord",
+            "java.util.logging.Level.INFO, null");
 
     @ParameterizedTest
     @EnumSource(MeteredRuntime.class)

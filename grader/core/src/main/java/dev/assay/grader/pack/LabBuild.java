@@ -97,7 +97,9 @@ final class LabBuild {
                 compile(compiler);
                 deleteOtherJars();
             }
-            PackFiles.write(output.resolve(SolutionDigests.FILE), SolutionFiles.digests(project, id).json());
+            PackFiles.write(
+                    output.resolve(SolutionDigests.FILE),
+                    SolutionFiles.digests(project, id).json());
             Files.deleteIfExists(errors);
             completed.put(WHOLE_LAB, checksums.of(project, withCheckstyle(files)));
         } catch (InvalidLab e) {

@@ -36,6 +36,8 @@ public final class SkeletonCopy {
     }
 
     private static List<Path> sources(Path root) throws IOException {
-        return PackFiles.below(root).stream().filter(file -> file.toString().endsWith(".java")).toList();
+        return PackFiles.below(root).stream()
+                .filter(file -> file.toString().endsWith(".java"))
+                .toList();
     }
 }

@@ -35,7 +35,11 @@ public record SolutionDigests(List<String> digests, boolean isShort, List<String
         if (project.isPresent()) {
             return Optional.of(SolutionFiles.digests(project.get(), labId));
         }
-        Path file = program.packOf(labId).map(LabPack::built).orElse(program.labs()).resolve(labId).resolve(FILE);
+        Path file = program.packOf(labId)
+                .map(LabPack::built)
+                .orElse(program.labs())
+                .resolve(labId)
+                .resolve(FILE);
         if (Files.notExists(file)) {
             return Optional.empty();
         }

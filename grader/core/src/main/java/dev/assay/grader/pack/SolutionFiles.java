@@ -53,7 +53,9 @@ final class SolutionFiles {
         String place = "solutions/" + labId;
         try {
             LabManifest lab = LabManifest.readHead(folder.resolve(Lab.MANIFEST));
-            SubmittedSources reference = new Intake().forLab(lab).read(project.resolve(place + "/reference").toString());
+            SubmittedSources reference = new Intake()
+                    .forLab(lab)
+                    .read(project.resolve(place + "/reference").toString());
             SolutionFiles files = new SolutionFiles(lab);
             files.readStarter(folder, reference);
             if (files.digests(reference.files(), MIN_TOKENS).isEmpty()) {
@@ -80,7 +82,9 @@ final class SolutionFiles {
         }
         if (!Files.isDirectory(folder.resolve("src/starter/java"))) {
             for (SourceFile file : reference.program().files()) {
-                Stripper.strip(file.path(), file.text()).map(SolutionFiles::statements).ifPresent(given::addAll);
+                Stripper.strip(file.path(), file.text())
+                        .map(SolutionFiles::statements)
+                        .ifPresent(given::addAll);
             }
         }
     }
@@ -99,7 +103,8 @@ final class SolutionFiles {
 
     private int tokensToWrite(String source) {
         return statements(source).stream()
-                .filter(one -> !given.contains(one) && !BOILERPLATE.matcher(String.join(" ", one)).matches())
+                .filter(one -> !given.contains(one)
+                        && !BOILERPLATE.matcher(String.join(" ", one)).matches())
                 .mapToInt(List::size)
                 .sum();
     }
@@ -108,10 +113,13 @@ final class SolutionFiles {
     private boolean isOfClosedParts(String source) {
         Set<String> types = SourceOutline.of(source).types();
         List<Step> steps = lab.guidance().steps().stream()
-                .filter(step -> step.methods().stream().anyMatch(name -> types.contains(name.replaceFirst("\\..*", ""))))
+                .filter(step ->
+                        step.methods().stream().anyMatch(name -> types.contains(name.replaceFirst("\\..*", ""))))
                 .toList();
-        return !steps.isEmpty() && steps.stream()
-                .allMatch(step -> !step.parts().isEmpty() && lab.guidance().closed().containsAll(step.parts()));
+        return !steps.isEmpty()
+                && steps.stream()
+                        .allMatch(step -> !step.parts().isEmpty()
+                                && lab.guidance().closed().containsAll(step.parts()));
     }
 
     /** The tokens inside a source's members, divided at semicolons and braces. */

@@ -41,7 +41,8 @@ class SolutionDigestsTest {
         String body = IntStream.range(0, statements)
                 .mapToObj(i -> "print(\"a b\", %s.size + %d);\n".formatted(name, i))
                 .collect(Collectors.joining());
-        String source = "package calc;\nclass %s { void run() {\n// BEGIN SOLUTION\n%s// END SOLUTION\n} }\n".formatted(name, body);
+        String source = "package calc;\nclass %s { void run() {\n// BEGIN SOLUTION\n%s// END SOLUTION\n} }\n"
+                .formatted(name, body);
         write("solutions/calc/reference/src/main/java/calc/" + name + ".java", source);
         return source;
     }
@@ -53,13 +54,15 @@ class SolutionDigestsTest {
     private boolean matches(String source) throws IOException {
         SolutionDigests digests = find().orElseThrow();
         assertEquals(List.of(), digests.skipped());
-        return !digests.matches(SubmittedSources.of(List.of(SourceFile.of("Any.java", source)), List.of())).isEmpty();
+        return !digests.matches(SubmittedSources.of(List.of(SourceFile.of("Any.java", source)), List.of()))
+                .isEmpty();
     }
 
     @Test
     void onlyCommentsAndSpacingAreIgnored() throws IOException {
         String source = reference("Work", 10);
-        assertTrue(matches(source.replaceAll("//.*", "/* mine */").replace(" + ", "+").replace("\n", "\r\n\t")));
+        assertTrue(matches(
+                source.replaceAll("//.*", "/* mine */").replace(" + ", "+").replace("\n", "\r\n\t")));
         assertFalse(matches(source.replace("a b", "ab")));
     }
 

@@ -186,7 +186,8 @@ class IdentityTest {
         course.write("roster.csv", "student,path,group\nann,full,Red\nbo,,Red\ncy,partial,Blue\ndi,,Blue\neve,copy,\n");
         course.grade("roster.csv");
         Ledger ledger = course.book.ledger();
-        List<Attempt> compared = ComparedAttempts.of(ledger, FakeCourse.LAB, course.term().marks());
+        List<Attempt> compared =
+                ComparedAttempts.of(ledger, FakeCourse.LAB, course.term().marks());
         ClassReport report = new ClassReport(
                 "KV", ledger.attempts(FakeCourse.LAB), course.term().marks(), Optional.empty(), false);
 
@@ -210,7 +211,8 @@ class IdentityTest {
         course.grade("roster.csv");
         Ledger ledger = course.book.ledger();
 
-        String page = new ClassReport("KV", ledger.attempts(FakeCourse.LAB), course.term().marks(), Optional.empty(), false)
+        String page = new ClassReport(
+                        "KV", ledger.attempts(FakeCourse.LAB), course.term().marks(), Optional.empty(), false)
                 .html(ComparedAttempts.of(ledger, FakeCourse.LAB, course.term().marks()), Optional.empty());
         assertTrue(page.contains("2 students, 100 points: ann, eve"), page);
     }

@@ -365,8 +365,11 @@ record ProblemScenarios(FakeCourse course) {
             case CONFLICTING_REPAIRS ->
                 () -> {
                     update();
-                    String work = course.book.ledger().counted("kv", "bo").getLast().work();
-                    course.store.history().addUndone(Entry.of(Decision.Repair.none("kv", "bo", work), ""), RepairHistory.SET_ASIDE);
+                    String work =
+                            course.book.ledger().counted("kv", "bo").getLast().work();
+                    course.store
+                            .history()
+                            .addUndone(Entry.of(Decision.Repair.none("kv", "bo", work), ""), RepairHistory.SET_ASIDE);
                 };
             case DISTANT_TIME -> () -> roster("ada,full,2019-10-09 22:00");
             case NOTHING_GRADABLE, UNGRADABLE ->

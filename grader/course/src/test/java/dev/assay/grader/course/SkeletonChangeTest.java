@@ -80,6 +80,9 @@ class SkeletonChangeTest {
     private void assertBlocking(ProblemType... types) {
         assertEquals(
                 List.of(types),
-                course.term().problems().stream().filter(Problem::isBlocking).map(Problem::type).toList());
+                course.term().problems().stream()
+                        .filter(Problem::isBlocking)
+                        .map(Problem::type)
+                        .toList());
     }
 }

@@ -59,9 +59,11 @@ class UpdateReportTest {
     void aZeroForMissingWorkIsPointedOutAndItsReplacementIsListed() throws Exception {
         update("", ", 'missing': 'zero'", "");
         course.term().problems().forEach(note -> course.book.history().add(note.acceptance(), "Complete."));
-        assertEquals(List.of("kv: bo has a first grade of 0 out of 100. It is 0 for missing work."), course.update(false));
         assertEquals(
-                List.of("kv: bo's grade changes from 0 to 60, because an attempt counts (roster.csv, row 3), and the score is 60."),
+                List.of("kv: bo has a first grade of 0 out of 100. It is 0 for missing work."), course.update(false));
+        assertEquals(
+                List.of(
+                        "kv: bo's grade changes from 0 to 60, because an attempt counts (roster.csv, row 3), and the score is 60."),
                 update(ON_TIME, ", 'missing': 'zero'", ""));
     }
 
@@ -83,7 +85,8 @@ class UpdateReportTest {
             'excused': ['kv'] | excused | the course file says so | the student is no longer excused
             'grade': {'kv': {'points': 5, 'reason': 'A $1 bet, lost'}} | 5 | the instructor set it to 5 with the reason "A $1 bet, lost" (course.json, students.bo.grade) | the course file no longer sets it
             """)
-    void anExceptionAndItsRemovalAreExplained(String rule, String grade, String added, String removed) throws Exception {
+    void anExceptionAndItsRemovalAreExplained(String rule, String grade, String added, String removed)
+            throws Exception {
         update(ON_TIME, "", "");
         String sentence = "kv: bo's grade changes from %s to %s, because %s.";
         assertEquals(List.of(sentence.formatted(60, grade, added)), update(ON_TIME, "", rule));

@@ -39,7 +39,9 @@ final class Audit {
         this.lab = scope.lab();
         this.taken = taken;
         Set<String> graded = taken.stream().map(one -> one.file().place()).collect(Collectors.toSet());
-        others = possibleWork(files, scope).filter(one -> !graded.contains(one.file().place())).toList();
+        others = possibleWork(files, scope)
+                .filter(one -> !graded.contains(one.file().place()))
+                .toList();
         copies = new Copies(lab, taken, others);
         taken.forEach(source -> check(source, "does not declare that class"));
         others.forEach(source -> check(source, "was left out"));
@@ -47,8 +49,10 @@ final class Audit {
 
     /** The files that a student may have written. An archive stands for its files, and a document for itself too. */
     static Stream<Source> possibleWork(List<SubmittedFile> files, LabScope scope) {
-        boolean hasRoot = files.stream().anyMatch(file -> !SubmissionPaths.root(file.path()).isEmpty());
-        return files.stream().map(scope::source).flatMap(source -> switch (source.file().content()) {
+        boolean hasRoot = files.stream()
+                .anyMatch(file -> !SubmissionPaths.root(file.path()).isEmpty());
+        return files.stream().map(scope::source).flatMap(source -> switch (source.file()
+                .content()) {
             case Opened(List<SubmittedFile> inside) -> {
                 boolean isDocument = !Archives.isNamedLikeOne(source.path())
                         && SubmittedFile.all(inside).noneMatch(SubmittedFile::isSource);
@@ -58,11 +62,13 @@ final class Audit {
             case Unopened unopened -> unopened.cause() == Cause.NOT_WORK ? Stream.empty() : Stream.of(source);
             case Text _, Other _ -> {
                 // A project has the sources of the contract and the testbed, each in the folder of its package.
-                boolean isOutsideRoot = hasRoot && source.path().equals(source.file().path());
+                boolean isOutsideRoot =
+                        hasRoot && source.path().equals(source.file().path());
                 boolean isSupplied = isOutsideRoot && !source.isOfLab() && source.isInItsPackageFolder();
                 boolean hasCode = source.outline().isWhole()
                         || scope.lab().assigned().stream()
-                                .anyMatch(type -> LabClasses.hasDeclaration(source.text(), LabClasses.simpleName(type)));
+                                .anyMatch(
+                                        type -> LabClasses.hasDeclaration(source.text(), LabClasses.simpleName(type)));
                 boolean isRelevant = source.file().isEligible()
                         || (hasCode && !SubmissionPaths.isTest(source.path()))
                         || scope.lab().all().stream().anyMatch(source.entry()::isNamedAfter);
@@ -80,9 +86,12 @@ final class Audit {
         String shown = source.file().shown();
         if (source.file().content() instanceof Unopened unopened) {
             // An archive or a source may be a better version of any class, and there is no way to try it.
-            boolean isArchive = unopened.cause() == Cause.ARCHIVE && !source.path().endsWith(".jar");
+            boolean isArchive =
+                    unopened.cause() == Cause.ARCHIVE && !source.path().endsWith(".jar");
             boolean isVersion = source.file().isSource() && lab.all().stream().anyMatch(source.entry()::isNamedAfter);
-            if (isVersion || (isArchive && source.file().isEligible()) || !copies.unwritten().isEmpty()) {
+            if (isVersion
+                    || (isArchive && source.file().isEligible())
+                    || !copies.unwritten().isEmpty()) {
                 doubts.put(source.file(), "%s was left out: %s".formatted(shown, unopened.reason()));
             }
             return;
@@ -90,7 +99,9 @@ final class Audit {
         List<String> counterparts = copies.counterparts(source);
         List<String> held = counterparts.isEmpty()
                 ? lab.assigned().stream().filter(type -> mayHold(source, type)).toList()
-                : counterparts.stream().filter(type -> !copies.isSkeletonAs(source, type)).toList();
+                : counterparts.stream()
+                        .filter(type -> !copies.isSkeletonAs(source, type))
+                        .toList();
         if (!counterparts.isEmpty() && !copies.isOnlyWork(source, held)) {
             held.forEach(type -> copies.add(source, type));
         } else if (!held.isEmpty()) {
@@ -111,11 +122,15 @@ final class Audit {
         if (!(isNamed || isDeclared) || !copies.isUnwritten(type)) {
             return isNamed && isDeclared && source.text().startsWith("{\\rtf");
         }
-        boolean isProse = !source.text().isBlank() && !source.text().contains("{") && !source.file().isSource();
+        boolean isProse = !source.text().isBlank()
+                && !source.text().contains("{")
+                && !source.file().isSource();
         // Class files, swap files and coverage reports are made from the skeleton as well.
         return (isDeclared || (isNamed && !isProse))
-                && graded.stream().noneMatch(skeleton -> DERIVED.matcher(source.entry().name()).matches()
-                        || letters(source).contains(letters(skeleton)));
+                && graded.stream()
+                        .noneMatch(skeleton ->
+                                DERIVED.matcher(source.entry().name()).matches()
+                                        || letters(source).contains(letters(skeleton)));
     }
 
     private static String letters(Source source) {
@@ -135,7 +150,9 @@ final class Audit {
 
     /** {@code contents} gives the bytes of the files that are kept for staff. */
     IntakeReport report(
-            SubmittedSources sources, String upload, Function<List<SubmittedFile>, SortedMap<String, byte[]>> contents) {
+            SubmittedSources sources,
+            String upload,
+            Function<List<SubmittedFile>, SortedMap<String, byte[]>> contents) {
         List<String> reasons = new ArrayList<>(doubts.values());
         Set<SubmittedFile> kept = new LinkedHashSet<>(doubts.keySet());
         List<IntakeReport.Copy> tried = copies.build(sources, kept);
@@ -148,7 +165,8 @@ final class Audit {
             }
         }
         reasons.replaceAll(reason -> PrintableText.line(reason, MAX_DOUBT_CHARS));
-        Stream<String> absent = lab.assigned().stream().filter(type -> copies.graded(type).isEmpty());
+        Stream<String> absent =
+                lab.assigned().stream().filter(type -> copies.graded(type).isEmpty());
         return new IntakeReport(
                 reasons.stream().limit(MAX_ITEMS).toList(),
                 absent.filter(type -> !traced.contains(type)).toList(),

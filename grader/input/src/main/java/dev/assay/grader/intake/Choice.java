@@ -36,7 +36,11 @@ final class Choice {
      * @param ignored the paths of everything else in the project's folder or archive
      */
     record Found(
-            String root, List<Source> sources, Map<String, Source> tests, List<String> ignored, List<Diagnostic> notes) {}
+            String root,
+            List<Source> sources,
+            Map<String, Source> tests,
+            List<String> ignored,
+            List<Diagnostic> notes) {}
 
     Choice(List<SubmittedFile> files, LabScope scope) {
         this.files = files;
@@ -88,8 +92,9 @@ final class Choice {
         project.ifPresent(one -> own.putAll(testsByArchive.get(one.archive()).of(one.root())));
         // Tests may have been uploaded apart from the program.
         testsByArchive.forEach((archive, found) -> {
-            boolean isPart = sources.stream().anyMatch(one -> one.file().archive().equals(archive))
-                    || (archive.isEmpty() && projects.stream().noneMatch(one -> one.depth() == 0));
+            boolean isPart =
+                    sources.stream().anyMatch(one -> one.file().archive().equals(archive))
+                            || (archive.isEmpty() && projects.stream().noneMatch(one -> one.depth() == 0));
             if (project.filter(one -> one.archive().equals(archive)).isEmpty() && (own.isEmpty() || isPart)) {
                 found.of("").forEach(own::putIfAbsent);
             }
@@ -100,7 +105,8 @@ final class Choice {
     private List<Project> projectsIn(
             List<SubmittedFile> tree, String archive, int depth, Deque<Supplier<List<Project>>> spares) {
         TestSources tests = testsByArchive.computeIfAbsent(archive, _ -> new TestSources());
-        List<SubmittedFile> eligible = tree.stream().filter(SubmittedFile::isEligible).toList();
+        List<SubmittedFile> eligible =
+                tree.stream().filter(SubmittedFile::isEligible).toList();
         Map<String, List<Source>> byRoot = new TreeMap<>();
         for (SubmittedFile file : eligible) {
             Source source = scope.source(file);
@@ -108,7 +114,8 @@ final class Choice {
             if (!isTest && !SubmissionPaths.isTest(file.path())) {
                 candidates.add(source);
                 if (file.isSource() && !SubmissionPaths.isIgnored(file.path())) {
-                    byRoot.computeIfAbsent(SubmissionPaths.root(file.path()), _ -> new ArrayList<>()).add(source);
+                    byRoot.computeIfAbsent(SubmissionPaths.root(file.path()), _ -> new ArrayList<>())
+                            .add(source);
                 }
             }
         }
@@ -117,7 +124,8 @@ final class Choice {
         byRoot.forEach((root, sources) -> found.add(new Project(archive, depth, root, sorted(sources), entries)));
         boolean hasLab = found.stream().anyMatch(Project::isOfLab);
         boolean isFinished = found.stream().anyMatch(project -> project.isOfLab() && project.placeholders() == 0);
-        for (SubmittedFile file : eligible.stream().filter(SubmittedFile::isArchive).toList()) {
+        for (SubmittedFile file :
+                eligible.stream().filter(SubmittedFile::isArchive).toList()) {
             Supplier<List<Project>> inside = () -> projectsIn(file.inside(), file.place() + "/", depth + 1, spares);
             if (file.path().endsWith(".jar") && !(byRoot.isEmpty() && tests.isEmpty())) {
                 // A jar beside the sources only fills gaps, and one in a folder is not even used for that.
@@ -138,7 +146,8 @@ final class Choice {
     }
 
     private static List<FileTree.Entry> entries(Stream<SubmittedFile> files) {
-        Stream<FileTree.Entry> listed = files.map(SubmittedFile::entry).filter(entry -> entry.kind() != FileTree.Kind.BUILT);
+        Stream<FileTree.Entry> listed =
+                files.map(SubmittedFile::entry).filter(entry -> entry.kind() != FileTree.Kind.BUILT);
         return listed.sorted(Comparator.comparing(FileTree.Entry::path)).toList();
     }
 

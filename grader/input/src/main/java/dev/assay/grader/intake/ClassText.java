@@ -38,9 +38,11 @@ final class ClassText {
         Map<String, String> names = new HashMap<>();
         copy.forEach((target, one) -> names.put(one.className(), one.classNameAs(target)));
         names.entrySet().removeIf(name -> name.getKey().equals(name.getValue()));
-        String text = names.isEmpty() ? source.text() : JavaLexer.tokens(source.text())
-                .map(token -> names.getOrDefault(token.text(), token.text()))
-                .collect(Collectors.joining());
+        String text = names.isEmpty()
+                ? source.text()
+                : JavaLexer.tokens(source.text())
+                        .map(token -> names.getOrDefault(token.text(), token.text()))
+                        .collect(Collectors.joining());
         String target = type.substring(0, Math.max(0, type.lastIndexOf('.')));
         if (source.outline().packageName().equals(target)) {
             return text;

@@ -75,12 +75,16 @@ final class Copies {
         }
         boolean isUsed = source.declaresAny(used);
         if (isUsed && !isTaken) {
-            return source.outline().qualifiedTypes().stream().filter(used::contains).limit(1).toList();
+            return source.outline().qualifiedTypes().stream()
+                    .filter(used::contains)
+                    .limit(1)
+                    .toList();
         }
         // A class that is in use, or that belongs to another lab, is not a spare version of written work.
         boolean isSpare = !isUsed && (source.isOfLab() || !source.isInItsPackageFolder());
         List<String> namesakes = Stream.concat(unwritten().stream(), isUsed ? Stream.empty() : used.stream())
-                .filter(type -> source.outline().types().stream().anyMatch(LabClasses.simpleName(type)::equalsIgnoreCase))
+                .filter(type ->
+                        source.outline().types().stream().anyMatch(LabClasses.simpleName(type)::equalsIgnoreCase))
                 .limit(1)
                 .toList();
         if (!namesakes.isEmpty() || TestSources.importsJUnit(source)) {
@@ -94,10 +98,13 @@ final class Copies {
         for (String type : isSpare ? lab.assigned() : unwritten()) {
             Set<String> wanted = members(lab.skeletonText(type));
             wanted = wanted.isEmpty() ? members(graded(type).map(Source::text).orElse("")) : wanted;
-            double shared = wanted.stream().filter(members(source.text())::contains).count();
-            // Half of the methods are enough, because work may be unfinished. If none are known, any spare class may do.
+            double shared =
+                    wanted.stream().filter(members(source.text())::contains).count();
+            // Half of the methods are enough, because work may be unfinished. If none are known, any spare class may
+            // do.
             if (wanted.isEmpty() ? isSpare && isUnwritten(type) : 2 * shared >= wanted.size()) {
-                byShare.computeIfAbsent(wanted.isEmpty() ? 0.5 : shared / wanted.size(), _ -> new ArrayList<>()).add(type);
+                byShare.computeIfAbsent(wanted.isEmpty() ? 0.5 : shared / wanted.size(), _ -> new ArrayList<>())
+                        .add(type);
             }
         }
         return byShare.lastEntry().getValue().stream()
@@ -107,7 +114,9 @@ final class Copies {
     }
 
     private long missingWords(String type, Source source) {
-        return words(graded.get(type)).stream().filter(word -> !words(source).contains(word)).count();
+        return words(graded.get(type)).stream()
+                .filter(word -> !words(source).contains(word))
+                .count();
     }
 
     /** Whether a file may be the only work on these classes. A helper beside the skeleton's class is tried instead. */
@@ -117,7 +126,8 @@ final class Copies {
     }
 
     private Set<String> words(Source source) {
-        return words.computeIfAbsent(source.text(), text -> Set.copyOf(JavaLexer.words(text).toList()));
+        return words.computeIfAbsent(
+                source.text(), text -> Set.copyOf(JavaLexer.words(text).toList()));
     }
 
     private Set<String> members(String text) {
@@ -133,7 +143,9 @@ final class Copies {
         boolean isBeside = taken.stream().anyMatch(one -> one.origin().equals(source.origin()));
         String place = isBeside && !source.entry().isByproduct() ? source.file().place() : source.origin();
         Map<String, Source> copy = byPlace.computeIfAbsent(place, _ -> new TreeMap<>());
-        if (copy.containsKey(type) && words(copy.get(type)).contains(source.className()) && !source.className().equals(copy.get(type).className())) {
+        if (copy.containsKey(type)
+                && words(copy.get(type)).contains(source.className())
+                && !source.className().equals(copy.get(type).className())) {
             return; // It is a helper of that copy.
         }
         if (copy.containsValue(source) || copy.putIfAbsent(type, source) != null) {
@@ -163,7 +175,8 @@ final class Copies {
         for (String type : List.copyOf(changed.keySet())) {
             Map<String, Source> together = new TreeMap<>(changed);
             together.keySet().retainAll(reachable(Stream.of(type), changed));
-            boolean isTried = byPlace.values().stream().anyMatch(copy -> copy.entrySet().containsAll(together.entrySet()));
+            boolean isTried =
+                    byPlace.values().stream().anyMatch(copy -> copy.entrySet().containsAll(together.entrySet()));
             if (!isTried && byCode.size() + 1 < IntakeReport.MAX_COPIES) {
                 offer.accept("", together);
             }
@@ -176,7 +189,8 @@ final class Copies {
     }
 
     private static String names(Map<String, Source> copy) {
-        return SubmissionPaths.shown(copy.values().stream().map(one -> one.file().place()).collect(Collectors.joining(" with ")));
+        return SubmissionPaths.shown(
+                copy.values().stream().map(one -> one.file().place()).collect(Collectors.joining(" with ")));
     }
 
     /** The program with a copy's files and their helpers. Classes that it does not need might not compile with them. */
@@ -194,7 +208,8 @@ final class Copies {
         for (String type : needed(pool)) {
             Source source = pool.get(type);
             String folder = type.substring(0, type.lastIndexOf('.') + 1).replace('.', '/');
-            String path = graded(type).map(one -> paths.get(one.text())).orElse(folder + source.classNameAs(type) + ".java");
+            String path =
+                    graded(type).map(one -> paths.get(one.text())).orElse(folder + source.classNameAs(type) + ".java");
             if (copy.containsKey(type) || !files.containsKey(path)) {
                 files.put(path, SourceFile.of(path, ClassText.renamed(source, type, copy)));
             }
@@ -207,7 +222,9 @@ final class Copies {
 
     /** The lab's classes, the student's tests, and the classes that they use. */
     private Set<String> needed(Map<String, Source> pool) {
-        Predicate<String> isTest = type -> graded(type).filter(one -> one.path().startsWith(SubmittedSources.TEST_ROOT)).isPresent();
+        Predicate<String> isTest = type -> graded(type)
+                .filter(one -> one.path().startsWith(SubmittedSources.TEST_ROOT))
+                .isPresent();
         return reachable(pool.keySet().stream().filter(isTest.or(lab.all()::contains)), pool);
     }
 
@@ -217,7 +234,8 @@ final class Copies {
             String next = unread.pop();
             Source user = pool.get(next);
             pool.forEach((type, source) -> {
-                boolean isNamed = !Collections.disjoint(words(user), source.outline().types());
+                boolean isNamed =
+                        !Collections.disjoint(words(user), source.outline().types());
                 // The package of a file that is moved or renamed says nothing about what it can use.
                 boolean isMoved = !user.declaresAny(Set.of(next)) || !source.declaresAny(Set.of(type));
                 if (isNamed && (isMoved || user.sees(source)) && found.add(type)) {

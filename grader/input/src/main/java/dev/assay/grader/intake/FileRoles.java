@@ -53,22 +53,27 @@ record FileRoles(List<String> projectFolders, List<String> packFolders, boolean 
         String path = entry.path();
         boolean isSource = SubmissionPaths.isSource(path);
         boolean isNamed = scope.lab().all().stream().anyMatch(entry::isNamedAfter);
-        boolean isLabClass = isNamed && scope.lab().all().contains(path.replace(".class", "").replace('/', '.'));
+        boolean isLabClass =
+                isNamed && scope.lab().all().contains(path.replace(".class", "").replace('/', '.'));
         boolean isOfLibrary = outer == Role.FOREIGN && !isLabClass && !(isSource && (isNamed || hasLabSource));
-        boolean isAuxiliary = SubmissionPaths.root(path).isEmpty() && projectFolders.stream().anyMatch(path::startsWith);
-        boolean looksLikeWork = Archives.isNamedLikeOne(path) || entry.name().toLowerCase(Locale.ROOT).contains(".java");
+        boolean isAuxiliary =
+                SubmissionPaths.root(path).isEmpty() && projectFolders.stream().anyMatch(path::startsWith);
+        boolean looksLikeWork = Archives.isNamedLikeOne(path)
+                || entry.name().toLowerCase(Locale.ROOT).contains(".java");
         boolean isHandout = isAuxiliary && !looksLikeWork && (path.endsWith(".md") || path.endsWith(".html"));
         boolean isOfTool = switch (entry.kind()) {
             case FILE -> path.endsWith(".class") && !isNamed;
             case BUILT -> path.endsWith(".class");
             case LINK, OTHER -> !looksLikeWork || entry.isByproduct();
-            case SKIPPED, UNREADABLE, SUBMODULE -> SubmissionPaths.skippedFolderOf(path + "/").isPresent();
+            case SKIPPED, UNREADABLE, SUBMODULE ->
+                SubmissionPaths.skippedFolderOf(path + "/").isPresent();
         };
         if (isOfLibrary || isHandout || isOfTool || packFolders.stream().anyMatch(path::startsWith)) {
             return Role.FOREIGN;
         }
-        boolean mayBeGraded =
-                SubmissionPaths.isTest(path) ? isSource && scope.takesTests() : isNamed || looksLikeWork || !isAuxiliary;
+        boolean mayBeGraded = SubmissionPaths.isTest(path)
+                ? isSource && scope.takesTests()
+                : isNamed || looksLikeWork || !isAuxiliary;
         if (!mayBeGraded || outer == Role.SPARE || entry.kind() != FileTree.Kind.FILE || entry.isByproduct()) {
             return Role.SPARE;
         }

@@ -53,8 +53,7 @@ final class GapFilling {
         List<Source> all = new ArrayList<>(taken.values());
         // Any other misnamed source stays as it is, and the compiler explains what is wrong with it.
         chosen.stream()
-                .filter(source -> !source.isWellNamed()
-                        && !source.declaresAny(declared))
+                .filter(source -> !source.isWellNamed() && !source.declaresAny(declared))
                 .forEach(all::add);
         return all;
     }
@@ -65,11 +64,7 @@ final class GapFilling {
             String name = LabClasses.simpleName(type);
             if (words.contains(name)
                     && taken.values().stream().noneMatch(one -> LabClasses.hasDeclaration(one.text(), name))) {
-                fill(
-                        type,
-                        offer -> offer.isOfLab()
-                                && user.sees(offer)
-                                && !isBeside(offer, user));
+                fill(type, offer -> offer.isOfLab() && user.sees(offer) && !isBeside(offer, user));
             }
         }
     }
@@ -85,8 +80,7 @@ final class GapFilling {
     private void fill(String type, Predicate<Source> isUsable) {
         offers.getOrDefault(type, List.of()).stream()
                 .filter(isUsable)
-                .filter(source ->
-                        !source.declaresAny(declared))
+                .filter(source -> !source.declaresAny(declared))
                 .min(Comparator.comparing((Source source) -> !source.isWellNamed())
                         .thenComparing(lab::isSkeleton)
                         .thenComparing(source -> !SubmissionPaths.isSource(source.path()))

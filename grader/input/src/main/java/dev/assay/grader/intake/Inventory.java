@@ -63,11 +63,13 @@ final class Inventory implements AutoCloseable {
         var part = new UploadList.Part(UnpackedNames.trimmed(UnpackedNames.of(path)), path.toRealPath());
         FileTree tree = new FolderTree(List.of(part), limits, budget);
         SubmittedFile file = read(tree, "", tree.entries().getFirst(), Role.OTHER);
-        boolean isPacked = file.isArchive() || (Archives.isNamedLikeOne(part.name()) && !file.outline().isWhole());
+        boolean isPacked = file.isArchive()
+                || (Archives.isNamedLikeOne(part.name()) && !file.outline().isWhole());
         return summed(tree, isPacked ? file.with(open(tree, file, 0, Role.OTHER, limits.archiveBytes())) : file);
     }
 
-    private List<SubmittedFile> list(FileTree tree, String archive, int depth, Role outer) throws IOException, Rejected {
+    private List<SubmittedFile> list(FileTree tree, String archive, int depth, Role outer)
+            throws IOException, Rejected {
         List<FileTree.Entry> entries = new ArrayList<>(tree.entries());
         FileRoles roles = FileRoles.of(entries, scope);
         entries.addAll(isForAudit || roles.projectFolders().isEmpty() ? tree.builtFiles() : List.of());
@@ -99,7 +101,8 @@ final class Inventory implements AutoCloseable {
         } else if (!entry.hasBytes()) {
             content = new Unopened(Cause.UNREADABLE, "it is a link, a submodule, or a folder that cannot be listed");
         } else {
-            content = readings.computeIfAbsent(role, _ -> new FileReading(limits)).of(tree, entry);
+            content =
+                    readings.computeIfAbsent(role, _ -> new FileReading(limits)).of(tree, entry);
         }
         return new SubmittedFile(archive, entry, role == Role.SOURCE || role == Role.OTHER, "", content);
     }
@@ -112,7 +115,10 @@ final class Inventory implements AutoCloseable {
             return file.content();
         }
         boolean isLibrary = file.path().endsWith(".jar") && (hasSources || !file.isEligible());
-        if (isLibrary && (isForAudit ? LIBRARY.matcher(file.path()).matches() : file.path().contains("/"))) {
+        if (isLibrary
+                && (isForAudit
+                        ? LIBRARY.matcher(file.path()).matches()
+                        : file.path().contains("/"))) {
             return NOT_WORK;
         }
         Role role = isLibrary ? Role.FOREIGN : file.isEligible() ? Role.OTHER : Role.SPARE;

@@ -20,8 +20,7 @@ import java.util.stream.Stream;
  * @param sources at least one, sorted by path
  * @param entries everything in the tree, sorted by path
  */
-record Project(
-        String archive, int depth, String root, List<Source> sources, List<FileTree.Entry> entries) {
+record Project(String archive, int depth, String root, List<Source> sources, List<FileTree.Entry> entries) {
     private static final Pattern COPY_WORD =
             Pattern.compile("(?<![a-z])(copy|kopie|copie|copia|conflict|conflicted|backup|bak|old)(?![a-z])");
 
@@ -48,7 +47,10 @@ record Project(
         /** The simple name of its main class; empty if it declares none. */
         String className() {
             Stream<String> types = outline().types().stream().sorted();
-            return outline().publicType().or(() -> types.max(Comparator.comparing(entry()::isNamedAfter))).orElse("");
+            return outline()
+                    .publicType()
+                    .or(() -> types.max(Comparator.comparing(entry()::isNamedAfter)))
+                    .orElse("");
         }
 
         /** The name that its main class needs for the file to declare a type. */
@@ -91,7 +93,8 @@ record Project(
 
         boolean isInItsPackageFolder() {
             return !outline().packageName().isEmpty()
-                    && ("/" + file.place()).endsWith("/" + outline().packageName().replace('.', '/') + "/" + entry().name());
+                    && ("/" + file.place())
+                            .endsWith("/" + outline().packageName().replace('.', '/') + "/" + entry().name());
         }
 
         /** Whether it equals another source, apart from comments and spacing. */

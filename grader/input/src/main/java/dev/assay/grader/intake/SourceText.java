@@ -55,7 +55,8 @@ record SourceText(String text, boolean isGuess) {
     /** Whether two sources are equal, apart from comments and spacing. Stops at the first difference. */
     static boolean haveSameCode(String one, String other) {
         Iterator<String> theirs = code(other).iterator();
-        return one.equals(other) || (code(one).allMatch(token -> theirs.hasNext() && token.equals(theirs.next())) && !theirs.hasNext());
+        return one.equals(other)
+                || (code(one).allMatch(token -> theirs.hasNext() && token.equals(theirs.next())) && !theirs.hasNext());
     }
 
     /** A source without its comments and spacing. */

@@ -30,7 +30,8 @@ final class TestSources {
     boolean take(Project.Source file, Set<String> labClasses) {
         String path = file.entry().path();
         SourceOutline outline = file.outline();
-        if (!(SubmissionPaths.isSource(path) || outline.isWhole()) || !SubmissionPaths.root(path).isEmpty()) {
+        if (!(SubmissionPaths.isSource(path) || outline.isWhole())
+                || !SubmissionPaths.root(path).isEmpty()) {
             return false;
         }
         int root = ("/" + path).indexOf("/" + SubmittedSources.TEST_ROOT);
@@ -59,7 +60,8 @@ final class TestSources {
     }
 
     static boolean importsJUnit(Project.Source file) {
-        return file.text().contains("junit") && JUNIT_IMPORT.matcher(file.text()).find();
+        return file.text().contains("junit")
+                && JUNIT_IMPORT.matcher(file.text()).find();
     }
 
     boolean isEmpty() {

@@ -61,8 +61,9 @@ public final class LabIntake {
     /** The files of {@link Lab#skeleton}, by the qualified name of their class. */
     public static NavigableMap<String, SourceFile> skeleton(Lab lab) {
         NavigableMap<String, SourceFile> files = new TreeMap<>();
-        lab.skeleton().forEach((path, text) ->
-                files.put(path.replaceFirst("\\.java$", "").replace('/', '.'), SourceFile.of(path, text)));
+        lab.skeleton()
+                .forEach((path, text) ->
+                        files.put(path.replaceFirst("\\.java$", "").replace('/', '.'), SourceFile.of(path, text)));
         return files;
     }
 }

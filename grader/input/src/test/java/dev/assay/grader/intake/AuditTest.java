@@ -180,7 +180,8 @@ class AuditTest {
         write("demo.mp4", video + 1);
         write(".DS_Store", "\0");
         ArchiveBuilder archive = kind.builder().with("demo.mp4", video + 1).with(SHOP + "Cart.java", WRITTEN);
-        String packed = report(Files.write(temp.resolve(kind.fileName), archive.bytes())).upload();
+        String packed = report(Files.write(temp.resolve(kind.fileName), archive.bytes()))
+                .upload();
         assertEquals(packed, report(work).upload());
         write("demo.mp4", video + 2);
         assertNotEquals(packed, report(work).upload());

@@ -269,7 +269,8 @@ class ObservedImportIT {
                 """;
         String options = "--update --supplied Messages.java --supplied Style.java";
         String warned = importProject(project).out();
-        assertTrue(warned.lines().anyMatch(line -> line.contains("earns 100 points") && line.endsWith(options)), warned);
+        assertTrue(
+                warned.lines().anyMatch(line -> line.contains("earns 100 points") && line.endsWith(options)), warned);
 
         Program.Result supplied = importProject(project, options.split(" "));
         assertEquals(0, supplied.exitCode(), supplied.out() + supplied.err());

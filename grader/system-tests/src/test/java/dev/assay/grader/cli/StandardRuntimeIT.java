@@ -96,7 +96,8 @@ class StandardRuntimeIT {
         assertEquals(4, readable.exitCode());
         assertTrue(readable.err().contains("student code could read"), readable.err());
         try (Stream<Path> jars = Files.list(folder.resolve("pack/target/labs/notes"))) {
-            for (Path jar : jars.filter(jar -> Files.isRegularFile(jar) && !jar.endsWith("libraries.jar")).toList()) {
+            for (Path jar : jars.filter(jar -> Files.isRegularFile(jar) && !jar.endsWith("libraries.jar"))
+                    .toList()) {
                 Files.setPosixFilePermissions(jar, OWNER_ONLY);
             }
         }

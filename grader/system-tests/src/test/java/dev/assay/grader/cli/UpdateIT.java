@@ -104,7 +104,8 @@ class UpdateIT {
         assertContains("points for report: 12 -> 52 (rubric.csv, row 2)", run(0, "explain ada"));
         assertContains("not confirmed", run(2, "erase bo --reason Request."));
 
-        assertContains("bo's grade changes from 8 to 28", run(0, "correct bo --lab " + LAB + " --points 50 --reason Typo."));
+        assertContains(
+                "bo's grade changes from 8 to 28", run(0, "correct bo --lab " + LAB + " --points 50 --reason Typo."));
         assertContains("bo's grade changes from 28 to 8", run(0, "undo 2"));
 
         course(", \"overrides\": \"off.json\"");

@@ -36,7 +36,8 @@ public final class DateFormatCosts {
 
     public static void appendPattern(Object builder, CharSequence pattern) {
         pattern(pattern);
-        Fuel.chargeLarge(SECTION_STEPS * pattern.chars().filter(letter -> letter == '[').count());
+        Fuel.chargeLarge(
+                SECTION_STEPS * pattern.chars().filter(letter -> letter == '[').count());
     }
 
     public static void optionalStart() {
@@ -96,7 +97,10 @@ public final class DateFormatCosts {
         } finally {
             Fuel.chargeLarge(STEPS + length * (length > MAX_DESCRIPTION_LENGTH ? length : 100));
         }
-        requireAtMost(MAX_DESCRIPTION_LENGTH, length, "the formatter is too large: its toString() has more than %d characters");
+        requireAtMost(
+                MAX_DESCRIPTION_LENGTH,
+                length,
+                "the formatter is too large: its toString() has more than %d characters");
     }
 
     public static void parseBest(Object formatter, CharSequence text, Object queries) {
@@ -111,7 +115,8 @@ public final class DateFormatCosts {
     /** The JDK would keep a student's field in a cache that outlives the test, and pass it an unmetered map. */
     private static void requireJdkField(Object field) {
         if (!Contents.isJdks(field)) {
-            throw new IllegalArgumentException("a formatter may use only the JDK's fields, such as those of ChronoField");
+            throw new IllegalArgumentException(
+                    "a formatter may use only the JDK's fields, such as those of ChronoField");
         }
     }
 

@@ -17,8 +17,11 @@ public final class ExceptionCosts {
                 return false;
             }
             boolean isRewritten = type == ClassCastException.class || type == ArrayStoreException.class;
-            return isRewritten || get(type.getSuperclass()) || (!StudentLine.isStudents(type)
-                    && Stream.of(type.getDeclaredMethods()).anyMatch(method -> method.getName().equals("getMessage")));
+            return isRewritten
+                    || get(type.getSuperclass())
+                    || (!StudentLine.isStudents(type)
+                            && Stream.of(type.getDeclaredMethods())
+                                    .anyMatch(method -> method.getName().equals("getMessage")));
         }
     };
 

@@ -49,7 +49,8 @@ public final class LogSource {
 
     private static boolean canBeSource(StackFrame frame) {
         Class<?> type = frame.getDeclaringClass();
-        boolean isGenerated = type.getName().contains("$$Lambda") || frame.getMethodName().startsWith("paid$");
+        boolean isGenerated =
+                type.getName().contains("$$Lambda") || frame.getMethodName().startsWith("paid$");
         return StudentLine.isStudents(type) && !isGenerated && !System.Logger.class.isAssignableFrom(type);
     }
 

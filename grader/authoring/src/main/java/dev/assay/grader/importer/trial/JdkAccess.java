@@ -108,7 +108,8 @@ public record JdkAccess(Candidate candidate, Predicate<String> isNeeded, Install
             Compiled.Classes solution,
             RuntimeChoice.Tried tried,
             Function<ExaminationRequest, ExaminationResult> examine) {
-        List<LabManifest.Test> tests = new ArrayList<>(tried.run().orElseThrow().failures().keySet());
+        List<LabManifest.Test> tests =
+                new ArrayList<>(tried.run().orElseThrow().failures().keySet());
         Lab widest = candidate.allowing(candidate.lab.manifest(), classes);
         if (!(admit(widest, solution) instanceof Admission.Admitted whole)) {
             return;

@@ -22,7 +22,8 @@ public record CustomLevels() implements MethodHook {
                     .invokestatic(
                             ClassDesc.ofInternalName(Relocation.ENVIRONMENT + "TestLoggers"),
                             "register",
-                            MethodTypeDesc.of(ConstantDescs.CD_void, call.owner().asSymbol()));
+                            MethodTypeDesc.of(
+                                    ConstantDescs.CD_void, call.owner().asSymbol()));
         }
     }
 }

@@ -40,9 +40,13 @@ public record ImplicitArguments() implements CallHook {
             return true;
         }
         if (owner.equals("java/util/logging/LogRecord") && name.equals(ConstantDescs.INIT_NAME)) {
-            // No overload takes a time. A second reference to the record goes below the two arguments, to set it afterwards.
+            // No overload takes a time. A second reference to the record goes below the two arguments, to set it
+            // afterwards.
             code.dup2_x1().pop2().dup_x2().dup_x2().pop().with(call);
-            code.invokestatic(TEST_LOGGERS, "stamp", MethodTypeDesc.of(ConstantDescs.CD_void, call.owner().asSymbol()));
+            code.invokestatic(
+                    TEST_LOGGERS,
+                    "stamp",
+                    MethodTypeDesc.of(ConstantDescs.CD_void, call.owner().asSymbol()));
             return true;
         }
         ClassDesc argument;

@@ -39,15 +39,18 @@ public record InheritedImplementations(ClassOwnership ownership) {
             return model;
         }
         ClassDesc parent = model.superclass().orElseThrow().asSymbol();
-        ClassModel changed = ClassFile.of().parse(ClassFile.of().transformClass(model, ClassTransform.endHandler(builder -> {
-            for (Method method : inherited) {
-                MethodTypeDesc type = MethodTypeDesc.ofDescriptor(method.descriptor());
-                builder.withMethodBody(method.name(), type, ClassFile.ACC_PUBLIC | ClassFile.ACC_SYNTHETIC, code -> {
-                    new SavedArguments(type, 1).restore(code.aload(0));
-                    code.invokespecial(parent, method.name(), type).return_(TypeKind.from(type.returnType()));
-                });
-            }
-        })));
+        ClassModel changed = ClassFile.of()
+                .parse(ClassFile.of().transformClass(model, ClassTransform.endHandler(builder -> {
+                    for (Method method : inherited) {
+                        MethodTypeDesc type = MethodTypeDesc.ofDescriptor(method.descriptor());
+                        builder.withMethodBody(
+                                method.name(), type, ClassFile.ACC_PUBLIC | ClassFile.ACC_SYNTHETIC, code -> {
+                                    new SavedArguments(type, 1).restore(code.aload(0));
+                                    code.invokespecial(parent, method.name(), type)
+                                            .return_(TypeKind.from(type.returnType()));
+                                });
+                    }
+                })));
         hierarchy.add(Type.of(changed));
         return changed;
     }
@@ -57,10 +60,14 @@ public record InheritedImplementations(ClassOwnership ownership) {
         Hierarchy hierarchy = ownership.hierarchy();
         boolean canOverride = method.has(ClassFile.ACC_PUBLIC)
                 && !method.has(ClassFile.ACC_STATIC | ClassFile.ACC_FINAL | ClassFile.ACC_ABSTRACT);
-        if (!canOverride || !Hierarchy.isJdk(method.owner()) || hierarchy.inClass("java/lang/Object", method.key()) != null) {
+        if (!canOverride
+                || !Hierarchy.isJdk(method.owner())
+                || hierarchy.inClass("java/lang/Object", method.key()) != null) {
             return false;
         }
-        boolean isUnmetered = ownership.isPlainJdk(method.owner()) || ownership.substitutes().replaces(hierarchy, method.owner(), method.key());
-        return isUnmetered && ownership.relocation().descriptor(method.descriptor()).equals(method.descriptor());
+        boolean isUnmetered = ownership.isPlainJdk(method.owner())
+                || ownership.substitutes().replaces(hierarchy, method.owner(), method.key());
+        return isUnmetered
+                && ownership.relocation().descriptor(method.descriptor()).equals(method.descriptor());
     }
 }

@@ -157,7 +157,8 @@ final class ClassUpdateCommand extends LabCommand {
                 return ExitCode.TROUBLE;
             }
             ClassUpdate.Grading grading = (lab, work) -> execution.grade(lab, work, threads, false, line);
-            return switch (new ClassUpdate(request, program, grader, grading, store::say, this::print, execution.isVerbose)
+            return switch (new ClassUpdate(
+                            request, program, grader, grading, store::say, this::print, execution.isVerbose)
                     .run(place, store::connect)) {
                 case UP_TO_DATE -> ExitCode.HOLDS;
                 case BLOCKED -> ExitCode.DOES_NOT_HOLD;

@@ -78,9 +78,10 @@ final class ProjectLab {
                 .toList();
         return omitted.isEmpty()
                 ? Optional.empty()
-                : Optional.of(("The installed lab has public tests that this project does not list, so they did not run: %s."
-                                + " If they are assigned, update the project.")
-                        .formatted(String.join(", ", omitted)));
+                : Optional.of(
+                        ("The installed lab has public tests that this project does not list, so they did not run: %s."
+                                        + " If they are assigned, update the project.")
+                                .formatted(String.join(", ", omitted)));
     }
 
     /** The labs of the project that contains the path. A project's launcher keeps to its own. */

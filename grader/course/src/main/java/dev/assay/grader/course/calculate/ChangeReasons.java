@@ -54,22 +54,29 @@ record ChangeReasons(ReportedGrade old, ReportedGrade now) {
     }
 
     private static List<String> digestAndTime(ReportedGrade grade) {
-        return List.of(value(grade, Step.ATTEMPT).orElse("").replaceFirst(", .*", "").split(" at ", 2));
+        return List.of(
+                value(grade, Step.ATTEMPT).orElse("").replaceFirst(", .*", "").split(" at ", 2));
     }
 
     private String stated(String topic) {
         String value = value(now, topic).orElseThrow();
-        String change = value + value(old, topic).filter(GradeChanges::isNumber).map(" instead of "::concat).orElse("");
+        String change = value
+                + value(old, topic)
+                        .filter(GradeChanges::isNumber)
+                        .map(" instead of "::concat)
+                        .orElse("");
         String clause = switch (topic) {
             case Step.SCORE -> GradeChanges.isNumber(value) ? "the score is " + change : "the work " + value;
-            case Step.LATE -> "the work is " + value.replace(", 0 free", " late").replaceFirst(", (.*)", " late ($1)");
+            case Step.LATE ->
+                "the work is " + value.replace(", 0 free", " late").replaceFirst(", (.*)", " late ($1)");
             case Step.SCALE -> "the tests are worth " + change;
             case Step.MISSING -> value.equals("0") ? "missing work counts as 0" : "the submissions may be incomplete";
             case "repair" -> value.equals("deducts 0") ? "the code was repaired" : "a repair " + value;
             case "too late to count" -> "an attempt is too late to count";
             case "set by the instructor" -> "the instructor set it to " + quotingReason(value);
             case "maxPoints" -> "the maximum is " + change;
-            case String _ when topic.startsWith(Step.CORRECTION) -> "a %s gives %s".formatted(topic, quotingReason(value));
+            case String _
+            when topic.startsWith(Step.CORRECTION) -> "a %s gives %s".formatted(topic, quotingReason(value));
             case String _ when topic.startsWith(Step.ATTEMPT) -> "an attempt was " + value;
             case String _ when topic.startsWith("points for ") -> "the %s are %s".formatted(topic, change);
             default -> "the %s is %s".formatted(topic, change);

@@ -31,7 +31,8 @@ public final class ComparedAttempts {
         Set<GroupCode> seen = new HashSet<>();
         List<Attempt> distinct = new ArrayList<>();
         chosen.forEach((id, attempt) -> {
-            Optional<String> group = ledger.group(labId, ledger.classList().withId(id).orElseThrow());
+            Optional<String> group =
+                    ledger.group(labId, ledger.classList().withId(id).orElseThrow());
             if (group.isEmpty() || seen.add(new GroupCode(group.get(), attempt.digest()))) {
                 distinct.add(attempt);
             }

@@ -44,7 +44,12 @@ public final class GradeChanges {
         /** Every step that differs, as in "chat  bo  48 -> 44  points for report: 9 -> 5 (reports.csv, row 7)". */
         public String details() {
             return Wording.oneLine("%s  %s  %s -> %s  %s"
-                    .formatted(key.labId(), key.studentId(), old.value(), now.value(), whyGone.orElseGet(() -> cause(old, now))));
+                    .formatted(
+                            key.labId(),
+                            key.studentId(),
+                            old.value(),
+                            now.value(),
+                            whyGone.orElseGet(() -> cause(old, now))));
         }
 
         /** For example "chat: bo's grade changes from 48 to 44, because the score is 44 instead of 48." */
@@ -55,7 +60,8 @@ public final class GradeChanges {
             List<String> reasons = whyGone.map(List::of).orElseGet(() -> new ChangeReasons(old, now).clauses());
             StringBuilder text = new StringBuilder("%s: %s's grade %s".formatted(key.labId(), key.studentId(), change));
             for (int i = 0; i < reasons.size(); i++) {
-                text.append(i == 0 ? ", because " : i == reasons.size() - 1 ? ", and " : ", ").append(reasons.get(i));
+                text.append(i == 0 ? ", because " : i == reasons.size() - 1 ? ", and " : ", ")
+                        .append(reasons.get(i));
             }
             return Wording.oneLine(text + ".");
         }
@@ -114,9 +120,10 @@ public final class GradeChanges {
         if (present.contains(key)) {
             return Optional.empty();
         }
-        return Optional.of(present.stream().anyMatch(other -> other.labId().equals(key.labId()))
-                ? "the student is dropped, joined with another id, or no longer in any file"
-                : "the lab has no submissions or was removed");
+        return Optional.of(
+                present.stream().anyMatch(other -> other.labId().equals(key.labId()))
+                        ? "the student is dropped, joined with another id, or no longer in any file"
+                        : "the lab has no submissions or was removed");
     }
 
     static boolean isNumber(String value) {

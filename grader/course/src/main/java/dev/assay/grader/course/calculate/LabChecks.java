@@ -64,7 +64,10 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                 .flatMap(List::stream)
                 .filter(one -> one.graded().wasRead())
                 .toList();
-        List<GradeInputs> inputs = read.stream().map(one -> one.grade().key().identity()).distinct().toList();
+        List<GradeInputs> inputs = read.stream()
+                .map(one -> one.grade().key().identity())
+                .distinct()
+                .toList();
         SkeletonVersions skeletons = new SkeletonVersions(ledger, labId);
         List<String> versions = inputs.stream()
                 .map(one -> firstVersion(one.labDigest()) + skeletons.suffix(one.skeletonDigest()))
@@ -78,7 +81,8 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                     ProblemType.MIXED_VERSIONS, labId, "", versions.size() + " versions", Released.VALUE.of(versions));
         } else if (versions.size() == 1) {
             ledger.setting(labId, Setting.LAB_DIGEST)
-                    .filter(latest -> !inputs.stream().allMatch(one -> one.labDigest().equals(latest) && skeletons.isLatest(one)))
+                    .filter(latest ->
+                            !inputs.stream().allMatch(one -> one.labDigest().equals(latest) && skeletons.isLatest(one)))
                     .ifPresent(latest -> {
                         String version = firstVersion(latest) + skeletons.latestSuffix();
                         if (versions.contains(version)) {

@@ -379,7 +379,8 @@ public enum ProblemType {
     NO_DEADLINE("there is a late penalty, but this lab has no deadline"),
     NOT_WRITTEN("an assigned class was not submitted"),
     UNTOUCHED_STARTER("the upload is the unchanged starter code"),
-    PARTIAL_RESUBMISSION("a resubmission lacks a class that the previous attempt had, and was graded without that work"),
+    PARTIAL_RESUBMISSION(
+            "a resubmission lacks a class that the previous attempt had, and was graded without that work"),
     BROKEN_COPY("a spare copy of the work does not compile, and was ignored"),
     POSSIBLY_UNTESTED(
             "some of this work was not tested, and its grade is not withheld; to fix it, run `assay class update --repair LAB/STUDENT`"),

@@ -112,7 +112,9 @@ public final class Term {
             LabChecks checks = new LabChecks(ledger, policy, lab, found);
             checks.checkGrades(calculated);
             calculated.forEach(mark -> untested.addAll(UntestedWork.check(
-                    mark, (attempt, other) -> Calculation.wouldRise(policy, mark, attempt, other, freeDaysBefore(mark)), found)));
+                    mark,
+                    (attempt, other) -> Calculation.wouldRise(policy, mark, attempt, other, freeDaysBefore(mark)),
+                    found)));
             marks.forEach(checks::checkMaximum);
             manual.get(lab).check(calculated, settings(lab));
             labs().stream().takeWhile(other -> !other.equals(lab)).forEach(manual.get(lab)::checkReuse);

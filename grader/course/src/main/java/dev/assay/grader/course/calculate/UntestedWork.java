@@ -157,11 +157,16 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons, Lis
         boolean counts = counts(mark, attempt);
         if (counts && !attempt.hasPoints()) {
             problems.add(ProblemType.UNGRADABLE, mark.labId(), mark.student());
-        } else if (attempt.repair().isEmpty() && attempt.points() < attempt.score().max()) {
+        } else if (attempt.repair().isEmpty()
+                && attempt.points() < attempt.score().max()) {
             if (attempt.receipt().filter(Receipt::isStarter).isPresent()) {
                 String detail = counts ? "" : "a later attempt";
                 problems.add(
-                        ProblemType.UNTOUCHED_STARTER, mark.labId(), mark.student(), detail, Evidence.of(attempt.work()));
+                        ProblemType.UNTOUCHED_STARTER,
+                        mark.labId(),
+                        mark.student(),
+                        detail,
+                        Evidence.of(attempt.work()));
             } else if (!lostClasses.isEmpty()) {
                 note(ProblemType.PARTIAL_RESUBMISSION, mark, lostClasses, problems);
             } else if (counts) {

@@ -34,7 +34,8 @@ public record Attempt(
         Map<Receipt.Copy, StoredScore> copyScores) {
     /** How a withdrawal or retiming that is stored under this account refers to it. */
     public Decision.SubmissionRef reference(String labId, String account) {
-        return new Decision.SubmissionRef(labId, account, digest(), storedAt(), storedAt().isEmpty() ? upload : "");
+        return new Decision.SubmissionRef(
+                labId, account, digest(), storedAt(), storedAt().isEmpty() ? upload : "");
     }
 
     /** The other versions of the work in its upload. A repair does not change them. */

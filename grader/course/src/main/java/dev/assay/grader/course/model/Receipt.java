@@ -41,7 +41,9 @@ public record Receipt(
 
     /** The receipt for a submission that has just been read. */
     public static Receipt of(Submission submission, IntakeReport report, String leftOut) {
-        boolean isFullyGraded = submission.wasRead() && report.doubts().isEmpty() && report.copies().isEmpty();
+        boolean isFullyGraded = submission.wasRead()
+                && report.doubts().isEmpty()
+                && report.copies().isEmpty();
         return new Receipt(
                 submission.digest(),
                 timeOf(submission),
@@ -50,7 +52,9 @@ public record Receipt(
                 report.notes(),
                 leftOut,
                 UploadIdentity.of(submission, report.upload(), isFullyGraded, leftOut),
-                report.copies().stream().map(copy -> new Copy(copy.place(), copy.sources().digest())).toList(),
+                report.copies().stream()
+                        .map(copy -> new Copy(copy.place(), copy.sources().digest()))
+                        .toList(),
                 report.isStarter());
     }
 
@@ -70,7 +74,9 @@ public record Receipt(
                 one.notes.stream().map(change).toList(),
                 one.leftOut,
                 one.identity,
-                one.copies.stream().map(copy -> new Copy(change.apply(copy.place()), copy.sources())).toList(),
+                one.copies.stream()
+                        .map(copy -> new Copy(change.apply(copy.place()), copy.sources()))
+                        .toList(),
                 one.isStarter));
     }
 
@@ -103,7 +109,8 @@ public record Receipt(
     public static String work(Submission submission, Optional<Receipt> receipt) {
         return receipt.map(one -> one.identity.work())
                 .filter(work -> !work.isEmpty())
-                .orElseGet(() -> UploadIdentity.workOf(submission, receipt.map(Receipt::leftOut).orElse("")));
+                .orElseGet(() -> UploadIdentity.workOf(
+                        submission, receipt.map(Receipt::leftOut).orElse("")));
     }
 
     private static String timeOf(Submission submission) {

@@ -23,9 +23,7 @@ public record UploadIdentity(String hash, String key, String work) {
             return new UploadIdentity("", "", workOf(submission, leftOut));
         }
         return new UploadIdentity(
-                hash,
-                submission.isMarkedLate() ? hash + "-late" : hash,
-                workOf(submission, isFullyGraded ? "" : hash));
+                hash, submission.isMarkedLate() ? hash + "-late" : hash, workOf(submission, isFullyGraded ? "" : hash));
     }
 
     /** Combines the sources with a digest of the other files, which is empty if none of them matters. */

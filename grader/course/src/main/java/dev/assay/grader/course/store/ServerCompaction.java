@@ -52,12 +52,10 @@ record ServerCompaction(StoreDatabase database) {
 
     /** {@code ANALYZE} keeps the old statistics of an empty table. Setting a column's type, even the same, deletes them. */
     private void clearStatistics(String table, List<String> remains) {
-        List<String> changes = database.query(
-                """
+        List<String> changes = database.query("""
                 select format('ALTER %I TYPE %s', a.attname, format_type(atttypid, atttypmod))
                 from pg_attribute a join pg_stats s on s.attname = a.attname
-                where attrelid = ?::regclass and tablename = ? and schemaname = any (current_schemas(false))""",
-                row -> row.getString(1), table, table);
+                where attrelid = ?::regclass and tablename = ? and schemaname = any (current_schemas(false))""", row -> row.getString(1), table, table);
         if (changes.isEmpty()) {
             return;
         }

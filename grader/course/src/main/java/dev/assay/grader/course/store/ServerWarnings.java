@@ -33,24 +33,25 @@ final class ServerWarnings {
     }
 
     private <T> T watch(Class<T> type, Object target) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-            if (method.getName().equals("equals")) {
-                return proxy == arguments[0];
-            }
-            try {
-                Object result = method.invoke(target, arguments);
-                Class<?> returned = method.getReturnType();
-                if (returned == Connection.class || Statement.class.isAssignableFrom(returned)) {
-                    report(result);
-                    return watch(returned, result);
-                }
-                return result;
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            } finally {
-                report(target);
-            }
-        }));
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("equals")) {
+                        return proxy == arguments[0];
+                    }
+                    try {
+                        Object result = method.invoke(target, arguments);
+                        Class<?> returned = method.getReturnType();
+                        if (returned == Connection.class || Statement.class.isAssignableFrom(returned)) {
+                            report(result);
+                            return watch(returned, result);
+                        }
+                        return result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    } finally {
+                        report(target);
+                    }
+                }));
     }
 
     private void report(Object source) throws SQLException {

@@ -149,8 +149,11 @@ public final class LabSubmissions {
                     || last.equals(Optional.of(new Source.Digests(now.files(), now.worksheet(), options())))) {
                 return;
             }
-            if (!isDeleted && OlderDownloads.isSuperseded(download, name, now.files(), book.ledger().runs(labId))) {
-                receiver.ifPresent(_ -> say.accept("%s: %s was skipped, because a newer download has been read since".formatted(labId, name)));
+            if (!isDeleted
+                    && OlderDownloads.isSuperseded(
+                            download, name, now.files(), book.ledger().runs(labId))) {
+                receiver.ifPresent(_ -> say.accept(
+                        "%s: %s was skipped, because a newer download has been read since".formatted(labId, name)));
                 return;
             }
             if (isDeleted || sheet.isPresent() != lab.worksheet().isPresent()) {

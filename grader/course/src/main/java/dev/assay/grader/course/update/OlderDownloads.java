@@ -23,13 +23,16 @@ final class OlderDownloads {
      */
     static boolean isSuperseded(Path download, String name, String digest, List<Run> runs) throws IOException {
         List<Run> readings = runs.stream()
-                .filter(run -> run.is(Source.Role.DOWNLOAD) && run.source().name().equals(name))
+                .filter(run ->
+                        run.is(Source.Role.DOWNLOAD) && run.source().name().equals(name))
                 .toList();
-        boolean wasRead = readings.stream().anyMatch(run -> run.source().digests().files().equals(digest));
+        boolean wasRead =
+                readings.stream().anyMatch(run -> run.source().digests().files().equals(digest));
         if (!wasRead || readings.getLast().source().digests().files().equals(digest)) {
             return false;
         }
-        long supersededMillis = readings.getLast().startedAt().orElse(Instant.EPOCH).toEpochMilli();
+        long supersededMillis =
+                readings.getLast().startedAt().orElse(Instant.EPOCH).toEpochMilli();
         try (Stream<Path> files = Files.walk(download.toRealPath())) {
             return files.allMatch(file -> file.toFile().lastModified() < supersededMillis);
         } catch (UncheckedIOException unreadable) {

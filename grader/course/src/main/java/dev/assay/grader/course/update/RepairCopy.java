@@ -81,21 +81,27 @@ record RepairCopy(Path folder, Origin origin) {
         }
 
         static LastRead of(String checksum, Stream<Entry> actions) {
-            return new LastRead(checksum, actions.map(one -> one.time().toEpochMilli()).toList());
+            return new LastRead(
+                    checksum, actions.map(one -> one.time().toEpochMilli()).toList());
         }
 
         /** The first of the actions that the database has. */
         Optional<Entry> base(RepairHistory history) {
-            return actions.stream().flatMap(time -> find(time, history).stream()).findFirst();
+            return actions.stream()
+                    .flatMap(time -> find(time, history).stream())
+                    .findFirst();
         }
 
         /** Whether files with this checksum are unchanged, and the database has their action. */
         boolean covers(String current, RepairHistory history) {
-            return checksum.equals(current) && (actions.isEmpty() || find(actions.getFirst(), history).isPresent());
+            return checksum.equals(current)
+                    && (actions.isEmpty() || find(actions.getFirst(), history).isPresent());
         }
 
         private static Optional<Entry> find(long time, RepairHistory history) {
-            return history.actions().stream().filter(one -> one.time().toEpochMilli() == time).findFirst();
+            return history.actions().stream()
+                    .filter(one -> one.time().toEpochMilli() == time)
+                    .findFirst();
         }
     }
 
@@ -116,7 +122,8 @@ record RepairCopy(Path folder, Origin origin) {
     }
 
     /** Writes a copy of an attempt, with its repair if it has one. The folder must not exist, and appears whole or not at all. */
-    static RepairCopy write(Path folder, Attempt attempt, RepairHistory history, List<String> reasons, ClassStore store, Intake intake)
+    static RepairCopy write(
+            Path folder, Attempt attempt, RepairHistory history, List<String> reasons, ClassStore store, Intake intake)
             throws IOException {
         Path draft = folder.resolveSibling(DRAFT);
         Folders.delete(draft);
@@ -191,7 +198,8 @@ record RepairCopy(Path folder, Origin origin) {
     private static String checksum(Path folder) throws IOException {
         SortedMap<String, String> digests = new TreeMap<>();
         try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.filter(one -> Files.isRegularFile(one) && !one.endsWith(ORIGIN) && !one.endsWith(ORIGIN_DRAFT))
+            for (Path file : files.filter(
+                            one -> Files.isRegularFile(one) && !one.endsWith(ORIGIN) && !one.endsWith(ORIGIN_DRAFT))
                     .toList()) {
                 digests.put(
                         folder.relativize(file).toString().replace('\\', '/'), Sha256.hex(Files.readAllBytes(file)));

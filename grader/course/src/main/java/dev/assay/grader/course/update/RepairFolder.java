@@ -68,12 +68,14 @@ public final class RepairFolder {
                 read(copy, history.get(), isDryRun);
                 copies.set(copies.size() - 1, RepairCopy.at(copy.folder()));
             } else if (copy.isEdited()) {
-                say.accept(name(copy.folder()) + " has no effect, because its attempt was replaced, withdrawn or erased");
+                say.accept(
+                        name(copy.folder()) + " has no effect, because its attempt was replaced, withdrawn or erased");
             }
         });
     }
 
-    private void read(RepairCopy copy, RepairHistory history, boolean isDryRun) throws IOException, UnusableDataException {
+    private void read(RepairCopy copy, RepairHistory history, boolean isDryRun)
+            throws IOException, UnusableDataException {
         String checksum = copy.checksum();
         LastRead state = copy.lastRead().isPresent() ? copy.lastRead().get() : inferLastRead(copy, history);
         if (!state.covers(checksum, history)) {
@@ -163,14 +165,19 @@ public final class RepairFolder {
     /** Says why an edited copy, which agrees with {@code action}, does not count. Says nothing if it does. */
     private void explain(RepairCopy copy, Optional<Entry> action, RepairHistory history) {
         Predicate<Entry> repairs = entry -> !((Decision.Repair) entry.decision()).isNone();
-        String counting = history.current().filter(repairs).map(one -> "the repair in " + one.label()).orElse("the student's own code");
+        String counting = history.current()
+                .filter(repairs)
+                .map(one -> "the repair in " + one.label())
+                .orElse("the student's own code");
         if (action.filter(repairs).isEmpty()) {
-            say.accept("%s has no effect, and neither has its deduction, because its graded sources in code/src/main/java are unchanged; %s counts"
-                    .formatted(name(copy.folder()), counting));
+            say.accept(
+                    "%s has no effect, and neither has its deduction, because its graded sources in code/src/main/java are unchanged; %s counts"
+                            .formatted(name(copy.folder()), counting));
         } else if (!action.equals(history.current()) && !history.conflicts().contains(action.get())) {
             boolean isReplaced = book.ledger().entries().contains(action.get());
             say.accept("%s: its last edit (%s) was %s, so %s counts"
-                    .formatted(name(copy.folder()), action.get().label(), isReplaced ? "replaced" : "undone", counting));
+                    .formatted(
+                            name(copy.folder()), action.get().label(), isReplaced ? "replaced" : "undone", counting));
         }
     }
 
@@ -186,7 +193,8 @@ public final class RepairFolder {
         Stream<Entry> bases = Stream.concat(
                 actions.stream().filter(one -> RepairEdit.agrees(stated, Optional.of(one))),
                 actions.stream().filter(one -> !stated.isNone() && one.number() <= last));
-        return LastRead.of(wasReadUntracked(copy, checksum) ? checksum : copy.origin().checksum(), bases.limit(1));
+        return LastRead.of(
+                wasReadUntracked(copy, checksum) ? checksum : copy.origin().checksum(), bases.limit(1));
     }
 
     private boolean wasReadUntracked(RepairCopy copy, String checksum) {
@@ -273,13 +281,21 @@ public final class RepairFolder {
                     folder = folder.resolveSibling(student + "~" + i);
                 }
                 try {
-                    copies.add(RepairCopy.write(folder, attempt, RepairHistory.of(ledger, labId, attempt), one.getValue(), book.store(), intake));
+                    copies.add(RepairCopy.write(
+                            folder,
+                            attempt,
+                            RepairHistory.of(ledger, labId, attempt),
+                            one.getValue(),
+                            book.store(),
+                            intake));
                 } catch (IOException | InvalidPathException failure) {
                     say.accept("%s could not be written (%s); the next update tries again"
                             .formatted(name(folder), failure));
                 }
             }
-            copies.stream().filter(copy -> shows(copy, attempt, ledger)).forEach(copy -> names.add(name(copy.folder())));
+            copies.stream()
+                    .filter(copy -> shows(copy, attempt, ledger))
+                    .forEach(copy -> names.add(name(copy.folder())));
         }
         return names;
     }
@@ -287,8 +303,11 @@ public final class RepairFolder {
     /** Whether a copy is of an attempt, and is based on its repair if it has one. */
     private boolean shows(RepairCopy copy, Attempt attempt, Ledger ledger) {
         return isOf(copy, attempt, ledger)
-                && attempt.repair().stream().allMatch(repair -> RepairEdit.agrees(
-                        repair, copy.lastRead().flatMap(state -> state.base(RepairHistory.of(ledger, labId, attempt)))));
+                && attempt.repair().stream()
+                        .allMatch(repair -> RepairEdit.agrees(
+                                repair,
+                                copy.lastRead()
+                                        .flatMap(state -> state.base(RepairHistory.of(ledger, labId, attempt)))));
     }
 
     private boolean isOf(RepairCopy copy, Attempt attempt, Ledger ledger) {

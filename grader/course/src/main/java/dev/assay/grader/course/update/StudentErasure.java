@@ -34,14 +34,20 @@ record StudentErasure(ClassStore store, Ledger ledger, Person person) {
                 reason));
         for (String lab : ledger.labs()) {
             List<Attempt> own = ledger.submissions(lab).getOrDefault(person.id(), List.of());
-            if (own.stream().anyMatch(one -> store.hasSources(one.digest()) || store.hasSources(one.graded().digest()))) {
+            if (own.stream()
+                    .anyMatch(one -> store.hasSources(one.digest())
+                            || store.hasSources(one.graded().digest()))) {
                 remains.add("the source files for %s, which also count for another student and may name their author"
                         .formatted(lab));
             }
-            boolean isHandedOver = handovers.stream().anyMatch(one -> one.labId().equals(lab) && !one.leftOut().isEmpty());
-            if (isHandedOver || own.stream().anyMatch(one -> !store.leftOutFiles().of(one).isEmpty())) {
-                remains.add("the left-out files of the team's uploads for %s, which a teammate keeps and which may name the student"
-                        .formatted(lab));
+            boolean isHandedOver = handovers.stream()
+                    .anyMatch(one -> one.labId().equals(lab) && !one.leftOut().isEmpty());
+            if (isHandedOver
+                    || own.stream()
+                            .anyMatch(one -> !store.leftOutFiles().of(one).isEmpty())) {
+                remains.add(
+                        "the left-out files of the team's uploads for %s, which a teammate keeps and which may name the student"
+                                .formatted(lab));
             }
         }
         return remains;

@@ -1,7 +1,7 @@
 package dev.assay.grader.course.update;
 
-import dev.assay.grader.course.calculate.GradeChanges.Change;
 import dev.assay.grader.course.calculate.GradeChanges;
+import dev.assay.grader.course.calculate.GradeChanges.Change;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.ProblemType;
@@ -67,11 +67,16 @@ public final class UpdateReport {
                 book.store().reportedGrades().read();
         SortedMap<ReportedGrade.Key, Change> changes = GradeChanges.between(reported, now);
         // A grade that was absent only between two updates has changed, and must not pass for a first one.
-        GradeChanges.between(ledger.course().map(course -> course.renamed(atStart)).orElse(atStart), now)
-                .forEach((key, own) -> changes.merge(key, own, (earlier, _) -> own.isFirst() && !isVerbose ? earlier : own));
+        GradeChanges.between(
+                        ledger.course().map(course -> course.renamed(atStart)).orElse(atStart), now)
+                .forEach((key, own) ->
+                        changes.merge(key, own, (earlier, _) -> own.isFirst() && !isVerbose ? earlier : own));
         Map<ReportedGrade.Key, Mark> marks = term.marks().stream()
                 .filter(mark -> mark.points().isPresent())
-                .collect(Collectors.toMap(mark -> new ReportedGrade.Key(mark.labId(), mark.student().id()), mark -> mark));
+                .collect(Collectors.toMap(
+                        mark -> new ReportedGrade.Key(
+                                mark.labId(), mark.student().id()),
+                        mark -> mark));
         Predicate<Change> isWithheld = one -> marks.containsKey(one.key()) && term.isWithheld(marks.get(one.key()));
         if (isVerbose) {
             changes.values().forEach(one -> print.accept(one.details() + (isWithheld.test(one) ? "; withheld" : "")));
@@ -93,12 +98,19 @@ public final class UpdateReport {
     /** The count and median of at least one first grade in a lab, including those that are withheld. */
     private String summary(List<Change> first, Map<ReportedGrade.Key, Mark> marks) {
         List<Mark> all = first.stream().map(one -> marks.get(one.key())).toList();
-        int[] points = all.stream().mapToInt(mark -> mark.points().orElseThrow()).sorted().toArray();
+        int[] points = all.stream()
+                .mapToInt(mark -> mark.points().orElseThrow())
+                .sorted()
+                .toArray();
         int median = Math.ceilDiv(points[(points.length - 1) / 2] + points[points.length / 2], 2);
         String subject = all.size() == 1
                 ? Wording.oneLine(all.getFirst().student().id()) + " has a first grade"
                 : all.size() + " students have a first grade, with a median";
-        return "%s of %s out of %s.".formatted(subject, StoredScore.points(median), StoredScore.points(all.getFirst().lab().maxPoints()))
+        return "%s of %s out of %s."
+                        .formatted(
+                                subject,
+                                StoredScore.points(median),
+                                StoredScore.points(all.getFirst().lab().maxPoints()))
                 + share(first.stream().filter(Change::isForMissingWork).count(), all.size(), "0 for missing work")
                 + share(all.stream().filter(term::isWithheld).count(), all.size(), "withheld");
     }

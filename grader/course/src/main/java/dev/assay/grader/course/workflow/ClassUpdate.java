@@ -33,8 +33,8 @@ import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabPack;
-import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.pack.SolutionDigests;
+import dev.assay.grader.score.GradeInputs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,7 +62,12 @@ public record ClassUpdate(
         boolean isVerbose) {
     /** An update that is not verbose. */
     public ClassUpdate(
-            Request request, Installation program, Grader grader, Grading execution, Consumer<String> say, Consumer<String> print) {
+            Request request,
+            Installation program,
+            Grader grader,
+            Grading execution,
+            Consumer<String> say,
+            Consumer<String> print) {
         this(request, program, grader, execution, say, print, false);
     }
 
@@ -194,7 +199,8 @@ public record ClassUpdate(
                 report.printForbiddenCalls(assignment.name(), note -> print.accept("note: " + note));
                 SolutionDigests.find(program, assignment.lab().manifest().id())
                         .map(solutions -> new SolutionMatches(solutions, term.marks(assignment.name()), grades.store()))
-                        .ifPresent(matches -> matches.printNote(assignment.name(), note -> print.accept("note: " + note)));
+                        .ifPresent(
+                                matches -> matches.printNote(assignment.name(), note -> print.accept("note: " + note)));
             }
             Outcome ofGrades = printProblems(term) ? Outcome.BLOCKED : Outcome.UP_TO_DATE;
             for (String labId : request.isDryRun() ? Set.<String>of() : repairs.keySet()) {
@@ -230,8 +236,11 @@ public record ClassUpdate(
                 .forEach(one -> say.accept("regrading %s, because %s".formatted(labId, one)));
         recordSettings(Optional.of(request.course()), grades, assignment, grader, program, say);
         ClassGrading grading = new ClassGrading(assignment, grader, grades.store());
-        Imports imports =
-                new Imports(grades, labId, grader.intake(lab), uploads -> described(labId, grading.receive(uploads, request.threads())));
+        Imports imports = new Imports(
+                grades,
+                labId,
+                grader.intake(lab),
+                uploads -> described(labId, grading.receive(uploads, request.threads())));
         boolean isRead = folder.submissions(labId).read(imports);
         LabRepositories repositories = request.repositories().get(labId);
         boolean isFetched = repositories == null
@@ -296,7 +305,8 @@ public record ClassUpdate(
         if (work.isEmpty()) {
             return true;
         }
-        say.accept("%s: trying %d spare %s".formatted(assignment.name(), work.size(), work.size() == 1 ? "copy" : "copies"));
+        say.accept("%s: trying %d spare %s"
+                .formatted(assignment.name(), work.size(), work.size() == 1 ? "copy" : "copies"));
         return execute(new ClassGrading(assignment, grader, grades.store()), work);
     }
 
@@ -330,8 +340,11 @@ public record ClassUpdate(
         if (isVerbose) {
             SkippedStudents notes = new SkippedStudents();
             uploads.stream()
-                    .filter(one -> one.status() == Status.RECEIVED && !one.message().isEmpty())
-                    .forEach(one -> notes.add("the upload is unusual (%s)".formatted(one.message()), one.student().label()));
+                    .filter(one ->
+                            one.status() == Status.RECEIVED && !one.message().isEmpty())
+                    .forEach(one -> notes.add(
+                            "the upload is unusual (%s)".formatted(one.message()),
+                            one.student().label()));
             notes.notes().forEach(note -> say.accept(labId + ": " + note));
         }
         return uploads;

@@ -44,12 +44,19 @@ public record SolutionMatches(SolutionDigests solutions, List<Mark> marks, Class
 
     /** Prints an update's note, unless the previous update compared the same attempts with the same solutions. */
     public void printNote(String labId, Consumer<String> print) {
-        List<String> sources = attempts().stream().map(one -> one.graded().digest()).toList();
+        List<String> sources =
+                attempts().stream().map(one -> one.graded().digest()).toList();
         String inputs = Sha256.hex((solutions + " " + sources).getBytes(StandardCharsets.UTF_8));
-        if (sources.isEmpty() || store.history().setting(labId, CHECKED).filter(inputs::equals).isPresent()) {
+        if (sources.isEmpty()
+                || store.history()
+                        .setting(labId, CHECKED)
+                        .filter(inputs::equals)
+                        .isPresent()) {
             return;
         }
-        solutions.skipped().forEach(why -> print.accept(Wording.oneLine(labId + ": not compared with submissions: " + why)));
+        solutions
+                .skipped()
+                .forEach(why -> print.accept(Wording.oneLine(labId + ": not compared with submissions: " + why)));
         List<Match> matches = find();
         if (!matches.isEmpty()) {
             String students = matches.stream()

@@ -50,7 +50,8 @@ class ServerCompactionTest {
         String role = "guest" + System.nanoTime();
         database.update("create role " + role + " login");
         database.update("grant select on all tables in schema public to " + role);
-        try (StoreDatabase guest = StoreDatabase.open(TestDatabase.URL.orElseThrow().replaceFirst("user=\\w+", "user=" + role))) {
+        try (StoreDatabase guest =
+                StoreDatabase.open(TestDatabase.URL.orElseThrow().replaceFirst("user=\\w+", "user=" + role))) {
             assertTrue(guest.compact(TABLES).getFirst().contains("may not vacuum"));
         }
     }
@@ -69,7 +70,8 @@ class ServerCompactionTest {
     @Test
     void warningsAreReportedButNoticesAreNot() throws SQLException {
         List<String> warnings = new ArrayList<>();
-        try (Connection connection = ServerWarnings.reporting(database.source(), warnings::add).getConnection();
+        try (Connection connection = ServerWarnings.reporting(database.source(), warnings::add)
+                        .getConnection();
                 Statement statement = connection.createStatement()) {
             statement.execute("create table if not exists names (name text)");
             statement.execute("do $$ begin raise warning 'nearly full'; end $$");

@@ -95,7 +95,9 @@ class RepairTest {
         course.update();
         course.decide(new Decision.Undo(2));
         assertUpdate(Outcome.UP_TO_DATE, "100 97.5");
-        assertTrue(course.output.toString().contains("was undone, so the repair in action 1 counts"), course.output::toString);
+        assertTrue(
+                course.output.toString().contains("was undone, so the repair in action 1 counts"),
+                course.output::toString);
     }
 
     @Test

@@ -91,7 +91,8 @@ class SharedDatabaseTest {
     void aFurtherEditSettlesAConflict() throws Exception {
         conflict();
         instructor.update("ben");
-        assertTrue(Files.readString(instructor.folder.resolve("repairs/kv/ben~2/repair.json")).contains("1.00"));
+        assertTrue(Files.readString(instructor.folder.resolve("repairs/kv/ben~2/repair.json"))
+                .contains("1.00"));
         deduct(instructor, 3);
         assertUpdate(instructor, "97");
         assertUpdate(assistant, "97");

@@ -54,7 +54,8 @@ public final class SharedTerm {
     public void upload() throws Exception {
         String student = any(STUDENTS);
         Upload before = latest.get(student);
-        Upload upload = submit(student, random.nextBoolean() ? before.code() : any(CODE), before.isLate() || random.nextBoolean());
+        Upload upload = submit(
+                student, random.nextBoolean() ? before.code() : any(CODE), before.isLate() || random.nextBoolean());
         CalcCourse course = any(staff);
         download(course);
         if (upload.isLate()) {
@@ -64,7 +65,11 @@ public final class SharedTerm {
                         .findFirst()
                         .orElseThrow(() -> new AssertionError("the upload is no attempt: " + this));
                 Instant time = Instant.parse("2020-10-11T12:00:00Z").plusSeconds(events.size());
-                book.history().add(new Decision.Retime(attempt.reference("kv", attempt.stored().account()), time), "From Canvas.");
+                book.history()
+                        .add(
+                                new Decision.Retime(
+                                        attempt.reference("kv", attempt.stored().account()), time),
+                                "From Canvas.");
             }
         }
     }
@@ -82,12 +87,17 @@ public final class SharedTerm {
         String reason = "Edit " + events.size();
         events.add(reason + " of " + copy);
         course.submit(copy.resolve("code/src/main/java").toString(), any(CODE) + "// " + reason);
-        Files.writeString(copy.resolve("repair.json"), "{\"deduction\": %d, \"reason\": \"%s\"}".formatted(random.nextInt(9), reason));
+        Files.writeString(
+                copy.resolve("repair.json"),
+                "{\"deduction\": %d, \"reason\": \"%s\"}".formatted(random.nextInt(9), reason));
         update(course);
         try (Gradebook book = course.open()) {
-            List<Entry> stored = book.history().entries().stream().filter(one -> one.reason().equals(reason)).toList();
+            List<Entry> stored = book.history().entries().stream()
+                    .filter(one -> one.reason().equals(reason))
+                    .toList();
             assertEquals(1, stored.size(), this::toString);
-            boolean isReported = course.term().problems().stream().anyMatch(one -> one.type() == ProblemType.CONFLICTING_REPAIRS);
+            boolean isReported =
+                    course.term().problems().stream().anyMatch(one -> one.type() == ProblemType.CONFLICTING_REPAIRS);
             assertTrue(book.ledger().entries().containsAll(stored) || isReported, this::toString);
         }
     }
@@ -106,7 +116,10 @@ public final class SharedTerm {
     /** The final grades in hundredths by student id, including withheld ones. */
     public Map<String, Integer> grades() {
         Map<String, Integer> grades = new TreeMap<>();
-        staff.getFirst().term().marks("kv").forEach(mark -> grades.put(mark.student().id(), mark.points().orElseThrow()));
+        staff.getFirst()
+                .term()
+                .marks("kv")
+                .forEach(mark -> grades.put(mark.student().id(), mark.points().orElseThrow()));
         return grades;
     }
 
@@ -117,11 +130,27 @@ public final class SharedTerm {
 
     private Upload submit(String student, String code, boolean isLate) throws Exception {
         Map<String, byte[]> files = new TreeMap<>();
-        Map.of("Calc.java", CalcCourse.CALC, "Util.java", CalcCourse.UTIL, "Stats.java", code, "notes.txt", any(List.of("Draft", "Done")))
+        Map.of(
+                        "Calc.java",
+                        CalcCourse.CALC,
+                        "Util.java",
+                        CalcCourse.UTIL,
+                        "Stats.java",
+                        code,
+                        "notes.txt",
+                        any(List.of("Draft", "Done")))
                 .forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
         boolean isReadable = random.nextInt(5) > 0;
-        String name = "%s_%s%d_%d_work.%s".formatted(student, isLate ? "LATE_" : "", 100 + STUDENTS.indexOf(student), 9000 + events.size(), isReadable ? "zip" : "rar");
-        byte[] bytes = isReadable ? UploadAccidentsTest.zip(files) : ("Rar! " + code.hashCode()).getBytes(StandardCharsets.UTF_8);
+        String name = "%s_%s%d_%d_work.%s"
+                .formatted(
+                        student,
+                        isLate ? "LATE_" : "",
+                        100 + STUDENTS.indexOf(student),
+                        9000 + events.size(),
+                        isReadable ? "zip" : "rar");
+        byte[] bytes = isReadable
+                ? UploadAccidentsTest.zip(files)
+                : ("Rar! " + code.hashCode()).getBytes(StandardCharsets.UTF_8);
         events.add("upload " + name + " with code " + CODE.indexOf(code));
         latest.put(student, new Upload(name, code, isLate, bytes));
         return latest.get(student);

@@ -112,11 +112,14 @@ class SpareCopiesTest {
         course.write("in/ben/old/Stats.java", stats("3"));
         course.update();
         List<String> copies = List.of(
-                attempt("ada").copies().getFirst().sources(), attempt("ben").copies().getFirst().sources());
+                attempt("ada").copies().getFirst().sources(),
+                attempt("ben").copies().getFirst().sources());
 
         try (Gradebook book = course.open()) {
             book.erase(book.ledger().classList().withId("ben").orElseThrow(), "On request.");
-            assertEquals(List.of(true, false), copies.stream().map(book.store()::hasSources).toList());
+            assertEquals(
+                    List.of(true, false),
+                    copies.stream().map(book.store()::hasSources).toList());
         }
     }
 }

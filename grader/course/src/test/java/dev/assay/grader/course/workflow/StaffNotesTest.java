@@ -27,14 +27,16 @@ class StaffNotesTest {
     @Test
     void aSolutionFileIsNotedOnceAndOnlyForStaff() throws Exception {
         CalcCourse course = new CalcCourse(folder);
-        String digest = Sha256.hex(String.join(" ", JavaLexer.words(CalcCourse.STATS).toList()).getBytes(StandardCharsets.UTF_8));
+        String digest = Sha256.hex(
+                String.join(" ", JavaLexer.words(CalcCourse.STATS).toList()).getBytes(StandardCharsets.UTF_8));
         course.write("labs/kv/" + SolutionDigests.FILE, new SolutionDigests(List.of(digest), false, List.of()).json());
         course.submit("in/ada", CalcCourse.STATS);
         course.submit("in/ben", CalcCourse.STATS.replace("1", "2 - 1"));
         course.update();
         assertTrue(course.output.toString().contains("spacing: ada (1 file). "), course.output::toString);
         assertEquals("100 100", course.exported());
-        assertFalse(Files.readString(folder.resolve("feedback/kv/students/ada/feedback.txt")).contains("match"));
+        assertFalse(Files.readString(folder.resolve("feedback/kv/students/ada/feedback.txt"))
+                .contains("match"));
         course.update();
         assertFalse(course.output.toString().contains("match"), course.output::toString);
     }
@@ -49,9 +51,15 @@ class StaffNotesTest {
         course.write("in/ben/work.rar", "Rar!\032\007\0");
         course.update();
         try (Gradebook book = course.open()) {
-            List<String> remains = book.erase(book.ledger().classList().withId(erased).orElseThrow(), "On request.");
+            List<String> remains =
+                    book.erase(book.ledger().classList().withId(erased).orElseThrow(), "On request.");
             assertTrue(remains.toString().contains("the left-out files"), remains::toString);
-            assertEquals(1, book.store().leftOutFiles().of(book.ledger().counted("kv", teammate).getFirst()).size());
+            assertEquals(
+                    1,
+                    book.store()
+                            .leftOutFiles()
+                            .of(book.ledger().counted("kv", teammate).getFirst())
+                            .size());
         }
     }
 }

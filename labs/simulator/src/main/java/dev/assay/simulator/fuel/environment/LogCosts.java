@@ -48,13 +48,17 @@ public final class LogCosts {
         if (!IS_METERED || pattern == null || record.getParameters() == null) {
             return JDK.formatMessage(record);
         }
-        long placeholders = paid(pattern).chars().filter(letter -> letter == '{').count();
+        long placeholders =
+                paid(pattern).chars().filter(letter -> letter == '{').count();
         // A choice parses its part of the pattern again.
-        charge(TEXT_STEPS * (long) record.getParameters().length + placeholders * Math.max(STEPS, pattern.length() / 8));
+        charge(TEXT_STEPS * (long) record.getParameters().length
+                + placeholders * Math.max(STEPS, pattern.length() / 8));
         LogRecord copy = new LogRecord(record.getLevel(), pattern);
         copy.setResourceBundle(record.getResourceBundle());
         copy.setParameters(Stream.of(record.getParameters())
-                .map(value -> value == null || value instanceof Number || value instanceof Date ? value : new Parameter(value))
+                .map(value -> value == null || value instanceof Number || value instanceof Date
+                        ? value
+                        : new Parameter(value))
                 .toArray());
         return paid(JDK.formatMessage(copy));
     }

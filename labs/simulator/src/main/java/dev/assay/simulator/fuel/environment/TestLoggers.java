@@ -28,7 +28,12 @@ import java.util.stream.Stream;
  * LogManager} does not know them. So they end with their owner, and reach neither the JVM's configuration nor what JUnit
  * and the JDK log.
  */
-@InPlaceOf({"java/util/logging/Logger", "java/util/logging/Level", "java/util/logging/LogRecord", "java/util/logging/LogManager"})
+@InPlaceOf({
+    "java/util/logging/Logger",
+    "java/util/logging/Level",
+    "java/util/logging/LogRecord",
+    "java/util/logging/LogManager"
+})
 public final class TestLoggers {
     private static final int STACK_WALK_STEPS = 5_000;
 
@@ -42,7 +47,15 @@ public final class TestLoggers {
     private final PrintStream console = System.err;
 
     private final List<Level> levels = new ArrayList<>(List.of(
-            Level.OFF, Level.SEVERE, Level.WARNING, Level.INFO, Level.CONFIG, Level.FINE, Level.FINER, Level.FINEST, Level.ALL));
+            Level.OFF,
+            Level.SEVERE,
+            Level.WARNING,
+            Level.INFO,
+            Level.CONFIG,
+            Level.FINE,
+            Level.FINER,
+            Level.FINEST,
+            Level.ALL));
     private final LongSupplier clockMillis;
     private long nextSequenceNumber;
     private String format;
@@ -92,7 +105,9 @@ public final class TestLoggers {
 
     /** A test that asks the {@code LogManager} finds its own loggers before those of the JVM. */
     public static synchronized Logger getLogger(LogManager manager, String name) {
-        boolean exists = name.isEmpty() || name.equals(Logger.GLOBAL_LOGGER_NAME) || current().byName.containsKey(name);
+        boolean exists = name.isEmpty()
+                || name.equals(Logger.GLOBAL_LOGGER_NAME)
+                || current().byName.containsKey(name);
         return exists ? getLogger(name) : manager.getLogger(name);
     }
 
@@ -117,10 +132,13 @@ public final class TestLoggers {
     /** As in {@link #addHandler}, a logger that a test has created must not show the real time to the filter. */
     public static void setFilter(Logger logger, Filter filter) {
         keep(filter);
-        logger.setFilter(logger instanceof OwnLogger ? filter : record -> {
-            stamp(record);
-            return filter == null || filter.isLoggable(record);
-        });
+        logger.setFilter(
+                logger instanceof OwnLogger
+                        ? filter
+                        : record -> {
+                            stamp(record);
+                            return filter == null || filter.isLoggable(record);
+                        });
     }
 
     public static String getSourceClassName(LogRecord record) {
@@ -205,12 +223,14 @@ public final class TestLoggers {
 
     private static Logger root() {
         PrintStream console = current().console;
-        Handler handler = IS_METERED ? new ConsoleHandler(console) : new java.util.logging.ConsoleHandler() {
-            @Override
-            protected synchronized void setOutputStream(OutputStream currentSystemErr) {
-                super.setOutputStream(console);
-            }
-        };
+        Handler handler = IS_METERED
+                ? new ConsoleHandler(console)
+                : new java.util.logging.ConsoleHandler() {
+                    @Override
+                    protected synchronized void setOutputStream(OutputStream currentSystemErr) {
+                        super.setOutputStream(console);
+                    }
+                };
         // The JDK creates this handler on first use, so a format that is set after getLogger still applies.
         handler.setFormatter(new SimpleFormatter() {
             @Override

@@ -16,7 +16,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The objects of {@code java.time} that hold other objects. The JDK's own could be nested without being metered. */
-@InPlaceOf({"java/time/Clock", "java/time/temporal/TemporalAdjusters", "java/time/LocalDate", "java/time/InstantSource", "java/time/ZoneId", "java/time/ZoneOffset"})
+@InPlaceOf({
+    "java/time/Clock",
+    "java/time/temporal/TemporalAdjusters",
+    "java/time/LocalDate",
+    "java/time/InstantSource",
+    "java/time/ZoneId",
+    "java/time/ZoneOffset"
+})
 public final class TimeWrappers {
     private TimeWrappers() {}
 

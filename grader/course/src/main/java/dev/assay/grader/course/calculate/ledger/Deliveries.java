@@ -68,7 +68,9 @@ final class Deliveries {
                 byAccount.computeIfAbsent(row.account(), _ -> new ArrayList<>()).add(one);
             }
         }
-        findReassigned(latest.values().stream().flatMap(uploads -> uploads.values().stream()).toList());
+        findReassigned(latest.values().stream()
+                .flatMap(uploads -> uploads.values().stream())
+                .toList());
         record Moment(String account, Optional<Instant> time, String upload) {}
         Map<Moment, List<Delivery>> scored = new LinkedHashMap<>();
         for (Submission.Key key : lab.grades().keySet()) {
@@ -76,7 +78,8 @@ final class Deliveries {
                 continue;
             }
             Submission bare = new Submission(key.account(), key.digest(), key.submittedAt(), "", 0, 0);
-            for (Delivery one : latest.getOrDefault(key, Map.of("", new Delivery(NO_RUN, bare, 0, 0))).values()) {
+            for (Delivery one : latest.getOrDefault(key, Map.of("", new Delivery(NO_RUN, bare, 0, 0)))
+                    .values()) {
                 Moment moment = new Moment(key.account(), key.submittedAt(), receipts.upload(one));
                 scored.computeIfAbsent(moment, _ -> new ArrayList<>()).add(one);
             }

@@ -79,7 +79,8 @@ public final class KnownUploads {
                 && all.stream()
                         .filter(other -> other.row().origin().equals(known.row().origin()))
                         .map(Known::identity)
-                        .noneMatch(other -> other.key().isEmpty() && !other.hash().isEmpty());
+                        .noneMatch(
+                                other -> other.key().isEmpty() && !other.hash().isEmpty());
     }
 
     /** Without a hash, the evidence is the platform's number or time, and otherwise the files that were kept. */
@@ -96,7 +97,8 @@ public final class KnownUploads {
             return known.receipt().get().leftOut().equals(fresh.leftOut());
         }
         boolean isResubmitted = hasPlatformTime && old.submittedAt().isPresent();
-        boolean hadKeptFiles = known.receipt().filter(one -> !one.leftOut().isEmpty()).isPresent();
+        boolean hadKeptFiles =
+                known.receipt().filter(one -> !one.leftOut().isEmpty()).isPresent();
         boolean isSameFile = old.fileName().equals(row.fileName()) && !hadKeptFiles;
         return !isResubmitted && (row.wasRead() || isSameFile);
     }
@@ -104,7 +106,8 @@ public final class KnownUploads {
     private static Receipt continued(Known known, Submission row, Receipt fresh) {
         UploadIdentity first = known.identity();
         String key = row.isOtherUploadThan(known.row()) ? fresh.identity().key() : first.key();
-        // A receipt without a key for its work keeps its findings: that key is derived from them, and staff have already
+        // A receipt without a key for its work keeps its findings: that key is derived from them, and staff have
+        // already
         // acted on them.
         Receipt findings = first.work().isEmpty() ? known.receipt().orElse(fresh) : fresh;
         return findings.reissued(

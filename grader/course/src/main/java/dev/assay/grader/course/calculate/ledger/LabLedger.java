@@ -197,7 +197,9 @@ final class LabLedger {
                         one -> lab.markedLatest().contains(one.submission().key()))
                 .thenComparing(one -> one.submission().digest())
                 .thenComparing(one -> one.submission().account()));
-        List<Delivery> untimed = rows.stream().filter(one -> one.submission().submittedAt().isEmpty()).toList();
+        List<Delivery> untimed = rows.stream()
+                .filter(one -> one.submission().submittedAt().isEmpty())
+                .toList();
         Set<Version> timed = rows.stream()
                 .filter(one -> one.submission().submittedAt().isPresent())
                 .map(one -> new Version(one.submission().digest(), Optional.empty(), upload(one, untimed)))
@@ -213,7 +215,8 @@ final class LabLedger {
             Optional<Decision.Repair> repair = repair(student, Receipt.work(row, receipt));
             Optional<Decision.Repair> scored =
                     repair.filter(some -> !ungradedRepairs.contains(Submission.ofRepair(some)));
-            StoredGrade grade = lab.grades().get(scored.map(Submission::ofRepair).orElse(row).key());
+            StoredGrade grade = lab.grades()
+                    .get(scored.map(Submission::ofRepair).orElse(row).key());
             distinct.putLast(
                     Version.of(repair.isPresent() ? "repaired " + repair.get().work() : row.digest(), row, upload),
                     new Attempt(

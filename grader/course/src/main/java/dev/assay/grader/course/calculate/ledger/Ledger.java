@@ -106,7 +106,10 @@ public final class Ledger {
                     .flatMap(CourseFile.LabSettings::github)
                     .ifPresent(github -> staff.addAll(github.staff()));
             Receipts receipts = new Receipts(
-                    runs.stream().filter(run -> !withdrawn.contains(run.number())).toList(), snapshot.facts());
+                    runs.stream()
+                            .filter(run -> !withdrawn.contains(run.number()))
+                            .toList(),
+                    snapshot.facts());
             return new LabLedger(
                     labId,
                     lab,
