@@ -50,13 +50,14 @@ public final class Archives {
      * Opens an archive.
      *
      * @param archive is closed with the tree, or at once if it is not needed any more
+     * @param singleName the name for the content of a single compressed file; empty to reject such a file
      * @throws Rejected if it is none, is damaged, of a kind that cannot be read, or costs more than it may
      */
-    static FileTree open(SeekableByteChannel archive, IntakeLimits limits, UnpackBudget budget)
+    static FileTree open(SeekableByteChannel archive, String singleName, IntakeLimits limits, UnpackBudget budget)
             throws IOException, Rejected {
         FileTree tree = null;
         try {
-            tree = byFirstBytes(archive, limits, budget);
+            tree = byFirstBytes(archive, singleName, limits, budget);
             return tree;
         } finally {
             if (!(tree instanceof ZipTree)) {
@@ -65,7 +66,7 @@ public final class Archives {
         }
     }
 
-    private static FileTree byFirstBytes(SeekableByteChannel archive, IntakeLimits limits, UnpackBudget budget)
+    private static FileTree byFirstBytes(SeekableByteChannel archive, String singleName, IntakeLimits limits, UnpackBudget budget)
             throws IOException, Rejected {
         byte[] bytes = new ChannelRange(archive, 0, BLOCK_BYTES).readAllBytes();
         if (begins(bytes, 0, 'P', 'K')) {
@@ -78,7 +79,7 @@ public final class Archives {
                     .formatted(other.get()) + "folder as a .zip");
         }
         try {
-            return withLibraries(archive, bytes, limits, budget);
+            return withLibraries(archive, singleName, bytes, limits, budget);
         } catch (NoClassDefFoundError e) {
             throw Rejected.ungradable(
                     "this edition of Assay reads only zip archives; submit the project folder as a .zip");
@@ -87,22 +88,22 @@ public final class Archives {
 
     /** Editions that have to be small, and only ever grade folders, come without the libraries for these. */
     private static FileTree withLibraries(
-            SeekableByteChannel archive, byte[] bytes, IntakeLimits limits, UnpackBudget budget)
+            SeekableByteChannel archive, String singleName, byte[] bytes, IntakeLimits limits, UnpackBudget budget)
             throws IOException, Rejected {
         if (begins(bytes, 0, '7', 'z', 0xBC, 0xAF, 0x27, 0x1C)) {
             return SevenZUnpacker.unpack(archive, limits, budget);
         }
         if (begins(bytes, 0, 0x1F, 0x8B)) {
-            return TarUnpacker.unpack(TarUnpacker.Packing.GZIP, archive, limits, budget);
+            return TarUnpacker.unpack(TarUnpacker.Packing.GZIP, archive, singleName, limits, budget);
         }
         if (begins(bytes, 0, 'B', 'Z', 'h')) {
-            return TarUnpacker.unpack(TarUnpacker.Packing.BZIP2, archive, limits, budget);
+            return TarUnpacker.unpack(TarUnpacker.Packing.BZIP2, archive, singleName, limits, budget);
         }
         if (begins(bytes, 0, 0xFD, '7', 'z', 'X', 'Z', 0)) {
-            return TarUnpacker.unpack(TarUnpacker.Packing.XZ, archive, limits, budget);
+            return TarUnpacker.unpack(TarUnpacker.Packing.XZ, archive, singleName, limits, budget);
         }
         if (TarUnpacker.isTar(bytes)) {
-            return TarUnpacker.unpack(TarUnpacker.Packing.NONE, archive, limits, budget);
+            return TarUnpacker.unpack(TarUnpacker.Packing.NONE, archive, singleName, limits, budget);
         }
         return new ZipTree(archive, budget);
     }

@@ -104,7 +104,12 @@ final class Audit {
                         .toList();
         if (!counterparts.isEmpty() && !copies.isOnlyWork(source, held)) {
             held.forEach(type -> copies.add(source, type));
-        } else if (!held.isEmpty()) {
+            held = List.of();
+        }
+        Stream<String> begun = copies.unwritten().stream()
+                .filter(type -> !counterparts.contains(type) && copies.hasWorkOn(type, source, counterparts));
+        held = Stream.concat(held.stream(), begun).toList();
+        if (!held.isEmpty()) {
             traced.addAll(held);
             doubts.put(source.file(), describe(source, held.getFirst(), fate));
         }
@@ -122,19 +127,16 @@ final class Audit {
         if (!(isNamed || isDeclared) || !copies.isUnwritten(type)) {
             return isNamed && isDeclared && source.text().startsWith("{\\rtf");
         }
-        boolean isProse = !source.text().isBlank()
-                && !source.text().contains("{")
-                && !source.file().isSource();
+        boolean isProse = !source.text().isBlank() && !SourceText.hasStatement(source.text()) && !source.file().isSource();
         // Class files, swap files and coverage reports are made from the skeleton as well.
-        return (isDeclared || (isNamed && !isProse))
-                && graded.stream()
-                        .noneMatch(skeleton ->
-                                DERIVED.matcher(source.entry().name()).matches()
-                                        || letters(source).contains(letters(skeleton)));
+        boolean isDerived = DERIVED.matcher(source.entry().name()).matches()
+                || Stream.of(lab.skeletonText(type), graded.map(Source::text).orElse(""))
+                        .anyMatch(skeleton -> letters(source.text()).contains(letters(skeleton)));
+        return !isProse && !(graded.isPresent() && isDerived);
     }
 
-    private static String letters(Source source) {
-        return LAYOUT.matcher(source.text()).replaceAll("");
+    private static String letters(String text) {
+        return LAYOUT.matcher(text).replaceAll("");
     }
 
     private static String describe(Source source, String type, String fate) {

@@ -3,34 +3,35 @@ package dev.assay.grader.intake;
 import dev.assay.grader.intake.Project.Source;
 import dev.assay.grader.io.JavaLexer;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Examines and renames a class without compiling it. */
 final class ClassText {
-    private static final Set<String> COMMON = Set.of("main", "toString", "equals", "hashCode");
-
     private ClassText() {}
 
     /** The names of the methods that are not private. Fields and methods such as main count only if there are no others. */
     static Set<String> members(String text) {
-        Set<String> methods = new HashSet<>();
-        Set<String> rest = new HashSet<>();
-        int depth = 0;
-        boolean isSkipped = false;
-        String previous = ";";
-        for (String word : JavaLexer.words(text).toList()) {
-            boolean isMethod = word.equals("(") && Character.isLowerCase(previous.charAt(0));
-            if (depth == 1 && !isSkipped && (isMethod || word.equals("="))) {
-                (isMethod && !COMMON.contains(previous) ? methods : rest).add(previous);
-            }
-            depth += "{(".contains(word) ? 1 : "})".contains(word) ? -1 : 0;
-            isSkipped = !";}".contains(word) && (isSkipped || word.equals("private") || word.equals("="));
-            previous = word;
-        }
-        return methods.isEmpty() ? rest : methods;
+        List<Member> visible = Member.allIn(text).stream().filter(one -> !one.isInternal()).toList();
+        boolean hasDistinctive = visible.stream().anyMatch(Member::isDistinctive);
+        return visible.stream()
+                .filter(one -> hasDistinctive ? one.isDistinctive() : one.isMethod() || one.isField())
+                .map(Member::key)
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether a source only adds to a skeleton with stubs. Without stubs, any change but an import may be the task. */
+    static boolean isUnwritten(String text, String skeleton) {
+        List<Member> given = Member.allIn(skeleton);
+        return given.stream().anyMatch(Member::isStub)
+                ? Member.allIn(text).containsAll(given)
+                : SourceText.haveSameCode(withoutImports(text), withoutImports(skeleton));
+    }
+
+    private static String withoutImports(String text) {
+        return text.replaceAll("\\bimport [\\w.* ]{1,200};", "");
     }
 
     /** A source's text in the package of {@code type}, with each class of a copy renamed to the one that it replaces. */

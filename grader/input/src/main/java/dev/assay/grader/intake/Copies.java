@@ -35,6 +35,9 @@ final class Copies {
     private final Map<String, Set<String>> members = new HashMap<>();
     private final Set<String> used;
 
+    /** The used classes, without those that only the student's tests need. */
+    private final Set<String> program;
+
     /** By the place of a copy, its files by the classes that they replace. */
     private final Map<String, Map<String, Source>> byPlace = new LinkedHashMap<>();
 
@@ -44,16 +47,21 @@ final class Copies {
         this.others = others;
         taken.forEach(source -> source.outline().qualifiedTypes().forEach(type -> graded.put(type, source)));
         used = needed(graded);
+        program = reachable(graded.keySet().stream().filter(lab.all()::contains), graded);
     }
 
     Optional<Source> graded(String type) {
         return Optional.ofNullable(graded.get(type));
     }
 
-    /** Whether a class is assigned, and absent or still the skeleton's. */
+    /** Whether a class is assigned, and absent or without work on the skeleton's code. */
     boolean isUnwritten(String type) {
         return lab.assigned().contains(type)
-                && unwritten.computeIfAbsent(type, _ -> graded(type).stream().allMatch(lab::isSkeleton));
+                && unwritten.computeIfAbsent(type, _ -> graded(type).stream().allMatch(one -> isUnwrittenAs(one, type)));
+    }
+
+    private boolean isUnwrittenAs(Source source, String type) {
+        return ClassText.isUnwritten(ClassText.renamed(source, type, Map.of(type, source)), lab.skeletonText(type));
     }
 
     List<String> unwritten() {
@@ -63,14 +71,7 @@ final class Copies {
     /** The classes that a file could replace: the one that it declares, or else those whose methods it has. */
     List<String> counterparts(Source source) {
         boolean isTaken = taken.contains(source);
-        if (source.outline().types().isEmpty() || (isTaken && source.declaresAny(lab.all()))) {
-            return List.of();
-        }
-        // Notes that quote a class are not a copy of it, unless the file is named after the class.
-        boolean isCode = source.outline().isWhole()
-                || SubmissionPaths.isSource(source.path())
-                || source.entry().isNamedAfter(source.className());
-        if (!isCode) {
+        if (source.outline().types().isEmpty() || !isCode(source) || (isTaken && source.declaresAny(lab.all()))) {
             return List.of();
         }
         boolean isUsed = source.declaresAny(used);
@@ -81,7 +82,7 @@ final class Copies {
                     .toList();
         }
         // A class that is in use, or that belongs to another lab, is not a spare version of written work.
-        boolean isSpare = !isUsed && (source.isOfLab() || !source.isInItsPackageFolder());
+        boolean isSpare = !isUsed && !isOfOtherLab(source);
         List<String> namesakes = Stream.concat(unwritten().stream(), isUsed ? Stream.empty() : used.stream())
                 .filter(type ->
                         source.outline().types().stream().anyMatch(LabClasses.simpleName(type)::equalsIgnoreCase))
@@ -91,6 +92,43 @@ final class Copies {
             return isSpare || unwritten().containsAll(namesakes) ? namesakes : List.of();
         }
         return isSpare || isTaken ? withSameMethods(source, isSpare) : List.of();
+    }
+
+    /** Notes that quote a class are not a copy of it, unless the file is named after the class. */
+    private static boolean isCode(Source source) {
+        return source.outline().isWhole()
+                || SubmissionPaths.isSource(source.path())
+                || (source.entry().isNamedAfter(source.className()) && SourceText.hasStatement(source.text()));
+    }
+
+    private static boolean isOfOtherLab(Source source) {
+        return !source.isOfLab() && source.isInItsPackageFolder();
+    }
+
+    /**
+     * Whether a file implements a method of an unwritten class, in a nested namesake or in code that the lab's classes do
+     * not use. Methods that it shares with its written {@code counterparts} are versions of those.
+     */
+    boolean hasWorkOn(String type, Source source, List<String> counterparts) {
+        if (!isCode(source) || isOfOtherLab(source) || counterparts.stream().anyMatch(one -> isUnwrittenAs(source, one))) {
+            return false;
+        }
+        String name = LabClasses.simpleName(type);
+        boolean isNested = !source.outline().types().contains(name)
+                && words(source).contains(name)
+                && LabClasses.hasDeclaration(source.text(), name);
+        boolean isTest = SubmissionPaths.isTest(source.file().path()) || TestSources.importsJUnit(source);
+        if (lab.isSkeleton(source) || (!isNested && (isTest || source.declaresAny(program)))) {
+            return false;
+        }
+        Set<String> wanted = new HashSet<>(members(lab.skeletonText(type)));
+        counterparts.stream()
+                .filter(one -> !isUnwritten(one))
+                .forEach(one -> Member.allIn(graded.get(one).text()).forEach(shared -> wanted.remove(shared.key())));
+        boolean hasUnknownMethods = members(lab.skeletonText(type)).isEmpty();
+        return (isNested && hasUnknownMethods)
+                || Member.allIn(source.text()).stream()
+                        .anyMatch(one -> wanted.contains(one.key()) && !one.isStub() && (isNested || one.isDistinctive()));
     }
 
     private List<String> withSameMethods(Source source, boolean isSpare) {
@@ -122,7 +160,8 @@ final class Copies {
     /** Whether a file may be the only work on these classes. A helper beside the skeleton's class is tried instead. */
     boolean isOnlyWork(Source source, List<String> types) {
         boolean isHelper = taken.contains(source) && source.declaresAny(used);
-        return unwritten().containsAll(types) && !(isHelper && graded.keySet().containsAll(types));
+        boolean hasWork = types.stream().anyMatch(type -> !isUnwrittenAs(source, type));
+        return hasWork && unwritten().containsAll(types) && !(isHelper && graded.keySet().containsAll(types));
     }
 
     private Set<String> words(Source source) {

@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  */
 record SourceText(String text, boolean isGuess) {
     private static final Charset WINDOWS = Charset.forName("windows-1252");
+    private static final Pattern STATEMENT = Pattern.compile("\\{[^{};]*+;");
 
     static SourceText of(byte[] bytes) {
         Charset charset =
@@ -47,6 +49,11 @@ record SourceText(String text, boolean isGuess) {
         return !text.startsWith("%PDF") && text.chars().noneMatch(c -> c < '\t');
     }
 
+    /** Whether a text has a block with a statement, unlike prose or a class diagram. */
+    static boolean hasStatement(String text) {
+        return STATEMENT.matcher(text).find();
+    }
+
     /** Whether another code page would give another program. */
     boolean mayBeGarbled() {
         return isGuess && plainCode(text).chars().anyMatch(c -> c > 0x7F);
@@ -64,7 +71,7 @@ record SourceText(String text, boolean isGuess) {
         return code(source).collect(Collectors.joining(" "));
     }
 
-    private static Stream<String> code(String source) {
+    static Stream<String> code(String source) {
         return JavaLexer.tokens(source).filter(JavaLexer.Token::isCode).map(JavaLexer.Token::decoded);
     }
 }

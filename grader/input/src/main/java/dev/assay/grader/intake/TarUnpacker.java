@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -37,15 +38,6 @@ final class TarUnpacker {
         Packing(Decompressor decompressor) {
             this.decompressor = decompressor;
         }
-
-        private String word() {
-            return switch (this) {
-                case NONE -> "nothing";
-                case GZIP -> "gzip";
-                case BZIP2 -> "bzip2";
-                case XZ -> "xz";
-            };
-        }
     }
 
     private interface Decompressor {
@@ -61,18 +53,22 @@ final class TarUnpacker {
         return hasMagic || TarArchiveInputStream.matches(start, start.length);
     }
 
-    static FileTree unpack(Packing packing, SeekableByteChannel archive, IntakeLimits limits, UnpackBudget budget)
+    static FileTree unpack(Packing packing, SeekableByteChannel archive, String singleName, IntakeLimits limits, UnpackBudget budget)
             throws IOException, Rejected {
-        String format = packing == Packing.NONE ? "a tar file" : "a tar file compressed with " + packing.word();
+        String compression = packing.name().toLowerCase(Locale.ROOT);
+        String format = packing == Packing.NONE ? "a tar file" : "a tar file compressed with " + compression;
         return UnpackedTree.of(format, limits, budget, into -> {
             InputStream packed = new BufferedInputStream(budget.timing(new ChannelRange(archive, 0, archive.size())));
             try (InputStream plain = new BufferedInputStream(packing.decompressor.of(packed), BLOCK_BYTES)) {
-                if (packing != Packing.NONE && isSomethingElse(plain)) {
+                if (packing == Packing.NONE || !isSomethingElse(plain)) {
+                    addEntries(new Metered(plain, budget), into, budget);
+                } else if (!singleName.isEmpty()) {
+                    into.add(singleName, FileTree.Kind.FILE, () -> new Metered(plain, budget));
+                } else {
                     throw Rejected.ungradable(
                             "the archive is a single file compressed with %s; submit the project folder as a .zip"
-                                    .formatted(packing.word()));
+                                    .formatted(compression));
                 }
-                addEntries(new Metered(plain, budget), into, budget);
             }
         });
     }
@@ -111,7 +107,7 @@ final class TarUnpacker {
     private static final class Metered extends InputStream {
         private final InputStream in;
         private final UnpackBudget budget;
-        private long remainingBytes;
+        private long remainingBytes = Long.MAX_VALUE;
 
         Metered(InputStream in, UnpackBudget budget) {
             this.in = in;

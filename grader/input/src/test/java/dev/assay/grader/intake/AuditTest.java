@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +39,7 @@ class AuditTest {
     Path work;
 
     private static String cart(String body) {
-        return "package shop; public class Cart { Cart() {} int total() {\n" + body + "\n} }";
+        return "package shop; public class Cart { Cart() {} int total() {\n" + body + "\n} void add() {} void clear() {} }";
     }
 
     @BeforeEach
@@ -102,9 +104,63 @@ class AuditTest {
         assertDoubt("Crat.java");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "int count = 1;", "int twice(int x) { return 2 * x; }"})
+    void additions_do_not_make_a_stub_written(String addition) throws Exception {
+        String touched = STUB.replace("public", "import java.util.*; public").replace("Cart()", addition + " Cart()");
+        write(SHOP + "Cart.java", touched);
+        write(SHOP + "Cart.java~", touched);
+        write("task.txt", "Complete this: " + STUB);
+        assertEquals(List.of(), report(work).doubts());
+        write("Cart.pdf", "%PDF");
+        assertDoubt("Cart.pdf");
+        write("Cart.java", cart("return 2"));
+        assertDoubt("in Cart.java");
+    }
+
+    @Test
+    void an_added_method_is_work_if_the_skeleton_has_no_stubs() {
+        String skeleton = "class Cart { Cart() {} }";
+        assertTrue(ClassText.isUnwritten("import java.util.*; " + skeleton, skeleton));
+        assertFalse(ClassText.isUnwritten("class Cart { Cart() {} int total() { return 2; } }", skeleton));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "package shop; class Main { static class Cart { int total() { return 2; } } }",
+        "package shop; class Main { record Crat(int sum) { int total() { return sum; } } }",
+        "package shop; class Main { int sum = new Crat().total(); } class Crat { int total() { return 2; } }",
+        "int total() { return 2; } void main() {}"
+    })
+    void unused_code_with_one_method_of_an_unwritten_class_is_a_doubt(String code) throws Exception {
+        write(SHOP + "Main.java", code);
+        assertEquals(List.of(), report(work).doubts());
+        write(SHOP + "Cart.java", STUB);
+        assertDoubt("Main.java");
+    }
+
+    @Test
+    void diagrams_interfaces_and_callers_beside_a_stub_are_no_doubt() throws Exception {
+        write(SHOP + "Cart.java", STUB);
+        write("Cart.puml", "@startuml\nclass Cart {\n +total()\n}\n@enduml");
+        write(SHOP + "Priced.java", "package shop; interface Priced { int total(); void add(); }");
+        write(SHOP + "Main.java", "package shop; class Main { void main() { new Cart().total(); } }");
+        assertEquals(List.of(), report(work).doubts());
+    }
+
+    @Test
+    void a_single_compressed_file_is_judged_by_its_content() throws Exception {
+        for (var file : Map.of("prices.csv.gz", "1,2", "Cart.java.gz", OTHER).entrySet()) {
+            try (var out = new GZIPOutputStream(Files.newOutputStream(work.resolve(file.getKey())))) {
+                out.write(file.getValue().getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        assertOneCopy(OTHER);
+    }
+
     @Test
     void a_folder_is_one_copy_with_its_helpers() throws Exception {
-        String helper = "package shop; class Sum { int total() { return 2; } }";
+        String helper = "package shop; class Sum { int total() { return 2; } void add() {} }";
         write("old/Cart.java", cart("return new Sum().total();"));
         write("old/Sum.java", helper);
         assertOneCopy(cart("return new Sum().total();"), helper);

@@ -180,7 +180,7 @@ class UnpackLimitsTest {
     void unpacking_stops_when_its_cpu_time_is_used_up(ArchiveBuilder.Kind kind) throws Exception {
         SeekableInMemoryByteChannel archive = new SeekableInMemoryByteChannel(project(kind));
         UnpackBudget usedUp = new UnpackBudget(IntakeLimits.STANDARD, Duration.ofSeconds(-1));
-        Rejected rejected = assertThrows(Rejected.class, () -> Archives.open(archive, IntakeLimits.STANDARD, usedUp));
+        Rejected rejected = assertThrows(Rejected.class, () -> Archives.open(archive, "", IntakeLimits.STANDARD, usedUp));
         assertTrue(rejected.getMessage().contains("of CPU time"));
     }
 
@@ -231,7 +231,7 @@ class UnpackLimitsTest {
             }
             UnpackBudget budget = new UnpackBudget(IntakeLimits.STANDARD);
             try (FileTree tree =
-                    Archives.open(new SeekableInMemoryByteChannel(damaged), IntakeLimits.STANDARD, budget)) {
+                    Archives.open(new SeekableInMemoryByteChannel(damaged), "", IntakeLimits.STANDARD, budget)) {
                 assertEquals(1, new Intake().read(tree).files().size());
             } catch (Rejected rejected) {
                 assertEquals(Rejected.Kind.UNGRADABLE, rejected.kind());
