@@ -114,6 +114,7 @@ class AuditTest {
         assertEquals(List.of(), report(work).doubts());
         write("Cart.pdf", "%PDF");
         assertDoubt("Cart.pdf");
+        write(SHOP + "Item.java", "package shop; class Item {}");
         write("Cart.java", cart("return 2"));
         assertDoubt("in Cart.java");
     }
