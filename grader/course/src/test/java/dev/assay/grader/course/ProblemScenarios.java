@@ -650,7 +650,7 @@ record ProblemScenarios(FakeCourse course) {
                 .replace("\"graded\"", "\"ungradable\"")
                 .getBytes(StandardCharsets.UTF_8);
         course.store.keep(key, json, attempt.grade().cost(), Map.of());
-        course.store.note("kv", Submission.ofCopy(attempt.stored(), copy), key, json);
+        course.store.note("kv", Submission.ofCopy(attempt.stored(), copy.sources()), key, json);
     }
 
     private void rescore(String labDigest, String status, String testStatus, String... students) throws Exception {

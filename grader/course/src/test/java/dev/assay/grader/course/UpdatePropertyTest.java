@@ -93,6 +93,12 @@ class UpdatePropertyTest {
         boolean isBest = random.nextInt(3) > 0;
         try {
             SharedTerm term = new SharedTerm(folder, random, isBest ? "best" : "last");
+            Map<String, Integer> first = term.grades();
+            term.uploadAndRevert();
+            term.updateInCopy();
+            if (!isBest) {
+                assertEquals(first, term.grades(), term::toString);
+            }
             for (int round = 0; round < ROUNDS; round++) {
                 Map<String, Integer> before = term.grades();
                 boolean isUpload = random.nextBoolean();
@@ -106,7 +112,11 @@ class UpdatePropertyTest {
                     before.forEach((id, points) -> assertTrue(after.get(id) >= points, term::toString));
                 }
                 String exported = term.exported();
-                term.update();
+                if (random.nextInt(3) == 0) {
+                    term.updateInCopy();
+                } else {
+                    term.update();
+                }
                 assertEquals(after, term.grades(), term::toString);
                 assertEquals(exported, term.exported(), term::toString);
             }

@@ -73,12 +73,12 @@ final class ClassHistoryCommand extends LabCommand {
         for (Entry action : grades.history().entries()) {
             lines.add(new Line(
                     Optional.of(action.time()),
-                    "action %d: %s%s. Reason: %s"
+                    "action %d: %s%s.%s"
                             .formatted(
                                     action.number(),
                                     describe(action.decision()),
                                     inForce.contains(action.number()) ? "" : " [undone]",
-                                    action.reason())));
+                                    action.reason().isBlank() ? "" : " Reason: " + action.reason())));
         }
         // The other revisions are listed with their runs.
         grades.store().readings().revisions().stream()

@@ -88,8 +88,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                         if (versions.contains(version)) {
                             problems.add(ProblemType.CHANGED_HINTS, labId, "", "", Evidence.of(latest));
                         } else {
-                            String command = "assay class regrade --lab " + labId;
-                            problems.add(ProblemType.CHANGED_LAB, labId, "", command, Released.VALUE.of(version));
+                            problems.add(ProblemType.CHANGED_LAB, labId, "", "", Released.VALUE.of(version));
                         }
                     });
         }

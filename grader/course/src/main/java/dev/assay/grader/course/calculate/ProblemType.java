@@ -109,7 +109,7 @@ public enum ProblemType {
     CHANGED_LAB(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
-            "the lab has changed since grading; regrade it with `assay class update --regrade`"),
+            "the lab has changed since grading; regrade it with `assay class update --regrade` or `assay class regrade --lab LAB`"),
     UNREAD_TESTS(
             Kind.STALE,
             Reach.ATTEMPTS,

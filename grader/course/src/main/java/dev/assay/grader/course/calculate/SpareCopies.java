@@ -3,7 +3,6 @@ package dev.assay.grader.course.calculate;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.StoredScore;
-import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.intake.IntakeReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +13,10 @@ import java.util.function.Predicate;
  * unless they make it a repair.
  *
  * @param doubts the reasons to withhold the grade
- * @param uncompilable the places of the copies that do not compile
+ * @param uncompilable the places of the copies that do not compile, although the attempt does
  * @param untried the copies that have yet to be graded
  */
-record SpareCopies(List<String> doubts, List<String> uncompilable, List<Submission> untried) {
+record SpareCopies(List<String> doubts, List<String> uncompilable, List<Receipt.Copy> untried) {
     private static final int MAX_TRIED = IntakeReport.MAX_COPIES - 1;
 
     /**
@@ -27,14 +26,16 @@ record SpareCopies(List<String> doubts, List<String> uncompilable, List<Submissi
     static SpareCopies of(Attempt attempt, int testPoints, Predicate<Attempt> raisesGrade) {
         List<String> doubts = new ArrayList<>();
         List<String> uncompilable = new ArrayList<>();
-        List<Submission> untried = new ArrayList<>();
+        List<Receipt.Copy> untried = new ArrayList<>();
         for (Receipt.Copy copy : attempt.copies().stream().limit(MAX_TRIED).toList()) {
             StoredScore score = attempt.copyScores().get(copy);
             if (score == null) {
-                untried.add(Submission.ofCopy(attempt.stored(), copy));
+                untried.add(copy);
                 doubts.add(copy.place() + " has not been tried; run `assay class update --regrade`");
             } else if (!score.isGraded()) {
-                uncompilable.add(copy.place());
+                if (attempt.score().isGraded()) {
+                    uncompilable.add(copy.place());
+                }
             } else if (raisesGrade.test(attempt.withScore(score))) {
                 doubts.add("%s would score %s instead of %s"
                         .formatted(

@@ -203,6 +203,15 @@ public final class Term {
         return ledger.course().flatMap(course -> course.lab(labId)).orElse(CourseFile.LabSettings.DEFAULT);
     }
 
+    /** Such an attempt still has the score of the student's own code, which does not count. */
+    private boolean hasUngradedRepair(String labId, Attempt attempt) {
+        return attempt.repair().isEmpty()
+                && RepairHistory.of(ledger, labId, attempt)
+                        .current()
+                        .filter(entry -> entry.decision() instanceof Decision.Repair repair && !repair.isNone())
+                        .isPresent();
+    }
+
     private Standing standing(String labId, Student student, ManualPoints manual, StudentRules rules) {
         Person person = ledger.classList().withId(student.id()).orElseThrow();
         List<Step> facts = new ArrayList<>();
@@ -216,6 +225,7 @@ public final class Term {
         all.forEach(one -> one.withdrawal()
                 .ifPresent(entry -> facts.add(
                         Step.fact("attempt " + Submission.abbreviate(one.digest()), "withdrawn", entry.label()))));
+        boolean isWaiting = !ledger.ungraded(labId, student.id()).isEmpty();
         return new Standing(
                 sections.platformDeadline(labId, person),
                 ledger.fact(labId, person, Fact.Kind.LOCAL_CLOCK).isPresent(),
@@ -223,8 +233,10 @@ public final class Term {
                 manual.of(student),
                 rules.setGrade(labId, student.id()),
                 facts,
-                ledger.counted(labId, student.id()),
-                !ledger.ungraded(labId, student.id()).isEmpty(),
+                ledger.counted(labId, student.id()).stream()
+                        .filter(one -> !isWaiting || !hasUngradedRepair(labId, one))
+                        .toList(),
+                isWaiting,
                 all.stream()
                         .flatMap(one -> one.withdrawal().stream())
                         .map(entry -> "The submission was withdrawn: " + entry.reason())

@@ -3,7 +3,6 @@ package dev.assay.grader.course.calculate;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Receipt;
-import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.intake.PrintableText;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -19,7 +18,7 @@ import java.util.function.BiPredicate;
  * @param reasons at least one
  * @param untriedCopies the spare copies whose scores could settle some of the reasons
  */
-public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons, List<Submission> untriedCopies) {
+public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons, List<Receipt.Copy> untriedCopies) {
     private static final int MAX_REASON_CHARS = 300;
 
     /**

@@ -37,7 +37,12 @@ public record Receipt(
     }
 
     /** Another version of the work: where it is in the upload, and the digest of its {@code sources}. */
-    public record Copy(String place, String sources) {}
+    public record Copy(String place, String sources) {
+        /** The name of the setting with the digest of the repaired sources, after this copy's changes are applied. */
+        public String settingFor(Decision.Repair repair) {
+            return "copy %s of %s on %s".formatted(sources, repair.work(), repair.digest());
+        }
+    }
 
     /** The receipt for a submission that has just been read. */
     public static Receipt of(Submission submission, IntakeReport report, String leftOut) {

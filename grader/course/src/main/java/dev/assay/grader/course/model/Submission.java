@@ -35,9 +35,9 @@ public record Submission(
         return new Submission(repair.account(), repair.digest(), REPAIR_TIME, "", 0, 0);
     }
 
-    /** A spare copy in an upload. It is scored in the same way as a repair. */
-    public static Submission ofCopy(Submission upload, Receipt.Copy copy) {
-        return new Submission(upload.account(), copy.sources(), REPAIR_TIME, "", 0, 0);
+    /** A spare copy in an upload, by the digest of its sources. It is scored in the same way as a repair. */
+    public static Submission ofCopy(Submission upload, String sources) {
+        return new Submission(upload.account(), sources, REPAIR_TIME, "", 0, 0);
     }
 
     /** The same submission under another digest. */
@@ -67,6 +67,11 @@ public record Submission(
                 && canvasName()
                         .flatMap(own -> other.canvasName().filter(name -> name.fileNumber() != own.fileNumber()))
                         .isPresent();
+    }
+
+    /** Whether Canvas's file numbers show that it was uploaded before the other one. */
+    public boolean precedes(Submission other) {
+        return sequence > 0 && sequence < other.sequence && canvasName().isPresent() && other.canvasName().isPresent();
     }
 
     /** What identifies it. */

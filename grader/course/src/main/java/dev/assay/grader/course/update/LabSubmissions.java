@@ -145,15 +145,16 @@ public final class LabSubmissions {
                                     .map(old -> old.isEmpty() ? "missing" : old))
                             .orElse(""),
                     isDeleted ? last.get().options() : options() + otherInputs(download));
+            OlderDownloads older = new OlderDownloads(book, labId, course.file(), name);
             if (last.equals(Optional.of(now))
                     || last.equals(Optional.of(new Source.Digests(now.files(), now.worksheet(), options())))) {
+                if (receiver.isPresent() && !isDeleted) {
+                    older.recordLatest(now.files());
+                }
                 return;
             }
-            if (!isDeleted
-                    && OlderDownloads.isSuperseded(
-                            download, name, now.files(), book.ledger().runs(labId))) {
-                receiver.ifPresent(_ -> say.accept(
-                        "%s: %s was skipped, because a newer download has been read since".formatted(labId, name)));
+            if (!isDeleted && older.isSuperseded(now.files())) {
+                receiver.ifPresent(_ -> say.accept("%s: %s was skipped, because a newer download has been read since".formatted(labId, name)));
                 return;
             }
             if (isDeleted || sheet.isPresent() != lab.worksheet().isPresent()) {
@@ -180,6 +181,9 @@ public final class LabSubmissions {
                                     reading.rows())
                             : reading,
                     false);
+            if (isWhole) {
+                older.recordLatest(now.files());
+            }
         });
     }
 

@@ -1,42 +1,42 @@
 package dev.assay.grader.course.update;
 
-import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Source;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
-/** Recognizes a download that a colleague has superseded. Reading it again would make its attempts the latest ones. */
-final class OlderDownloads {
-    private OlderDownloads() {}
-
+/**
+ * Recognizes a download that a colleague has superseded. Reading it again would make its attempts the latest ones.
+ *
+ * @param name of the download in the course file
+ */
+record OlderDownloads(Gradebook book, String labId, Path courseFile, String name) {
     /**
-     * Whether a download was read before a different one, and has not been saved since. One that was saved again is new,
-     * because a student may have gone back to earlier code.
-     *
-     * @param digest of its files
-     * @param runs the lab's runs that count, oldest first
+     * Whether files with this digest were read before a different download. They are new if they have replaced the
+     * latest download in this course folder, because a student may have gone back to earlier code.
      */
-    static boolean isSuperseded(Path download, String name, String digest, List<Run> runs) throws IOException {
-        List<Run> readings = runs.stream()
-                .filter(run ->
-                        run.is(Source.Role.DOWNLOAD) && run.source().name().equals(name))
+    boolean isSuperseded(String digest) throws IOException {
+        List<String> read = book.ledger().runs(labId).stream()
+                .filter(run -> run.is(Source.Role.DOWNLOAD) && run.source().name().equals(name))
+                .map(run -> run.source().digests().files())
+                .filter(files -> !files.isEmpty())
                 .toList();
-        boolean wasRead =
-                readings.stream().anyMatch(run -> run.source().digests().files().equals(digest));
-        if (!wasRead || readings.getLast().source().digests().files().equals(digest)) {
-            return false;
-        }
-        long supersededMillis =
-                readings.getLast().startedAt().orElse(Instant.EPOCH).toEpochMilli();
-        try (Stream<Path> files = Files.walk(download.toRealPath())) {
-            return files.allMatch(file -> file.toFile().lastModified() < supersededMillis);
-        } catch (UncheckedIOException unreadable) {
-            throw unreadable.getCause();
-        }
+        boolean isOlder = read.contains(digest) && !read.getLast().equals(digest);
+        return isOlder && !book.history().setting(labId, setting()).equals(Optional.of(read.getLast()));
+    }
+
+    /** Records that this course folder has the latest download, whose files have this digest. */
+    void recordLatest(String digest) throws IOException {
+        book.history().record(labId, setting(), digest);
+    }
+
+    /** The file key separates folders that have the same path on different machines. */
+    private String setting() throws IOException {
+        Path folder = courseFile.toAbsolutePath().getParent().toRealPath();
+        Object key = Files.readAttributes(folder, BasicFileAttributes.class).fileKey();
+        return "download in " + CourseFolder.digest(folder + " " + key + " " + name);
     }
 }

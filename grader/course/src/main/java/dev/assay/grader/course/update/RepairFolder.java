@@ -78,7 +78,8 @@ public final class RepairFolder {
             throws IOException, UnusableDataException {
         String checksum = copy.checksum();
         LastRead state = copy.lastRead().isPresent() ? copy.lastRead().get() : inferLastRead(copy, history);
-        if (!state.covers(checksum, history)) {
+        boolean isChanged = !state.covers(checksum, history);
+        if (isChanged) {
             RepairEdit edit = new RepairEdit(stated(copy), state.base(history), history);
             if (edit.isChange() && !edit.isRedundant()) {
                 Entry action = Entry.of(edit.stated(), edit.stated().reason());
@@ -94,7 +95,9 @@ public final class RepairFolder {
         if (!isDryRun && !copy.lastRead().equals(Optional.of(state))) {
             copy.remember(state);
         }
-        if (copy.isEdited()) {
+        // A copy with the student's own code needs no reminder once a colleague has made the repair.
+        boolean isObsolete = state.base(history).isEmpty() && history.current().isPresent();
+        if (copy.isEdited() && (isChanged || !isObsolete)) {
             explain(copy, state.base(history), history);
         }
     }

@@ -298,7 +298,7 @@ public record ClassUpdate(
         GradeInputs current = grader.identity(assignment.lab());
         List<Result> work = term.untested(assignment.name()).stream()
                 .filter(one -> one.attempt().grade().key().identity().hasSameLabAs(current))
-                .flatMap(one -> one.untriedCopies().stream())
+                .flatMap(one -> CopyTrials.prepare(one, grades).stream())
                 .distinct()
                 .map(Result::stored)
                 .toList();

@@ -100,6 +100,41 @@ class RepairTest {
                 course.output::toString);
     }
 
+    private CalcCourse colleague() throws Exception {
+        CalcCourse other = new CalcCourse(folder.resolve("colleague"));
+        other.database = course.database;
+        other.submit("in/ada", CalcCourse.STATS);
+        other.submit("in/ben", BROKEN);
+        other.update();
+        return other;
+    }
+
+    @Test
+    void aChosenEditHasNoGradeUntilItIsGraded() throws Exception {
+        CalcCourse other = colleague();
+        repair();
+        course.update();
+        other.write(COPY, CalcCourse.STATS + "// Another repair.");
+        other.update();
+        course.decide(new Decision.Undo(3));
+
+        assertTrue(course.term().marks().getLast().points().isEmpty());
+        assertEquals(List.of(), course.term().untested("kv"));
+        assertUpdate(Outcome.UP_TO_DATE, "100 100");
+        assertTrue(course.output.toString().contains("from 97.5 to 100"), course.output::toString);
+    }
+
+    @Test
+    void aStrayFileIsNotReportedAgainAfterAColleaguesRepair() throws Exception {
+        CalcCourse other = colleague();
+        repair();
+        course.update();
+        other.write("repairs/kv/ben/code/.DS_Store", "");
+        other.update();
+        other.update();
+        assertFalse(other.output.toString().contains("no effect"), other.output::toString);
+    }
+
     @Test
     void aMistypedRepairDoesNotReachTheStudent() throws Exception {
         repair();

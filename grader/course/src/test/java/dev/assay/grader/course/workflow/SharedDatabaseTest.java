@@ -144,12 +144,14 @@ class SharedDatabaseTest {
     }
 
     @Test
-    void anOlderDownloadCountsOnlyIfItIsSavedAgain() throws Exception {
+    void anOlderDownloadCountsOnlyWhereItReplacesTheLatest() throws Exception {
         assistant.submit("in/ben", CalcCourse.STATS);
         assertUpdate(assistant, "100");
         assertUpdate(instructor, "100");
         instructor.submit("in/ben", BROKEN);
-        assertUpdate(instructor, "99");
+        assertUpdate(instructor, "100");
+        assistant.submit("in/ben", BROKEN);
+        assertUpdate(assistant, "99");
     }
 
     private void conflict() throws Exception {

@@ -107,6 +107,33 @@ public final class SharedTerm {
         update(any(staff));
     }
 
+    /** A colleague runs an update in a fresh copy of a course folder, which may have an older download. */
+    public void updateInCopy() throws Exception {
+        CalcCourse original = staff.getLast();
+        CalcCourse copy = new CalcCourse(original.folder.resolveSibling("copy" + events.size()));
+        copy.database = original.database;
+        try (Stream<Path> files = Files.walk(original.folder)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                copy.write(original.folder.relativize(file).toString(), Files.readAllBytes(file));
+            }
+        }
+        update(copy);
+    }
+
+    /** A student with one upload submits other code, and then the first bytes again. Only the first folder reads them. */
+    public void uploadAndRevert() throws Exception {
+        String student = any(STUDENTS);
+        Upload first = latest.get(student);
+        submit(student, CODE.get((CODE.indexOf(first.code()) + 1) % CODE.size()), false);
+        download(staff.getFirst());
+        String name = first.name().replaceFirst("\\d+_work", (9000 + events.size()) + "_work");
+        latest.put(student, new Upload(name, first.code(), false, first.bytes()));
+        download(staff.getFirst());
+        try (Gradebook book = staff.getFirst().open()) {
+            assertEquals(3, book.ledger().counted("kv", student).size(), this::toString);
+        }
+    }
+
     private void update(CalcCourse course, String... repairs) throws Exception {
         ClassUpdate.Outcome outcome = course.update(repairs);
         events.add("update in " + course.folder.getFileName() + ": " + course.output);

@@ -108,6 +108,19 @@ class SpareCopiesTest {
     }
 
     @Test
+    void aCompileErrorInAnotherFileHidesNoBetterCopy() throws Exception {
+        course.write("in/ben/src/main/java/Util.java", CalcCourse.UTIL.replace("1;", "1"));
+        course.write("in/ben/src/main/java/Stats.java.bak", stats("1"));
+        assertUpdate("100 -", "cannot be compiled");
+        assertFalse(course.output.toString().contains("does not compile"), course.output::toString);
+
+        course.write("repairs/kv/ben/code/src/main/java/Util.java", CalcCourse.UTIL);
+        assertUpdate("100 -", "Stats.java.bak would score 100 instead of 50");
+        course.update();
+        assertFalse(course.output.toString().contains("trying"), course.output::toString);
+    }
+
+    @Test
     void erasingAStudentRemovesOnlyTheirCopies() throws Exception {
         course.write("in/ben/old/Stats.java", stats("3"));
         course.update();

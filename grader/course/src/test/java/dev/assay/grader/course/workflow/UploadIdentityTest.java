@@ -116,6 +116,16 @@ class UploadIdentityTest {
         assertGrade("50", 2);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"1 2 3 1", "1 3 1 2", "2 3 1"})
+    void theLastUploadCountsInAnyOrderOfReading(String order) throws Exception {
+        configure("last", "'in'");
+        for (String number : order.split(" ", -1)) {
+            download("ben_502_91" + number + "_hw.zip", project(number.equals("2") ? "B" : "A"));
+        }
+        assertEquals("ben_502_913_hw.zip", attempts().getLast().stored().fileName());
+    }
+
     @Test
     void anExtensionInCanvasAddsNoAttempt() throws Exception {
         download(LATE + "hw.zip", project(""));

@@ -60,7 +60,7 @@ final class Deliveries {
             boolean isRoster = one.run().is(Source.Role.ROSTER);
             String upload = row.submittedAt().isEmpty() ? receipts.upload(one) : "";
             latest.computeIfAbsent(row.key(), _ -> new LinkedHashMap<>())
-                    .merge(upload, one, (old, next) -> counts(next) ? next : old);
+                    .merge(upload, one, (old, next) -> supersedes(next, old) ? next : old);
             if (isRoster && row.isReceived()) {
                 firstCodeOfRow.putIfAbsent(RosterRow.of(row), row.digest());
             }
@@ -102,6 +102,12 @@ final class Deliveries {
 
     private boolean counts(Delivery delivery) {
         return counts(delivery.run()) && !delivery.isReplaced(withdrawn);
+    }
+
+    /** Reading an earlier upload of the same bytes again must not move the attempt back. */
+    private boolean supersedes(Delivery next, Delivery old) {
+        boolean isEarlier = counts(old) && next.submission().precedes(old.submission());
+        return counts(next) && !isEarlier;
     }
 
     boolean isCurrent(Delivery latest) {

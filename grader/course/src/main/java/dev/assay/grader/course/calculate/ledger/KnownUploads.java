@@ -103,12 +103,22 @@ public final class KnownUploads {
         return !isResubmitted && (row.wasRead() || isSameFile);
     }
 
-    private static Receipt continued(Known known, Submission row, Receipt fresh) {
+    /** Whether the student uploaded something else between the two. */
+    private boolean areSeparated(Submission one, Submission other) {
+        return byOwner.get(owner(one)).stream()
+                .map(Delivery::submission)
+                .anyMatch(between -> (one.precedes(between) && between.precedes(other))
+                        || (other.precedes(between) && between.precedes(one)));
+    }
+
+    private Receipt continued(Known known, Submission row, Receipt fresh) {
         UploadIdentity first = known.identity();
         String key = row.isOtherUploadThan(known.row()) ? fresh.identity().key() : first.key();
+        if (areSeparated(known.row(), row)) {
+            key = fresh.identity().key() + "-" + row.sequence();
+        }
         // A receipt without a key for its work keeps its findings: that key is derived from them, and staff have
-        // already
-        // acted on them.
+        // already acted on them.
         Receipt findings = first.work().isEmpty() ? known.receipt().orElse(fresh) : fresh;
         return findings.reissued(
                 row.withDigest(known.row().digest()),

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +52,7 @@ final class LabLedger {
     private final Map<Submission.Key, PushHistory.Item> changes = new HashMap<>();
     private final Deliveries deliveries;
     private final Receipts receipts;
+    private final Function<String, Optional<String>> settings;
     private final List<Decision.Repair> repairs;
     private final Set<Submission> ungradedRepairs = new LinkedHashSet<>();
     private final Map<String, List<Entry>> decisions;
@@ -72,8 +74,10 @@ final class LabLedger {
             ClassList classList,
             Map<String, List<Entry>> decisions,
             Receipts receipts,
+            Function<String, Optional<String>> settings,
             List<Decision.Repair> repairs) {
         this.receipts = receipts;
+        this.settings = settings;
         this.repairs = repairs;
         this.lab = lab;
         this.pushHistory = pushHistory;
@@ -233,7 +237,7 @@ final class LabLedger {
                             receipt,
                             scored,
                             upload,
-                            copyScores(row, receipt, grade)));
+                            copyScores(row, receipt, scored, grade)));
         }
         return distinct.values().stream()
                 .sorted(Comparator.comparing(one -> one.submittedAt().orElse(Instant.MIN)))
@@ -255,12 +259,21 @@ final class LabLedger {
         return candidates.isEmpty() || candidates.contains(own) ? own : candidates.getLast();
     }
 
-    private Map<Receipt.Copy, StoredScore> copyScores(Submission row, Optional<Receipt> receipt, StoredGrade own) {
+    /** After a repair, a copy has the better of two scores: as it was uploaded, and on top of the repaired sources. */
+    private Map<Receipt.Copy, StoredScore> copyScores(
+            Submission row, Optional<Receipt> receipt, Optional<Decision.Repair> repair, StoredGrade own) {
+        Function<String, Optional<StoredScore>> score = sources -> Optional.ofNullable(
+                        lab.grades().get(Submission.ofCopy(row, sources).key()))
+                .filter(tried -> own.key().identity().hasSameLabAs(tried.key().identity()))
+                .map(StoredGrade::score);
         Map<Receipt.Copy, StoredScore> scores = new HashMap<>();
         for (Receipt.Copy copy : receipt.map(Receipt::copies).orElse(List.of())) {
-            StoredGrade tried = lab.grades().get(Submission.ofCopy(row, copy).key());
-            if (tried != null && own.key().identity().hasSameLabAs(tried.key().identity())) {
-                scores.put(copy, tried.score());
+            Optional<StoredScore> uploaded = score.apply(copy.sources());
+            Optional<StoredScore> repaired =
+                    repair.isEmpty() ? uploaded : settings.apply(copy.settingFor(repair.get())).flatMap(score);
+            if (uploaded.isPresent() && repaired.isPresent()) {
+                boolean isRepairedBetter = !uploaded.get().isGraded() || repaired.get().score() > uploaded.get().score();
+                scores.put(copy, isRepairedBetter ? repaired.get() : uploaded.get());
             }
         }
         return scores;

@@ -124,6 +124,7 @@ public final class Ledger {
                     classList,
                     decisions(labId),
                     receipts,
+                    name -> setting(labId, name),
                     entries.stream()
                             .flatMap(entry -> entry.decision() instanceof Decision.Repair one
                                             && one.labId().equals(labId)
