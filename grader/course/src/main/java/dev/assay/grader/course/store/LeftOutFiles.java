@@ -33,6 +33,12 @@ public final class LeftOutFiles {
         return digest;
     }
 
+    /** Whether any account still has the files of this receipt. */
+    public boolean has(Receipt receipt) {
+        return !database.query("select 1 from left_out where digest = ?", _ -> true, receipt.leftOut())
+                .isEmpty();
+    }
+
     /** The files of an attempt, by name. */
     public Map<String, byte[]> of(Attempt attempt) {
         return database

@@ -11,23 +11,29 @@ record ServerCompaction(StoreDatabase database) {
     private static final String STATISTICS = "pg_catalog.pg_statistic";
     private static final String REMEDY =
             "run `VACUUM (FULL, ANALYZE)` and then `VACUUM FULL pg_statistic` as the database's owner";
+    private static final int MAX_ATTEMPTS = 3;
+
+    /** The tables that got a new file, and whether an older transaction kept deleted rows in them. */
+    private record Rewrite(List<String> tables, boolean keepsDeletedRows) {}
 
     /** Returns what remains, each with its remedy. */
     List<String> run(List<String> tables) {
         List<String> remains = new ArrayList<>();
         try {
-            List<String> rewritten = rewrite(tables);
-            if (rewritten.stream().anyMatch(this::hasKeptDeletedRows)) {
-                remains.add("deleted rows in PostgreSQL's files, which an older transaction can still read; when it has"
-                        + " ended, " + REMEDY);
-            }
-            rewritten.forEach(table -> database.update("analyze " + table));
+            Rewrite data = rewrite(tables);
+            data.tables().forEach(table -> database.update("analyze " + table));
             tables.stream().filter(table -> rows(table) == 0).forEach(table -> clearStatistics(table, remains));
-            if (rewritten.size() < tables.size()) {
+            if (data.tables().size() < tables.size()) {
                 remains.add("deleted rows in PostgreSQL's files and statistics, because this role may not vacuum the"
                         + " tables; " + REMEDY);
-            } else if (rewrite(List.of(STATISTICS)).isEmpty()) {
-                remains.add("old statistics in PostgreSQL's files, which may name the student; " + REMEDY);
+            } else if (data.keepsDeletedRows()) {
+                remains.add("deleted rows in PostgreSQL's files, which an older transaction can still read; when it has"
+                        + " ended, " + REMEDY);
+            } else {
+                Rewrite statistics = rewrite(List.of(STATISTICS));
+                if (statistics.tables().isEmpty() || statistics.keepsDeletedRows()) {
+                    remains.add("old statistics in PostgreSQL's files, which may name the student; " + REMEDY);
+                }
             }
             return remains;
         } catch (StoreException e) {
@@ -38,16 +44,26 @@ record ServerCompaction(StoreDatabase database) {
         }
     }
 
-    /** Returns the tables that got a new file. */
-    private List<String> rewrite(List<String> tables) {
+    /** Retries if an older transaction was in the way, because most transactions are brief. */
+    private Rewrite rewrite(List<String> tables) {
+        long transaction = number("select txid_current() % 4294967296");
         List<Long> oldFiles = tables.stream().map(this::file).toList();
-        database.update("vacuum full " + String.join(", ", tables));
-        return tables.stream().filter(table -> !oldFiles.contains(file(table))).toList();
+        for (int attempt = 1; ; attempt++) {
+            database.update("vacuum full " + String.join(", ", tables));
+            List<String> rewritten =
+                    tables.stream().filter(table -> !oldFiles.contains(file(table))).toList();
+            boolean keepsDeletedRows = rewritten.stream().anyMatch(table -> hasCutoffBefore(table, transaction));
+            if (!keepsDeletedRows || attempt == MAX_ATTEMPTS) {
+                return new Rewrite(rewritten, keepsDeletedRows);
+            }
+            number("select 1 from pg_sleep(0.5)");
+        }
     }
 
-    /** Directly after a rewrite, {@code reltuples} is the number of rows that were copied, including deleted ones. */
-    private boolean hasKeptDeletedRows(String table) {
-        return number("select reltuples::bigint from pg_class where oid = ?::regclass", table) > rows(table);
+    /** A rewrite keeps the rows that were deleted after its cutoff, which it records as {@code relfrozenxid}. */
+    private boolean hasCutoffBefore(String table, long transaction) {
+        String query = "select age(relfrozenxid) - age(?::text::xid) from pg_class where oid = ?::regclass";
+        return number(query, transaction, table) > 0;
     }
 
     /** {@code ANALYZE} keeps the old statistics of an empty table. Setting a column's type, even the same, deletes them. */

@@ -32,6 +32,7 @@ final class ServerWarnings {
         return new ServerWarnings(warn).watch(DataSource.class, server);
     }
 
+    @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
     private <T> T watch(Class<T> type, Object target) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {

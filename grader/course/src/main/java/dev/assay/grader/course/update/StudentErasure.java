@@ -40,11 +40,7 @@ record StudentErasure(ClassStore store, Ledger ledger, Person person) {
                 remains.add("the source files for %s, which also count for another student and may name their author"
                         .formatted(lab));
             }
-            boolean isHandedOver = handovers.stream()
-                    .anyMatch(one -> one.labId().equals(lab) && !one.leftOut().isEmpty());
-            if (isHandedOver
-                    || own.stream()
-                            .anyMatch(one -> !store.leftOutFiles().of(one).isEmpty())) {
+            if (own.stream().flatMap(one -> one.receipt().stream()).anyMatch(store.leftOutFiles()::has)) {
                 remains.add(
                         "the left-out files of the team's uploads for %s, which a teammate keeps and which may name the student"
                                 .formatted(lab));

@@ -26,6 +26,7 @@ class ServerCompactionTest {
     void fill() {
         database = StoreDatabase.open(TestDatabase.URL.orElseThrow());
         database.update("create table names as select unnest(array['Ada', 'Ben', 'Cy']) as name");
+        database.update("alter table names add primary key (name)");
         database.update("analyze names");
     }
 
@@ -43,6 +44,12 @@ class ServerCompactionTest {
         assertEquals(List.of(1), database.query(query, _ -> 1));
         database.compact(TABLES);
         assertEquals(List.of(), database.query(query, _ -> 1));
+    }
+
+    @Test
+    void anOwnerLeavesNothing() {
+        database.update("delete from names where name = 'Ben'");
+        assertEquals(List.of(), database.compact(TABLES));
     }
 
     @Test
