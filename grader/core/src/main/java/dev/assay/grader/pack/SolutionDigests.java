@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Recognizes the files of a lab's solutions, apart from comments and spacing, without containing their code.
+ * Recognizes the files of a lab's solutions, apart from comments, spacing and imports, without containing their code.
  *
  * @param digests of the files that count, sorted
  * @param isShort whether the lab has only short files, which independent work can match
@@ -75,7 +75,9 @@ public record SolutionDigests(List<String> digests, boolean isShort, List<String
     }
 
     static String digest(String source) {
-        return Sha256.hex(String.join(" ", tokens(source)).getBytes(StandardCharsets.UTF_8));
+        // An IDE may rearrange imports by itself.
+        String code = String.join(" ", tokens(source)).replaceAll("\\bimport [\\w .*]+; ", "");
+        return Sha256.hex(code.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The code without comments and spacing, which includes the indentation of text blocks. */

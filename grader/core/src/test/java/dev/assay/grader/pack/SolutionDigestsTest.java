@@ -59,10 +59,11 @@ class SolutionDigestsTest {
     }
 
     @Test
-    void onlyCommentsAndSpacingAreIgnored() throws IOException {
+    void onlyCommentsSpacingAndImportsAreIgnored() throws IOException {
         String source = reference("Work", 10);
         assertTrue(matches(
                 source.replaceAll("//.*", "/* mine */").replace(" + ", "+").replace("\n", "\r\n\t")));
+        assertTrue(matches(source.replace("class Work", "import java.util.*;\nclass Work")));
         assertFalse(matches(source.replace("a b", "ab")));
     }
 

@@ -65,7 +65,7 @@ public record SolutionMatches(SolutionDigests solutions, List<Mark> marks, Class
                     .collect(Collectors.joining(", "));
             int others = matches.size() - MAX_NAMED_STUDENTS;
             print.accept(Wording.oneLine(
-                    ("%s: submitted files match the lab's solutions, apart from comments and spacing: %s%s. %sThis"
+                    ("%s: submitted files match the lab's solutions, apart from comments, spacing and imports: %s%s. %sThis"
                                     + " changes no grade; see `assay class report --lab %s`.")
                             .formatted(
                                     labId,

@@ -33,7 +33,7 @@ class StaffNotesTest {
         course.submit("in/ada", CalcCourse.STATS);
         course.submit("in/ben", CalcCourse.STATS.replace("1", "2 - 1"));
         course.update();
-        assertTrue(course.output.toString().contains("spacing: ada (1 file). "), course.output::toString);
+        assertTrue(course.output.toString().contains("imports: ada (1 file). "), course.output::toString);
         assertEquals("100 100", course.exported());
         assertFalse(Files.readString(folder.resolve("feedback/kv/students/ada/feedback.txt"))
                 .contains("match"));
