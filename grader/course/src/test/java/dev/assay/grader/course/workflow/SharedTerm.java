@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -31,7 +32,7 @@ public final class SharedTerm {
     private final Map<String, Upload> latest = new TreeMap<>();
     private final List<String> events = new ArrayList<>();
 
-    private record Upload(String name, String code, boolean isLate, byte[] bytes) {}
+    private record Upload(String name, String code, boolean isLate, String hex) {}
 
     /** Starts with a punctual upload by each student, which both folders have read. */
     public SharedTerm(Path folder, Random random, String attempts) throws Exception {
@@ -127,7 +128,7 @@ public final class SharedTerm {
         submit(student, CODE.get((CODE.indexOf(first.code()) + 1) % CODE.size()), false);
         download(staff.getFirst());
         String name = first.name().replaceFirst("\\d+_work", (9000 + events.size()) + "_work");
-        latest.put(student, new Upload(name, first.code(), false, first.bytes()));
+        latest.put(student, new Upload(name, first.code(), false, first.hex()));
         download(staff.getFirst());
         try (Gradebook book = staff.getFirst().open()) {
             assertEquals(3, book.ledger().counted("kv", student).size(), this::toString);
@@ -179,13 +180,13 @@ public final class SharedTerm {
                 ? UploadAccidentsTest.zip(files)
                 : ("Rar! " + code.hashCode()).getBytes(StandardCharsets.UTF_8);
         events.add("upload " + name + " with code " + CODE.indexOf(code));
-        latest.put(student, new Upload(name, code, isLate, bytes));
+        latest.put(student, new Upload(name, code, isLate, HexFormat.of().formatHex(bytes)));
         return latest.get(student);
     }
 
     private void download(CalcCourse course) throws Exception {
         Map<String, byte[]> files = new TreeMap<>();
-        latest.values().forEach(upload -> files.put(upload.name(), upload.bytes()));
+        latest.values().forEach(upload -> files.put(upload.name(), HexFormat.of().parseHex(upload.hex())));
         course.write("in.zip", UploadAccidentsTest.zip(files));
         update(course);
     }
