@@ -127,7 +127,9 @@ final class Audit {
         if (!(isNamed || isDeclared) || !copies.isUnwritten(type)) {
             return isNamed && isDeclared && source.text().startsWith("{\\rtf");
         }
-        boolean isProse = !source.text().isBlank() && !SourceText.hasStatement(source.text()) && !source.file().isSource();
+        boolean isProse = !source.text().isBlank()
+                && !SourceText.hasStatement(source.text())
+                && !source.file().isSource();
         // Class files, swap files and coverage reports are made from the skeleton as well.
         boolean isDerived = DERIVED.matcher(source.entry().name()).matches()
                 || Stream.of(lab.skeletonText(type), graded.map(Source::text).orElse(""))

@@ -14,7 +14,8 @@ final class ClassText {
 
     /** The names of the methods that are not private. Fields and methods such as main count only if there are no others. */
     static Set<String> members(String text) {
-        List<Member> visible = Member.allIn(text).stream().filter(one -> !one.isInternal()).toList();
+        List<Member> visible =
+                Member.allIn(text).stream().filter(one -> !one.isInternal()).toList();
         boolean hasDistinctive = visible.stream().anyMatch(Member::isDistinctive);
         return visible.stream()
                 .filter(one -> hasDistinctive ? one.isDistinctive() : one.isMethod() || one.isField())

@@ -57,7 +57,8 @@ final class Copies {
     /** Whether a class is assigned, and absent or without work on the skeleton's code. */
     boolean isUnwritten(String type) {
         return lab.assigned().contains(type)
-                && unwritten.computeIfAbsent(type, _ -> graded(type).stream().allMatch(one -> isUnwrittenAs(one, type)));
+                && unwritten.computeIfAbsent(
+                        type, _ -> graded(type).stream().allMatch(one -> isUnwrittenAs(one, type)));
     }
 
     private boolean isUnwrittenAs(Source source, String type) {
@@ -110,7 +111,9 @@ final class Copies {
      * not use. Methods that it shares with its written {@code counterparts} are versions of those.
      */
     boolean hasWorkOn(String type, Source source, List<String> counterparts) {
-        if (!isCode(source) || isOfOtherLab(source) || counterparts.stream().anyMatch(one -> isUnwrittenAs(source, one))) {
+        if (!isCode(source)
+                || isOfOtherLab(source)
+                || counterparts.stream().anyMatch(one -> isUnwrittenAs(source, one))) {
             return false;
         }
         String name = LabClasses.simpleName(type);
@@ -128,7 +131,8 @@ final class Copies {
         boolean hasUnknownMethods = members(lab.skeletonText(type)).isEmpty();
         return (isNested && hasUnknownMethods)
                 || Member.allIn(source.text()).stream()
-                        .anyMatch(one -> wanted.contains(one.key()) && !one.isStub() && (isNested || one.isDistinctive()));
+                        .anyMatch(one ->
+                                wanted.contains(one.key()) && !one.isStub() && (isNested || one.isDistinctive()));
     }
 
     private List<String> withSameMethods(Source source, boolean isSpare) {
@@ -161,7 +165,9 @@ final class Copies {
     boolean isOnlyWork(Source source, List<String> types) {
         boolean isHelper = taken.contains(source) && source.declaresAny(used);
         boolean hasWork = types.stream().anyMatch(type -> !isUnwrittenAs(source, type));
-        return hasWork && unwritten().containsAll(types) && !(isHelper && graded.keySet().containsAll(types));
+        return hasWork
+                && unwritten().containsAll(types)
+                && !(isHelper && graded.keySet().containsAll(types));
     }
 
     private Set<String> words(Source source) {

@@ -140,7 +140,9 @@ final class Inventory implements AutoCloseable {
                 Cause cause = maxBytes < limits.archiveBytes() ? Cause.TOO_LARGE : Cause.ARCHIVE;
                 return new Unopened(cause, reason);
             }
-            String singleName = depth == 0 ? "" : Archives.stem(file.entry().name()).orElse(file.entry().name());
+            String singleName = depth == 0
+                    ? ""
+                    : Archives.stem(file.entry().name()).orElse(file.entry().name());
             opened.add(Archives.open(channel.get(), singleName, limits, budget));
             return new Opened(list(opened.getLast(), depth == 0 ? "" : file.place() + "/", depth, role));
         } catch (IOException | Rejected e) {

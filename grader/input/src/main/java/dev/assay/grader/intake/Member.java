@@ -36,7 +36,8 @@ record Member(String name, String code, boolean isInternal) {
                     depth += nesting(token);
                 } else {
                     int end = end(tokens, at, token.equals("{") ? "}" : ";");
-                    members.add(new Member(name, String.join(" ", tokens.subList(at, end + 1)), isPrivate || depth > 1));
+                    members.add(
+                            new Member(name, String.join(" ", tokens.subList(at, end + 1)), isPrivate || depth > 1));
                     at = end;
                 }
                 name = "";

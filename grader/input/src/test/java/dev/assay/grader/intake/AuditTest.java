@@ -39,7 +39,8 @@ class AuditTest {
     Path work;
 
     private static String cart(String body) {
-        return "package shop; public class Cart { Cart() {} int total() {\n" + body + "\n} void add() {} void clear() {} }";
+        return "package shop; public class Cart { Cart() {} int total() {\n" + body
+                + "\n} void add() {} void clear() {} }";
     }
 
     @BeforeEach
@@ -127,12 +128,13 @@ class AuditTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "package shop; class Main { static class Cart { int total() { return 2; } } }",
-        "package shop; class Main { record Crat(int sum) { int total() { return sum; } } }",
-        "package shop; class Main { int sum = new Crat().total(); } class Crat { int total() { return 2; } }",
-        "int total() { return 2; } void main() {}"
-    })
+    @ValueSource(
+            strings = {
+                "package shop; class Main { static class Cart { int total() { return 2; } } }",
+                "package shop; class Main { record Crat(int sum) { int total() { return sum; } } }",
+                "package shop; class Main { int sum = new Crat().total(); } class Crat { int total() { return 2; } }",
+                "int total() { return 2; } void main() {}"
+            })
     void unused_code_with_one_method_of_an_unwritten_class_is_a_doubt(String code) throws Exception {
         write(SHOP + "Main.java", code);
         assertEquals(List.of(), report(work).doubts());

@@ -180,7 +180,8 @@ class UnpackLimitsTest {
     void unpacking_stops_when_its_cpu_time_is_used_up(ArchiveBuilder.Kind kind) throws Exception {
         SeekableInMemoryByteChannel archive = new SeekableInMemoryByteChannel(project(kind));
         UnpackBudget usedUp = new UnpackBudget(IntakeLimits.STANDARD, Duration.ofSeconds(-1));
-        Rejected rejected = assertThrows(Rejected.class, () -> Archives.open(archive, "", IntakeLimits.STANDARD, usedUp));
+        Rejected rejected =
+                assertThrows(Rejected.class, () -> Archives.open(archive, "", IntakeLimits.STANDARD, usedUp));
         assertTrue(rejected.getMessage().contains("of CPU time"));
     }
 

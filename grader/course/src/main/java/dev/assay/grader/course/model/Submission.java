@@ -71,7 +71,10 @@ public record Submission(
 
     /** Whether Canvas's file numbers show that it was uploaded before the other one. */
     public boolean precedes(Submission other) {
-        return sequence > 0 && sequence < other.sequence && canvasName().isPresent() && other.canvasName().isPresent();
+        return sequence > 0
+                && sequence < other.sequence
+                && canvasName().isPresent()
+                && other.canvasName().isPresent();
     }
 
     /** What identifies it. */

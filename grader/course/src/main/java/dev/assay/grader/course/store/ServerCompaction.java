@@ -50,8 +50,9 @@ record ServerCompaction(StoreDatabase database) {
         List<Long> oldFiles = tables.stream().map(this::file).toList();
         for (int attempt = 1; ; attempt++) {
             database.update("vacuum full " + String.join(", ", tables));
-            List<String> rewritten =
-                    tables.stream().filter(table -> !oldFiles.contains(file(table))).toList();
+            List<String> rewritten = tables.stream()
+                    .filter(table -> !oldFiles.contains(file(table)))
+                    .toList();
             boolean keepsDeletedRows = rewritten.stream().anyMatch(table -> hasCutoffBefore(table, transaction));
             if (!keepsDeletedRows || attempt == MAX_ATTEMPTS) {
                 return new Rewrite(rewritten, keepsDeletedRows);

@@ -154,7 +154,8 @@ public final class LabSubmissions {
                 return;
             }
             if (!isDeleted && older.isSuperseded(now.files())) {
-                receiver.ifPresent(_ -> say.accept("%s: %s was skipped, because a newer download has been read since".formatted(labId, name)));
+                receiver.ifPresent(_ -> say.accept(
+                        "%s: %s was skipped, because a newer download has been read since".formatted(labId, name)));
                 return;
             }
             if (isDeleted || sheet.isPresent() != lab.worksheet().isPresent()) {

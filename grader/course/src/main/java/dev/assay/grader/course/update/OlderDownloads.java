@@ -20,7 +20,8 @@ record OlderDownloads(Gradebook book, String labId, Path courseFile, String name
      */
     boolean isSuperseded(String digest) throws IOException {
         List<String> read = book.ledger().runs(labId).stream()
-                .filter(run -> run.is(Source.Role.DOWNLOAD) && run.source().name().equals(name))
+                .filter(run ->
+                        run.is(Source.Role.DOWNLOAD) && run.source().name().equals(name))
                 .map(run -> run.source().digests().files())
                 .filter(files -> !files.isEmpty())
                 .toList();

@@ -186,7 +186,8 @@ public final class SharedTerm {
 
     private void download(CalcCourse course) throws Exception {
         Map<String, byte[]> files = new TreeMap<>();
-        latest.values().forEach(upload -> files.put(upload.name(), HexFormat.of().parseHex(upload.hex())));
+        latest.values()
+                .forEach(upload -> files.put(upload.name(), HexFormat.of().parseHex(upload.hex())));
         course.write("in.zip", UploadAccidentsTest.zip(files));
         update(course);
     }

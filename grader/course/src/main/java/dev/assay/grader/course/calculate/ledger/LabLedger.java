@@ -269,10 +269,12 @@ final class LabLedger {
         Map<Receipt.Copy, StoredScore> scores = new HashMap<>();
         for (Receipt.Copy copy : receipt.map(Receipt::copies).orElse(List.of())) {
             Optional<StoredScore> uploaded = score.apply(copy.sources());
-            Optional<StoredScore> repaired =
-                    repair.isEmpty() ? uploaded : settings.apply(copy.settingFor(repair.get())).flatMap(score);
+            Optional<StoredScore> repaired = repair.isEmpty()
+                    ? uploaded
+                    : settings.apply(copy.settingFor(repair.get())).flatMap(score);
             if (uploaded.isPresent() && repaired.isPresent()) {
-                boolean isRepairedBetter = !uploaded.get().isGraded() || repaired.get().score() > uploaded.get().score();
+                boolean isRepairedBetter = !uploaded.get().isGraded()
+                        || repaired.get().score() > uploaded.get().score();
                 scores.put(copy, isRepairedBetter ? repaired.get() : uploaded.get());
             }
         }
