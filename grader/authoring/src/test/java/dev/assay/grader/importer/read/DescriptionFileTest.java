@@ -27,7 +27,7 @@ class DescriptionFileTest {
 
     @Test
     void everyFieldIsSavedAndDocumented() throws Exception {
-        String page = Files.readString(Path.of("../../docs/how-to/import-a-junit-project.md"));
+        String page = Files.readString(Path.of("../../docs/reference/formats.md"));
         var forms = new DescriptionFormat(folder).forms();
         for (var constant : Field.class.getFields()) {
             Field<?> field = (Field<?>) constant.get(null);
