@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public final class Substitutes {
     private static final String IDENTITY = "dev/assay/simulator/fuel/ObjectMethods";
-    private static final String ANNOTATION = "L" + Relocation.JOINING + "InPlaceOf;";
+    private static final String ANNOTATION = "Ldev/assay/simulator/fuel/InPlaceOf;";
     /** These differ in the last bit between processors; StrictMath computes them in software. */
     private static final Set<String> INEXACT = Set.of(
             "sin", "cos", "tan", "asin", "acos", "atan", "atan2", "sinh", "cosh", "tanh", "exp", "expm1", "log",

@@ -1,6 +1,6 @@
 package dev.assay.simulator.fuel.environment;
 
-import dev.assay.simulator.fuel.library.InPlaceOf;
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.io.Console;
 import java.util.Map;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package dev.assay.simulator.fuel.environment;
 
 import dev.assay.simulator.fuel.DefaultLocale;
 import dev.assay.simulator.fuel.Fuel;
-import dev.assay.simulator.fuel.library.InPlaceOf;
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.text.NumberFormat;
 import java.util.Locale;
 

@@ -1,6 +1,6 @@
 package dev.assay.simulator.fuel.environment;
 
-import dev.assay.simulator.fuel.library.InPlaceOf;
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.util.ResourceBundle;
 import java.util.logging.Logger;
 

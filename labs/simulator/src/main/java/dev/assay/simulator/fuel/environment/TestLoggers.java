@@ -4,9 +4,9 @@ import static dev.assay.simulator.fuel.environment.LogCosts.IS_METERED;
 import static dev.assay.simulator.fuel.environment.LogCosts.STEPS;
 import static dev.assay.simulator.fuel.environment.LogCosts.charge;
 
+import dev.assay.simulator.fuel.InPlaceOf;
 import dev.assay.simulator.fuel.LogSource;
 import dev.assay.simulator.fuel.Statics;
-import dev.assay.simulator.fuel.library.InPlaceOf;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.assay.simulator.fuel.junit;
 
 import dev.assay.simulator.fuel.Bulk;
 import dev.assay.simulator.fuel.Fuel;
-import dev.assay.simulator.fuel.library.InPlaceOf;
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package dev.assay.simulator.fuel.junit;
 
 import dev.assay.simulator.fuel.Identified;
+import dev.assay.simulator.fuel.InPlaceOf;
 import dev.assay.simulator.fuel.Names;
 import dev.assay.simulator.fuel.Overriding;
-import dev.assay.simulator.fuel.library.InPlaceOf;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;

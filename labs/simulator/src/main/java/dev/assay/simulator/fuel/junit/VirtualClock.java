@@ -2,8 +2,8 @@ package dev.assay.simulator.fuel.junit;
 
 import dev.assay.simulator.fuel.DefaultLocale;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.InPlaceOf;
 import dev.assay.simulator.fuel.Monitors;
-import dev.assay.simulator.fuel.library.InPlaceOf;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.io.IOException;
 import java.io.PrintStream;
 

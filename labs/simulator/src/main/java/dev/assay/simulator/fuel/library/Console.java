@@ -1,5 +1,7 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.InPlaceOf;
+
 /** {@code java.lang.IO}: prints as {@code System.out} does. */
 @InPlaceOf("java/lang/IO")
 public final class Console {

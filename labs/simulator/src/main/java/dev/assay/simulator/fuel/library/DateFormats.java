@@ -3,6 +3,7 @@ package dev.assay.simulator.fuel.library;
 import dev.assay.simulator.fuel.DateFormatCosts;
 import dev.assay.simulator.fuel.DefaultLocale;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.LocalTime;

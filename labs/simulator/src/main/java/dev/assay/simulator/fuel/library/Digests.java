@@ -2,6 +2,7 @@ package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Bulk;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.zip.Checksum;

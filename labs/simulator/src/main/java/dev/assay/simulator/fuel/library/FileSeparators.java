@@ -1,5 +1,7 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.InPlaceOf;
+
 /** The constants of {@code File}, with the same values on every machine. */
 @InPlaceOf("java/io/File")
 public final class FileSeparators {

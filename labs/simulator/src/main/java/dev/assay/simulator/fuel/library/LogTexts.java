@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.InPlaceOf;
 import dev.assay.simulator.fuel.environment.LogCosts;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;

@@ -1,6 +1,7 @@
 package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.nio.ByteBuffer;
 import java.security.DigestException;
 import java.security.MessageDigest;

@@ -1,6 +1,7 @@
 package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Bulk;
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.text.Normalizer;
 
 /** The JDK sorts a row of combining marks by insertion, so normalising pays for the square of the length. */

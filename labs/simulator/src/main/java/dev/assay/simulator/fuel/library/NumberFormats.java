@@ -1,6 +1,7 @@
 package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.InPlaceOf;
 import dev.assay.simulator.fuel.JdkNumbers;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,6 +1,7 @@
 package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;

@@ -1,6 +1,7 @@
 package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.InPlaceOf;
 import dev.assay.simulator.fuel.Overriding;
 import java.io.PrintStream;
 import java.lang.invoke.MethodType;

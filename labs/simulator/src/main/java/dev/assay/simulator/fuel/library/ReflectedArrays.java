@@ -1,6 +1,7 @@
 package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.lang.reflect.Array;
 
 /** Arrays made by their class, as the library makes them for {@code toArray}. */

@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.util.Locale;
 import java.util.Scanner;
 import java.util.regex.Pattern;

@@ -1,6 +1,7 @@
 package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Chance;
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;

@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.InPlaceOf;
 import dev.assay.simulator.fuel.Overriding;
 import java.io.PrintStream;
 import java.io.PrintWriter;

@@ -1,5 +1,7 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.InPlaceOf;
+
 /** What {@link Texts} does for a {@code StringBuilder}, for a {@code StringBuffer}. */
 @InPlaceOf("java/lang/StringBuffer")
 public final class StringBuffers {

@@ -1,6 +1,7 @@
 package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Bulk;
+import dev.assay.simulator.fuel.InPlaceOf;
 import dev.assay.simulator.fuel.ObjectMethods;
 
 /** What is copied pays for its length, and an object's number does not depend on where it lies. */

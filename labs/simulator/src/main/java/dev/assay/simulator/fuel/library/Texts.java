@@ -2,6 +2,7 @@ package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Bulk;
 import dev.assay.simulator.fuel.DefaultLocale;
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.nio.CharBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;

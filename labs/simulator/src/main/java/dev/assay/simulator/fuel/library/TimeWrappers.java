@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

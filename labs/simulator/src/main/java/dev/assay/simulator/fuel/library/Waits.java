@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.InPlaceOf;
 import dev.assay.simulator.fuel.Monitors;
 
 /** Waiting and waking go to whoever runs the fibers. Without fibers, who waits is never woken. */

@@ -1,8 +1,8 @@
 package dev.assay.simulator.fuel.library.junit;
 
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.InPlaceOf;
 import dev.assay.simulator.fuel.JdkNumbers;
-import dev.assay.simulator.fuel.library.InPlaceOf;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;

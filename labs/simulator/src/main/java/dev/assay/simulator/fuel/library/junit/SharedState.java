@@ -1,7 +1,7 @@
 package dev.assay.simulator.fuel.library.junit;
 
 import dev.assay.simulator.fuel.DefaultLocale;
-import dev.assay.simulator.fuel.library.InPlaceOf;
+import dev.assay.simulator.fuel.InPlaceOf;
 import java.math.BigInteger;
 import java.util.Locale;
 

@@ -1,4 +1,4 @@
-package dev.assay.simulator.fuel.library;
+package dev.assay.simulator.fuel;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
