@@ -7,6 +7,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
 import dev.assay.grader.io.Sha256;
+import dev.assay.grader.lab.Installation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ public record Edition(String id, String lab, Map<String, String> files, List<Str
     static final String FILE = HOME + "/edition.json";
 
     /** The published text files, so that an update can show how a file changed that the student has edited. */
-    static final String ORIGINALS = HOME + "/originals.zip";
+    static final String ORIGINALS = HOME + "/" + Installation.ORIGINALS;
 
     private static final int ID_DIGITS = 12;
     private static final LocalDateTime FIXED_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);

@@ -27,6 +27,9 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     /** The file in {@link #labs()} that marks a program that was published without labs. */
     public static final String NO_LABS = "no-labs.txt";
 
+    /** The archive of the published text files, which only the home of a student's project has. */
+    public static final String ORIGINALS = "originals.zip";
+
     private static final String HOME_PROPERTY = "assay.home";
     private static final String ROOT_PROPERTY = "assay.root";
     private static final String CACHE_PROPERTY = "assay.cache";

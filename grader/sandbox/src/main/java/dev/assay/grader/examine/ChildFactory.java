@@ -193,11 +193,12 @@ final class ChildFactory implements ChildProcess.Source {
             if (library(hasThreads(lab), caches.buildsMissing() && !isCacheUnwritable).isEmpty()) {
                 return caches.postponed();
             }
+            AotCaches existing = AotCaches.postponedIn(installation.cache(), announce);
             if (lab.manifest().has(Capability.LINKED_TESTS)) {
                 // All JUnit labs share a cache. Student projects share a folder of caches, but not their libraries.
                 boolean hasThreads = lab.manifest().has(Capability.SIMULATED_THREADS);
                 String name = "%s-%08x".formatted(hasThreads ? "threads" : "junit", installation.home().toString().hashCode());
-                return caches.use(name, start(lab), new JUnitTraining(installation, hasThreads));
+                return caches.use(name, start(lab), new JUnitTraining(installation, hasThreads, existing));
             }
             // CI builds a pack in every run, and may upload the caches, which must then hold no hidden tests.
             if (sharesCache || (System.getenv("CI") != null && installation.packOf(lab.manifest().id()).isPresent())) {
@@ -206,7 +207,7 @@ final class ChildFactory implements ChildProcess.Source {
                 List<Path> shared = whole.classPath().subList(0, installation.childJars().size() + 1);
                 return caches.use("child", new JvmStart(whole.flags(), shared, MAIN), new WarmUpTraining());
             }
-            return caches.use("child-" + lab.manifest().id(), start(lab), new ChildTraining(installation, lab));
+            return caches.use("child-" + lab.manifest().id(), start(lab), new ChildTraining(installation, lab, existing));
         } catch (IOException e) {
             isCacheUnwritable = true;
             return CacheUse.none(e.toString());
