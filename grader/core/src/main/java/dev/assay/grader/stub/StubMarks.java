@@ -41,19 +41,19 @@ public final class StubMarks {
     }
 
     private static byte[] marked(byte[] classFile, List<Stub> stubs) {
-        Map<String, Map<Integer, String>> ids = stubs.stream()
+        Map<String, Map<Integer, Stub>> byMethod = stubs.stream()
                 .collect(Collectors.groupingBy(
-                        Stub::methodName, Collectors.toMap(Stub::line, Stub::id, (first, _) -> first)));
+                        Stub::methodName, Collectors.toMap(Stub::line, stub -> stub, (first, _) -> first)));
         try {
             return FILES.transformClass(FILES.parse(classFile), (type, member) -> {
                 if (member instanceof MethodModel method
-                        && ids.containsKey(method.methodName().stringValue())) {
+                        && byMethod.containsKey(method.methodName().stringValue())) {
                     type.transformMethod(method, (copy, part) -> {
                         if (part instanceof CodeModel code) {
                             copy.transformCode(
                                     code,
                                     new Marking(
-                                            code, ids.get(method.methodName().stringValue())));
+                                            code, byMethod.get(method.methodName().stringValue())));
                         } else {
                             copy.with(part);
                         }
@@ -70,22 +70,22 @@ public final class StubMarks {
 
     private static final class Marking implements CodeTransform {
         private final CodeModel original;
-        private final Map<Integer, String> idsByLine;
-        private String pending;
+        private final Map<Integer, Stub> stubsByLine;
+        private Stub pending;
 
-        Marking(CodeModel original, Map<Integer, String> idsByLine) {
+        Marking(CodeModel original, Map<Integer, Stub> stubsByLine) {
             this.original = original;
-            this.idsByLine = idsByLine;
+            this.stubsByLine = stubsByLine;
         }
 
         @Override
         public void accept(CodeBuilder code, CodeElement element) {
             if (element instanceof LineNumber number) {
-                pending = idsByLine.get(number.line());
+                pending = stubsByLine.get(number.line());
             }
             // A frame can refer to the position of a `new`, which must therefore stay at its label.
             if (pending != null && element instanceof Instruction && !(element instanceof NewObjectInstruction)) {
-                code.loadConstant(pending).invokestatic(LOG, "reached", REACHED);
+                code.loadConstant(pending.id()).invokestatic(LOG, pending.stopsTests() ? "reachedThrowing" : "reached", REACHED);
                 pending = null;
             }
             code.with(element);

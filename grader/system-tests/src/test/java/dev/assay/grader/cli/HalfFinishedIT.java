@@ -138,6 +138,16 @@ class HalfFinishedIT {
     }
 
     @Test
+    @DisplayName("a test that stops at a stub is not traced")
+    void untracedStubs() throws Exception {
+        Lab lab = PROGRAM.labFolders().lab("hotel-booking").withPublicTests();
+        Scorecard card = graded(GRADER, lab, new Intake().read(skeleton("hotel-booking").toString()));
+
+        assertTrue(card.tests().stream().anyMatch(TestScore::notStarted));
+        assertEquals(List.of(), card.tests().stream().flatMap(test -> test.trace().stream()).toList());
+    }
+
+    @Test
     @DisplayName("a skeleton whose stubs do not throw starts with the lab's first test")
     void silentStubs() throws Exception {
         List<SourceFile> files = new ArrayList<>();

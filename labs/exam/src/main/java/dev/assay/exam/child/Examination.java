@@ -43,6 +43,7 @@ import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.CountedWork;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.MethodCall;
+import dev.assay.simulator.fuel.SavedStack;
 import dev.assay.simulator.fuel.StubLog;
 import dev.assay.simulator.text.PrintLog;
 import java.io.IOException;
@@ -144,7 +145,7 @@ final class Examination {
         if (order.replay().isPresent()) {
             return replayed(test, parent, order.replay().get(), ofTests);
         }
-        Execution execution = execute(test, parent, Optional.empty(), ofTests);
+        Execution execution = executeWithCallersOnDemand(test, parent);
         TestResult result = withTrace(test, parent, execution);
         boolean wantsPlots = order.traces() == Tracing.FAILURES_AND_PLOTS || order.traces() == Tracing.ALL;
         if (!wantsPlots || test.isHidden() || result.finished().status() == Finished.Status.SPENT) {
@@ -152,6 +153,28 @@ final class Examination {
         }
         List<Series> series = execution.context().measurePlots();
         return new TestResult(result.finished().observing(seen -> seen.plotting(series)), result.traced());
+    }
+
+    /** The first execution decides the result. A second one only completes a message that lacks a {@link SavedStack}. */
+    private Execution executeWithCallersOnDemand(ExaminationOrder.Test test, SubmissionClassLoader parent) {
+        if (!order.withTraces()) {
+            // Such an order runs no test twice.
+            return execute(test, parent, Optional.empty(), ofTests);
+        }
+        SavedStack.Attempt<Execution> attempt = SavedStack.skippedIn(() -> execute(test, parent, Optional.empty(), ofTests));
+        Finished first = attempt.result().finished();
+        if (!attempt.lacksCaller() || first.status() != Finished.Status.FAILED) {
+            return attempt.result();
+        }
+        announceTracing();
+        // With its own budget and workload results, the repetition cannot affect a later test.
+        Execution again = execute(test, parent, Optional.empty(), new FuelBudget(order.fuelPerTest()),
+                context -> context.share(new WorkloadResults(), order.fuelPerTest()));
+        if (again.finished().rule().equals(first.rule())) {
+            return new Execution(first.saying(again.finished().message()), again.context());
+        }
+        Submission.begin(attempt.result().context());
+        return attempt.result();
     }
 
     private TestResult withTrace(ExaminationOrder.Test test, SubmissionClassLoader parent, Execution execution) {
@@ -169,7 +192,8 @@ final class Examination {
 
     /** A failure with its trace, and with the cause of an excessive cost. */
     private TestResult explained(ExaminationOrder.Test test, SubmissionClassLoader parent, Execution failed) throws IOException {
-        if (!order.withTraceOf(test.id()) || failed.finished().status() != Finished.Status.FAILED) {
+        boolean wantsTrace = order.withTraceOf(test.id()) && !ReachedStubs.isOnlyUnwritten(order.traces());
+        if (!wantsTrace || failed.finished().status() != Finished.Status.FAILED) {
             return new TestResult(failed.finished(), Optional.empty());
         }
         // The repetition ends where the test has failed, so it needs no share of a common budget.

@@ -1,16 +1,18 @@
 package dev.assay.simulator.fuel;
 
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Records which of the skeleton's stubs the running test has reached. The grader inserts a call of {@link #reached} at
- * each stub. The call costs no fuel and cannot change a verdict.
+ * Records which of the skeleton's stubs the running test has reached. The grader inserts a call of {@link #reached} or
+ * {@link #reachedThrowing} at each stub. The call costs no fuel and cannot change a verdict.
  */
 public final class StubLog {
     private static final Set<String> REACHED = new LinkedHashSet<>();
+    private static final Set<String> THROWING = new HashSet<>();
     private static boolean isOpen;
 
     private StubLog() {}
@@ -18,6 +20,7 @@ public final class StubLog {
     /** Forgets all stubs and starts to record. */
     public static synchronized void open() {
         REACHED.clear();
+        THROWING.clear();
         isOpen = true;
     }
 
@@ -26,6 +29,19 @@ public final class StubLog {
         if (isOpen) {
             REACHED.add(stub);
         }
+    }
+
+    /** Called instead of {@link #reached} by a stub that throws the skeleton's exception. */
+    public static synchronized void reachedThrowing(String stub) {
+        if (isOpen) {
+            REACHED.add(stub);
+            THROWING.add(stub);
+        }
+    }
+
+    /** Whether one of the {@link #stubs} throws the skeleton's exception. */
+    public static synchronized boolean isThrowing(String stub) {
+        return THROWING.contains(stub);
     }
 
     /** Stops recording. Allocates nothing, because the heap may be full. */

@@ -7,7 +7,7 @@ import dev.assay.kit.port.SerializationFailure;
 import dev.assay.kit.port.Table;
 import dev.assay.kit.port.TxAborted;
 import dev.assay.kit.port.Write;
-import dev.assay.simulator.fuel.CallPath;
+import dev.assay.simulator.fuel.SavedStack;
 import dev.assay.simulator.service.Relation.Writers;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,7 +55,7 @@ final class Transaction {
     private final Set<RowLocks.Key> held = new LinkedHashSet<>();
     private final Set<RowLocks.Key> read = new HashSet<>();
     private final List<Range> ranges = new ArrayList<>();
-    private Throwable begin;
+    private SavedStack begin;
     private long snapshot = -1;
     private State state = State.OPEN;
     private RowLocks.Key waitsFor;
@@ -68,12 +68,12 @@ final class Transaction {
 
     /** Remembers the caller of {@code begin}. The stack is decoded only if the transaction is left open. */
     void rememberCaller() {
-        begin = new Throwable();
+        begin = SavedStack.capture();
     }
 
     /** The student's calls that began it; empty for a single statement. */
     String pathToBegin() {
-        return begin == null ? "" : new CallPath(CallPath::isSubmitted).of(begin.getStackTrace());
+        return begin == null ? "" : begin.path();
     }
 
     Task task() {

@@ -2,6 +2,7 @@ package dev.assay.exam.child.junit;
 
 import dev.assay.exam.Part;
 import dev.assay.exam.child.io.TestOutputs;
+import dev.assay.exam.child.verdict.ReachedStubs;
 import dev.assay.exam.child.verdict.TestResult;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
@@ -173,7 +174,8 @@ public final class ThreadedTest {
         if (!run.hasThreads()) {
             return new TestResult(run.result(), Optional.empty());
         }
-        if (order.withTraces() && run.result().status() == Finished.Status.FAILED) {
+        boolean wantsTrace = order.withTraces() && !ReachedStubs.isOnlyUnwritten(order.traces());
+        if (wantsTrace && run.result().status() == Finished.Status.FAILED) {
             TestResult small = recorded(shrunk(run), index);
             if (small.finished().rule().equals(run.result().rule())) {
                 return small.traced().isPresent() ? small : untraced(small.finished(), Finished.TOO_LARGE);

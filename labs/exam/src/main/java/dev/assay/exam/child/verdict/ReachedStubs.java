@@ -1,6 +1,7 @@
 package dev.assay.exam.child.verdict;
 
 import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.protocol.Tracing;
 import dev.assay.simulator.Blame;
 import dev.assay.simulator.fuel.StubLog;
 import java.util.List;
@@ -38,8 +39,19 @@ public final class ReachedStubs {
     public static Finished addedTo(Finished result) {
         return result.status() == Finished.Status.PASSED || StubLog.isEmpty()
                 ? result
-                : result.observing(seen -> seen.reaching(
-                        StubLog.stubs().stream().limit(Finished.MAX_STUBS).toList()));
+                : result.observing(seen -> seen.reaching(reported()));
+    }
+
+    /**
+     * Whether the test that has just failed is reported only as unwritten code, so that nobody would see its trace.
+     * A student who selects a test is shown its run even then.
+     */
+    public static boolean isOnlyUnwritten(Tracing tracing) {
+        return tracing != Tracing.ALL && reported().stream().anyMatch(StubLog::isThrowing);
+    }
+
+    private static List<String> reported() {
+        return StubLog.stubs().stream().limit(Finished.MAX_STUBS).toList();
     }
 
     private static Stream<String> origins(Throwable thrown) {
