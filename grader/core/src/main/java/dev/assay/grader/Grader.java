@@ -91,6 +91,11 @@ public final class Grader implements AutoCloseable {
         return resources.builder.intake(lab);
     }
 
+    /** Builds submissions with this grader's compiler. */
+    public SubmissionBuilder builder() {
+        return resources.builder;
+    }
+
     /** What a grade in this lab depends on besides the submission. */
     public GradeInputs identity(Lab lab) {
         return resources.identity(lab);
@@ -99,6 +104,11 @@ public final class Grader implements AutoCloseable {
     /** Tells how this machine confines student code, and whether it refuses to grade a lab. */
     public Examiner examiner() {
         return resources.examiner;
+    }
+
+    /** The test process that {@code check --watch} keeps for one student's code. Never grade with it. */
+    public RepeatedChecks repeatedChecks() {
+        return resources.repeatedChecks;
     }
 
     /** Lets a command decide when start-up caches are built. */

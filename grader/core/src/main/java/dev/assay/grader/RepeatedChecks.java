@@ -5,10 +5,13 @@ import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.trace.FailedRun;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Runs one student's checks in the same test process, and replaces it whenever a check may have damaged it. */
-final class RepeatedChecks {
+/** Runs one student's checks, replays and stress runs in one test process, and replaces it whenever a run may have damaged it. */
+public final class RepeatedChecks {
     private final Examiner examiner;
+    private final AtomicBoolean hasStressRun = new AtomicBoolean();
     private OwnTests previousOwnTests = OwnTests.NONE;
 
     RepeatedChecks(Examiner fresh) {
@@ -22,7 +25,26 @@ final class RepeatedChecks {
             endProcess();
         }
         previousOwnTests = own;
-        ExaminationResult result = examiner.examine(request, progress);
+        return endingDamagedProcess(examiner.examine(request, progress));
+    }
+
+    synchronized ExaminationResult replay(ExaminationRequest request, FailedRun.Replay run) {
+        return endingDamagedProcess(examiner.replay(request, run));
+    }
+
+    /** Makes one run of a stress search. If another thread's run occupies the process, {@code overflow} makes it. */
+    public ExaminationResult stress(ExaminationRequest request, Examiner overflow) {
+        if (!hasStressRun.compareAndSet(false, true)) {
+            return overflow.examine(request, ExaminationProgress.NONE);
+        }
+        try {
+            return endingDamagedProcess(examiner.examine(request, ExaminationProgress.NONE));
+        } finally {
+            hasStressRun.set(false);
+        }
+    }
+
+    private ExaminationResult endingDamagedProcess(ExaminationResult result) {
         boolean isReusable = result instanceof ExaminationResult.Outcomes run
                 && run.outcomes().stream().noneMatch(outcome -> outcome.status() == Outcome.Status.SPENT);
         if (!isReusable) {

@@ -2,19 +2,13 @@ package dev.assay.grader;
 
 import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.grader.admit.Admission;
-import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.ReferenceSolution;
-import dev.assay.grader.aot.AotCaches;
-import dev.assay.grader.compile.Compiler;
-import dev.assay.grader.compile.CompilerPool;
 import dev.assay.grader.examine.DebugSession;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
-import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.Rejected;
-import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.score.GradeInputs;
@@ -25,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
@@ -33,27 +26,20 @@ import java.util.stream.Stream;
  * Lets the run of a trace happen again, on the submission that it was made from or on another one: the same line as for
  * a grade, with one run of one test at its end.
  */
-public final class Replayer implements AutoCloseable {
-    private final Installation installation;
-    private final Consumer<String> announce;
-    private final AotCaches caches;
-    private final Compiler compiler;
+public final class Replayer {
+    private final GraderResources resources;
     private final Optional<EarlierSolution> earlier;
     private OwnTests own = OwnTests.NONE;
 
     /**
-     * A replayer of an installation.
+     * A replayer for one student's code.
      *
+     * @param grader supplies the compiler and the test process of its {@link RepeatedChecks}; the caller closes it
      * @param earlier a student's own solution of an earlier lab, if the runs use one
-     * @param announce is told when something has to be made first that takes seconds and is kept for later
      */
-    public Replayer(
-            Installation installation, CompilerPool compilers, Optional<EarlierSolution> earlier, Consumer<String> announce) {
+    public Replayer(Grader grader, Optional<EarlierSolution> earlier) {
+        this.resources = grader.resources();
         this.earlier = earlier;
-        this.installation = installation;
-        this.announce = announce;
-        this.caches = AotCaches.postponedIn(installation.cache(), announce);
-        this.compiler = compilers.compiler(caches);
     }
 
     /**
@@ -83,26 +69,26 @@ public final class Replayer implements AutoCloseable {
         SortedMap<String, byte[]> submission(Admission.Admitted admitted, EarlierSolution.Built beneath);
 
         /** Which class files of the reference solution run, for tests that ask for it. */
-        SortedMap<String, byte[]> reference(Lab lab, AdmissionCheck admissionCheck);
+        SortedMap<String, byte[]> reference(Lab lab, SubmissionBuilder builder);
 
         ExaminationResult run(ExaminationRequest request, FailedRun.Replay replay);
     }
 
     /** As submissions are graded. */
-    private record InSandbox(Examiner examiner) implements Way {
+    private record InSandbox(RepeatedChecks process) implements Way {
         @Override
         public SortedMap<String, byte[]> submission(Admission.Admitted admitted, EarlierSolution.Built beneath) {
             return beneath.with(admitted);
         }
 
         @Override
-        public SortedMap<String, byte[]> reference(Lab lab, AdmissionCheck admissionCheck) {
-            return ReferenceSolution.of(lab, admissionCheck);
+        public SortedMap<String, byte[]> reference(Lab lab, SubmissionBuilder builder) {
+            return builder.reference(lab);
         }
 
         @Override
         public ExaminationResult run(ExaminationRequest request, FailedRun.Replay replay) {
-            return examiner.replay(request, replay);
+            return process.replay(request, replay);
         }
     }
 
@@ -114,7 +100,7 @@ public final class Replayer implements AutoCloseable {
         }
 
         @Override
-        public SortedMap<String, byte[]> reference(Lab lab, AdmissionCheck admissionCheck) {
+        public SortedMap<String, byte[]> reference(Lab lab, SubmissionBuilder builder) {
             return ReferenceSolution.unmetered(lab);
         }
 
@@ -134,7 +120,7 @@ public final class Replayer implements AutoCloseable {
      * @throws Rejected if there is no such thing
      */
     public ReplayResult replay(Lab lab, LabManifest.Test test, TraceFile trace, String path) throws Rejected {
-        return replay(lab, test, trace, path, new InSandbox(Examiner.on(installation, caches, announce)));
+        return replay(lab, test, trace, path, new InSandbox(resources.repeatedChecks));
     }
 
     /**
@@ -146,11 +132,11 @@ public final class Replayer implements AutoCloseable {
      */
     public ReplayResult debug(Lab lab, LabManifest.Test test, TraceFile trace, String path, IntConsumer waiting)
             throws Rejected {
-        return replay(lab, test, trace, path, new UnderDebugger(new DebugSession(installation, waiting)));
+        return replay(lab, test, trace, path, new UnderDebugger(new DebugSession(resources.installation, waiting)));
     }
 
     private ReplayResult replay(Lab lab, LabManifest.Test test, TraceFile trace, String path, Way way) throws Rejected {
-        SubmissionBuilder builder = new SubmissionBuilder(installation, compiler);
+        SubmissionBuilder builder = resources.builder;
         SubmissionBuild build = builder.build(lab, path);
         EarlierSolution.Built beneath = earlier.isPresent() ? earlier.get().build(builder) : EarlierSolution.Built.NOTHING;
         if (!beneath.canRun()) {
@@ -162,11 +148,11 @@ public final class Replayer implements AutoCloseable {
         SubmissionBuild.Ready ready = (SubmissionBuild.Ready) build;
         // What else the test needs to have passed is not asked here.
         ExaminationRequest request = ExaminationRequest.of(lab, way.submission(ready.admitted(), beneath))
-                .withReference(way.reference(lab, builder.admissionCheck(lab)))
+                .withReference(way.reference(lab, builder))
                 .withTests(List.of(test.withoutNeeds()));
         if (OwnTests.isOwn(test.id())) {
             TestChoice.Chosen chosen = new TestChoice(own, List.of(test.id()))
-                    .apply(request.withTests(List.of()), ready.compiled(), compiler, installation);
+                    .apply(request.withTests(List.of()), ready.compiled(), resources.compiler, resources.installation);
             request = chosen.request();
             if (request.tests().isEmpty()) {
                 List<Diagnostic> why = new ArrayList<>(chosen.warnings());
@@ -197,11 +183,5 @@ public final class Replayer implements AutoCloseable {
                         outcome.observations().output());
             }
         };
-    }
-
-    /** Ends the processes that were started. */
-    @Override
-    public void close() {
-        compiler.close();
     }
 }

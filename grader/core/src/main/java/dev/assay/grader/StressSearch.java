@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -25,13 +26,20 @@ import java.util.stream.IntStream;
  * @param seed what the root seeds of all runs are derived from
  * @param runs how many runs are made if none fails, at least 1
  * @param atOnce how many runs are in progress at the same time, at least 1
+ * @param isCancelled is asked before each run, from any thread; once it is true, it must stay true, and the caller must
+ *     discard the search's result
  */
-public record StressSearch(long seed, int runs, int atOnce) {
+public record StressSearch(long seed, int runs, int atOnce, BooleanSupplier isCancelled) {
     /** The seed of a search for which none is given. */
     public static final long DEFAULT_SEED = 1;
 
     /** The most runs of a search for which no number is given. */
     public static final int DEFAULT_RUNS = 100;
+
+    /** A search that is never cancelled. */
+    public StressSearch(long seed, int runs, int atOnce) {
+        this(seed, runs, atOnce, () -> false);
+    }
 
     /**
      * The run at which a search stopped.
@@ -129,7 +137,7 @@ public record StressSearch(long seed, int runs, int atOnce) {
         AtomicInteger passed = new AtomicInteger(runsDone);
         List<Optional<Stop>> results =
                 Parallel.map(IntStream.range(runsDone, runs).boxed().toList(), atOnce, index -> {
-                    if (index > firstStop.get() || index >= limit.allowed(runs)) {
+                    if (index > firstStop.get() || index >= limit.allowed(runs) || isCancelled.getAsBoolean()) {
                         return Optional.empty();
                     }
                     ExaminationRequest seeded = request.withSeed(seeds.get(index), 1);

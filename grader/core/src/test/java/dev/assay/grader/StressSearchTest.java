@@ -47,6 +47,20 @@ class StressSearchTest {
     }
 
     @Test
+    void aCancelledSearchStartsNoFurtherRun() {
+        Set<Long> seeds = ConcurrentHashMap.newKeySet();
+        new StressSearch(1, 50, 1, () -> seeds.size() >= 3)
+                .search(
+                        REQUEST,
+                        request -> {
+                            seeds.add(request.rootSeed());
+                            return SampleOutcomes.allPassed();
+                        },
+                        passed -> {});
+        assertEquals(3, seeds.size());
+    }
+
+    @Test
     void correctCodeGetsEveryRunUnderASeedOfItsOwn() {
         Set<Long> seeds = ConcurrentHashMap.newKeySet();
         assertTrue(new StressSearch(1, 50, 2)

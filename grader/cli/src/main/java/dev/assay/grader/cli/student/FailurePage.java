@@ -33,7 +33,7 @@ record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String na
             TerminalCard.Style origin,
             List<PlotTable> plots) {
         List<String> ids = card.tests().stream().map(Scorecard.TestScore::id).toList();
-        // A test that needs unwritten code has a trace too, but no failure to read.
+        // A test that needs unwritten code may have a trace too, but no failure to read.
         List<Scorecard.TestScore> shownTests = card.tests().stream()
                 .filter(test ->
                         test.isShownPass() || (test.hasFailed() && !test.notStarted() && !isWaiting(card, test)))

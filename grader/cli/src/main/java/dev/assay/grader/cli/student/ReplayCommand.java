@@ -1,8 +1,10 @@
 package dev.assay.grader.cli.student;
 
+import dev.assay.grader.Grader;
 import dev.assay.grader.OwnTests;
 import dev.assay.grader.ReplayResult;
 import dev.assay.grader.Replayer;
+import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
@@ -14,18 +16,11 @@ import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
-import dev.assay.grader.report.OutputText;
-import dev.assay.grader.report.TraceText;
-import dev.assay.grader.report.WorkflowCommands;
-import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.MalformedTrace;
-import dev.assay.grader.trace.ReplayAnswer;
-import dev.assay.grader.trace.RunFingerprint;
 import dev.assay.grader.trace.TraceFile;
 import dev.assay.grader.trace.TraceJson;
 import dev.assay.grader.update.ContractEdits;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Predicate;
@@ -61,8 +56,6 @@ import picocli.CommandLine.Parameters;
             "  assay replay assay-out/traces/P5.json my-raft --debug"
         })
 public final class ReplayCommand extends LabCommand {
-    private static final int MOST_DIAGNOSTICS = 20;
-
     @Mixin
     private CourseChoices course;
 
@@ -124,11 +117,7 @@ public final class ReplayCommand extends LabCommand {
                     file, trace.test().id()));
         }
         if (!hasReplay || path == null && steps && !debug) {
-            head(trace);
-            print(trace.run());
-            if (hasReplay && !allSteps && !trace.run().hasPassed()) {
-                offerAllSteps();
-            }
+            output().recording(trace);
             return ExitCode.HOLDS;
         }
         Installation installed = program();
@@ -139,7 +128,7 @@ public final class ReplayCommand extends LabCommand {
         }
         CopyNotice notice = CopyNotice.of(installed, lab);
         notice.beforeRun(terminal);
-        int exitCode = answer(trace, replay(program, lab, trace));
+        int exitCode = output().answer(trace, replay(program, lab, trace), file, spec);
         notice.besideVerdict(terminal);
         return exitCode;
     }
@@ -217,7 +206,8 @@ public final class ReplayCommand extends LabCommand {
         ProgressLine line = new ProgressLine(terminal, false);
         String code = LabAndPath.path(null, path, program);
         ContractEdits.warning(code).ifPresent(terminal::say);
-        try (Replayer replayer = new Replayer(program, compilers, on.of(lab, program.labFolders()), line::announce)) {
+        try (Grader grader = grader(program, AotCaches.postponedIn(program.cache(), line::announce), line::announce)) {
+            Replayer replayer = new Replayer(grader, on.of(lab, program.labFolders()));
             LabManifest.Test test = OwnTests.isOwn(trace.test().id())
                     ? replayer.ownTest(project.ownTests(code, program, lab), trace)
                     : test(lab, trace);
@@ -238,89 +228,11 @@ public final class ReplayCommand extends LabCommand {
         }
     }
 
-    // ------------------------------------------------------------------------------------------------------ printing
-
-    private int answer(TraceFile trace, ReplayResult replayed) {
-        return switch (replayed) {
-            case ReplayResult.Trouble(String message) -> {
-                terminal.err().println("assay: internal error (not a problem with the code): " + message);
-                yield ExitCode.TROUBLE;
-            }
-            case ReplayResult.TestChanged _ -> throw usage(
-                    "test %s has changed since %s was recorded; run the test again to get a new trace"
-                            .formatted(trace.test().id(), file));
-            case ReplayResult.Ungradable ungradable -> {
-                ungradable(ungradable);
-                yield ExitCode.UNGRADABLE;
-            }
-            case ReplayResult.Answer answer -> {
-                head(trace);
-                terminal.out().println(inWords(answer.answer(), trace.run().hasPassed()));
-                if (!answer.answer().message().isEmpty() && answer.answer().kind() == ReplayAnswer.Kind.DIVERGED) {
-                    terminal.out().println(WorkflowCommands.inert(answer.answer().message()));
-                }
-                if (steps || !answer.answer().rule().isEmpty()) {
-                    terminal.out().println();
-                    answer.run().ifPresentOrElse(this::print, () -> terminal.out().println(
-                            "There is no trace, because this run ended before its first step or is too large to record."));
-                }
-                if (!answer.output().isEmpty() && (!steps || debug || answer.run().isEmpty())) {
-                    terminal.out().println();
-                    terminal.out().println("Output of this run:");
-                    OutputText.all(answer.output()).forEach(line -> terminal.out().println(WorkflowCommands.inert("  " + line)));
-                }
-                if (!allSteps && !answer.answer().rule().isEmpty() && answer.run().isPresent()) {
-                    offerAllSteps();
-                }
-                yield answer.answer().rule().isEmpty() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
-            }
-        };
-    }
-
-    private void offerAllSteps() {
+    private ReplayOutput output() {
         String command = spec.commandLine().getParseResult().originalArgs().stream()
                 .filter(word -> !word.equals("--steps") && !word.equals("--debug"))
                 .map(word -> word.matches("[\\w./\\\\:=@-]+") ? word : '"' + word + '"')
-                .collect(Collectors.joining(" ", style().program() + " ", " --all-steps"));
-        terminal.out().println(WorkflowCommands.inert("\nMore detail: " + command));
-    }
-
-    private void head(TraceFile trace) {
-        terminal.out().println(TraceText.head(trace));
-    }
-
-    private void print(FailedRun run) {
-        terminal.out().print(TraceText.opening(run, style()) + TraceText.render(run, style(), allSteps) + (steps ? TraceText.finalState(run) : ""));
-    }
-
-    private static String inWords(ReplayAnswer answer, boolean hadPassed) {
-        return switch (answer.kind()) {
-            case REPRODUCED -> "REPRODUCED: it fails in the same way.";
-            case FIXED -> answer.parting().isEmpty()
-                    ? "FIXED: no rule is violated in this run."
-                    : "FIXED: no rule is violated in this run. It differs from the recording from %s on."
-                            .formatted(step(answer));
-            case HOLDS -> answer.parting().isEmpty()
-                    ? "HOLDS: it still passes."
-                    : "HOLDS: it still passes. It differs from the recording from %s on.".formatted(step(answer));
-            case DIVERGED -> answer.parting().isEmpty()
-                    ? (hadPassed ? "DIVERGED: it fails now." : "DIVERGED: it fails in a different way.")
-                    : "DIVERGED at %s: the run differs from the recording from there on, and it fails."
-                            .formatted(step(answer));
-        };
-    }
-
-    private static String step(ReplayAnswer answer) {
-        int step = answer.parting().getAsInt();
-        return step > RunFingerprint.MARKED_STEPS ? "a step after " + RunFingerprint.MARKED_STEPS : "step " + step;
-    }
-
-    private void ungradable(ReplayResult.Ungradable ungradable) {
-        PrintStream err = terminal.err();
-        ungradable.diagnostics().stream().limit(MOST_DIAGNOSTICS).forEach(one -> err.println(
-                one.file().isEmpty() ? one.message() : "%s:%d: %s".formatted(one.file(), one.line(), one.message())));
-        ungradable.refusals().stream().limit(MOST_DIAGNOSTICS).forEach(one -> err.println(
-                "%s:%d: %s; %s".formatted(one.file(), one.line(), one.message(), one.instead())));
-        err.println("assay: the code cannot run; fix the errors above first");
+                .collect(Collectors.joining(" ", style().program() + " ", ""));
+        return new ReplayOutput(terminal, style(), command, steps, allSteps, debug);
     }
 }

@@ -33,6 +33,15 @@ final class SelectionOptions {
     @Option(names = "--all", description = "Explain every failure and every forbidden use in full.")
     private boolean all;
 
+    /** A copy that selects this step, part or task instead, or all tests if it is empty. */
+    SelectionOptions selecting(Optional<String> id) {
+        SelectionOptions copy = new SelectionOptions();
+        copy.spec = spec;
+        copy.all = all;
+        copy.part = id.orElse(null);
+        return copy;
+    }
+
     /** The ids that {@code --test} names. */
     List<String> namedTests() {
         return tests;
@@ -100,7 +109,15 @@ final class SelectionOptions {
                         tasks.isEmpty() ? "" : "; tasks %s to %s".formatted(tasks.getFirst(), tasks.getLast()));
     }
 
-    private static String choices(LabManifest lab) {
+    /** The ids of the lab's steps, tasks and parts. */
+    static Stream<String> ids(LabManifest lab) {
+        return Stream.concat(
+                lab.guidance().steps().stream().flatMap(step -> Stream.concat(Stream.of(step.id()), step.taskIds().stream())),
+                lab.parts().stream().map(LabManifest.Part::id));
+    }
+
+    /** The steps or parts that can be selected, with their titles. */
+    static String choices(LabManifest lab) {
         List<Step> steps = lab.guidance().steps();
         Stream<String> names = steps.isEmpty()
                 ? lab.parts().stream().map(one -> "%s (%s)".formatted(one.id(), one.title()))

@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Waits until somebody saves a Java source of a project. What counts is what lies on the disk: size and time of every
@@ -29,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 final class SourceWatch implements AutoCloseable {
     private static final long NEXT_LOOK_MILLIS = 1_000;
     private static final long NEXT_LOOK_WITHOUT_NOTICES_MILLIS = 300;
+    private static final long POLL_MILLIS = 100;
     private static final long QUIET_MILLIS = 80;
     /** Whoever writes without a pause for so long gets an answer nevertheless. */
     private static final int MOST_LOOKS_FOR_QUIET = 50;
@@ -158,9 +160,17 @@ final class SourceWatch implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted
      */
     State awaitChange(State earlier) throws IOException, InterruptedException {
+        return awaitChange(earlier, () -> false);
+    }
+
+    /** Like {@link #awaitChange(State)}, but returns an unchanged state as soon as {@code stopsWaiting} is true. */
+    State awaitChange(State earlier, BooleanSupplier stopsWaiting) throws IOException, InterruptedException {
         State now = look();
         while (now.changedSince(earlier).isEmpty()) {
-            awaitNotice();
+            if (stopsWaiting.getAsBoolean()) {
+                return now;
+            }
+            awaitNotice(stopsWaiting);
             now = look();
         }
         for (int looks = 0; looks < MOST_LOOKS_FOR_QUIET; looks++) {
@@ -174,12 +184,15 @@ final class SourceWatch implements AutoCloseable {
         return now;
     }
 
-    private void awaitNotice() throws InterruptedException {
+    private void awaitNotice(BooleanSupplier stopsWaiting) throws InterruptedException {
         if (notices.isEmpty()) {
             TimeUnit.MILLISECONDS.sleep(NEXT_LOOK_WITHOUT_NOTICES_MILLIS);
             return;
         }
-        WatchKey key = notices.get().poll(NEXT_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        WatchKey key = null;
+        for (long waited = 0; key == null && waited < NEXT_LOOK_MILLIS && !stopsWaiting.getAsBoolean(); waited += POLL_MILLIS) {
+            key = notices.get().poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        }
         while (key != null) {
             key.pollEvents();
             if (!key.reset()) {

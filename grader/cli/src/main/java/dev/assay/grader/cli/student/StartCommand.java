@@ -50,7 +50,7 @@ public final class StartCommand extends LabCommand {
                 .writeFolder(project);
         terminal.out().println("Created %s. Read README.md in it, then run:".formatted(project));
         terminal.out().println("  cd " + Shell.ofUser().quote(project));
-        terminal.out().println(Shell.ofUser() == Shell.SH ? "  ./assay check" : "  .\\assay.cmd check");
+        terminal.out().println(Shell.ofUser() == Shell.SH ? "  ./assay check --watch" : "  .\\assay.cmd check --watch");
         return ExitCode.HOLDS;
     }
 

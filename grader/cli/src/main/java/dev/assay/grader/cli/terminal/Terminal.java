@@ -118,7 +118,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean colour, int col
         return !stream.charset().newEncoder().canEncode(MARKS);
     }
 
-    private static boolean isWindows() {
+    static boolean isWindows() {
         return System.getProperty("os.name").startsWith("Windows");
     }
 

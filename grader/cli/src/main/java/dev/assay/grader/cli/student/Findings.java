@@ -1,0 +1,31 @@
+package dev.assay.grader.cli.student;
+
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.report.Failures;
+import dev.assay.grader.report.PlotTable;
+import dev.assay.grader.report.TerminalCard;
+import dev.assay.grader.report.TerminalCard.Detail;
+import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.trace.TraceFile;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** The test results of a check or a stress search, with everything that is needed to print them. */
+record Findings(Scorecard card, TerminalCard.Style style, List<PlotTable> plots, List<SourceFile> sources, SortedMap<String, TraceFile> traces) {
+    String render(Detail detail) {
+        return TerminalCard.progress(card, style, detail, plots, sources, traces);
+    }
+
+    boolean hasFailures() {
+        return !Failures.of(card).isEmpty();
+    }
+
+    /** The first failure that has a trace which can be rerun. */
+    Optional<Scorecard.TestScore> firstReplayable() {
+        return Failures.of(card).stream()
+                .filter(test -> test.trace().isPresent() && traces.containsKey(test.id()))
+                .filter(test -> traces.get(test.id()).run().replay().isPresent())
+                .findFirst();
+    }
+}

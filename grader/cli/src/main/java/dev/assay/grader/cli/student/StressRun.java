@@ -1,0 +1,203 @@
+package dev.assay.grader.cli.student;
+
+import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.protocol.Tracing;
+import dev.assay.grader.StressSearch;
+import dev.assay.grader.SubmissionBuild;
+import dev.assay.grader.SubmissionBuilder;
+import dev.assay.grader.WorkLimit;
+import dev.assay.grader.admit.Refusal;
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.io.Shell;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.report.TerminalCard;
+import dev.assay.grader.score.GradeInputs;
+import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.score.Scorer;
+import dev.assay.grader.score.UnwrittenCode;
+import dev.assay.grader.score.WorkOrder;
+import dev.assay.grader.stub.StubMarks;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * One stress search on a project and its report, for {@code stress} and {@code check --watch}.
+ *
+ * @param spec the running command, whose arguments are {@code [LAB] [PATH]}
+ * @param style names the project and the output folder
+ */
+record StressRun(Terminal terminal, CommandSpec spec, TerminalCard.Style style, SelectionOptions selection, StressSearch search, WorkLimit limit) {
+    private static final int MAX_MESSAGE_CHARS = 2_000;
+
+    /**
+     * Builds the project, searches, and prints the result.
+     *
+     * @param examine makes one run, and is called by several threads at once
+     * @return empty if the search was cancelled, which leaves the files of earlier searches unchanged
+     * @throws Rejected if the project does not exist
+     */
+    Optional<RunResult> run(Installation program, LabAndPath named, SubmissionBuilder builder, ProgressLine line,
+            Function<ExaminationRequest, ExaminationResult> examine) throws IOException, Rejected {
+        Lab lab = named.lab().withStressTests();
+        LabManifest selected = selected(lab.manifest());
+        Path out = Path.of(style.results());
+        FailurePage page = new FailurePage(terminal, OutputFolder.asked(spec, out), out, "stress.html");
+        line.show("compiling");
+        SubmissionBuild build = builder.build(lab, named.path());
+        if (!(build instanceof SubmissionBuild.Ready(var sources, var classes, var fit))) {
+            line.clear();
+            return Optional.of(explainUnfit(program, named.lab(), (SubmissionBuild.Failed) build));
+        }
+        UnwrittenCode unwritten = UnwrittenCode.in(lab, classes, sources.files());
+        WorkOrder order = new WorkOrder(selected, unwritten);
+        line.show("starting up to %d runs".formatted(search.runs()));
+        Optional<StressSearch.Stop> stop = search.searchInOrder(
+                                ExaminationRequest.of(lab, StubMarks.addedTo(fit.classes(), unwritten.stubs()))
+                                        .withTests(selected.tests())
+                                        .tracing(Tracing.SHRUNK_WORKLOADS),
+                                order,
+                                limit,
+                                examine,
+                                passed -> line.show("%d of up to %d runs have passed".formatted(passed, search.runs())),
+                                bug -> line.announce(
+                                        "%s failed: %s\nSearching the earlier steps, whose code may be the cause."
+                                                .formatted(
+                                                        bug.testId(),
+                                                        PrintableText.lines(
+                                                                Finished.withoutCalls(bug.message()),
+                                                                MAX_MESSAGE_CHARS))));
+        line.clear();
+        if (search.isCancelled().getAsBoolean()) {
+            return Optional.empty();
+        }
+        return Optional.of(stop.isEmpty()
+                ? reportNothing(limit.allowed(search.runs()), selected, page)
+                : report(stop.get(), scorer(program, lab, selected), order, sources, fit.trapped(), unwritten, page));
+    }
+
+    /** The manifest with only the tests that the options select. */
+    private LabManifest selected(LabManifest lab) {
+        List<String> known = lab.tests().stream().map(LabManifest.Test::id).toList();
+        List<String> ids = selection.testIds(lab);
+        for (String id : ids) {
+            if (!known.contains(id)) {
+                throw new ParameterException(spec.commandLine(),
+                        "--test: there is no stress test %s; choose one of %s".formatted(id, String.join(", ", known)));
+            }
+        }
+        return ids.isEmpty()
+                ? lab
+                : lab.withTests(lab.tests().stream()
+                        .filter(test -> ids.contains(test.id()))
+                        .map(LabManifest.Test::withoutNeeds)
+                        .toList());
+    }
+
+    private RunResult reportNothing(int runsMade, LabManifest lab, FailurePage page) {
+        page.clear(lab.tests().stream().map(LabManifest.Test::id).toList());
+        terminal.out()
+                .println(("No bug found in %d %s with seed %d. There may still be bugs: --seed %d tries different"
+                                + " runs.")
+                        .formatted(runsMade, runsMade == 1 ? "run" : "runs", search.seed(), search.seed() + 1));
+        if (runsMade < search.runs()) {
+            terminal.out()
+                    .println("The search ended after its default amount of work. --runs %d searches longer."
+                            .formatted(search.runs()));
+        }
+        new AfterPassing(lab, selection.step(lab), style)
+                .nextStep()
+                .ifPresent(terminal.out()::println);
+        return RunResult.of(ExitCode.HOLDS);
+    }
+
+    private RunResult report(
+            StressSearch.Stop stop,
+            Scorer scorer,
+            WorkOrder order,
+            SubmittedSources sources,
+            List<Refusal> trapped,
+            UnwrittenCode unwritten,
+            FailurePage page) {
+        if (!(stop.result() instanceof ExaminationResult.Outcomes outcomes)) {
+            terminal.say("internal error in run %d (not a problem with your code): %s"
+                    .formatted(stop.run(), ((ExaminationResult.Trouble) stop.result()).message()));
+            return RunResult.of(ExitCode.TROUBLE);
+        }
+        var card = scorer.graded(sources, List.of(), trapped, unwritten, outcomes);
+        Findings findings = new Findings(card, style, List.of(), List.of(), scorer.traces(outcomes));
+        terminal.out().print(findings.render(selection.detail()));
+        card.tests().stream()
+                .filter(Scorecard.TestScore::startHere)
+                .forEach(test -> terminal.out()
+                        .println(
+                                "Run %d found this failure. `%s stress%s%s --seed %d --runs %d` repeats the search up to that run."
+                                        .formatted(
+                                                stop.run(),
+                                                Terminal.program(),
+                                                projectArguments(),
+                                                card.steps().isEmpty()
+                                                                && selection
+                                                                        .namedTests()
+                                                                        .isEmpty()
+                                                        ? ""
+                                                        : " --test " + test.id(),
+                                                search.seed(),
+                                                stop.run())));
+        if (!card.steps().isEmpty()
+                && card.tests().stream().anyMatch(test -> test.startHere() && order.stepIndex(test.id()) > 0)) {
+            terminal.out()
+                    .println("Stress tests run the code of earlier steps too. If `%s` fails, fix that first."
+                            .formatted(style.onProject("check", "")));
+        }
+        terminal.out().flush();
+        page.write(card, sources.files(), findings.traces(), style, List.of());
+        return new RunResult(ExitCode.DOES_NOT_HOLD, Optional.of(findings));
+    }
+
+    private RunResult explainUnfit(Installation program, Lab lab, SubmissionBuild.Failed failed) {
+        var card = scorer(program, lab, lab.manifest())
+                .ungradable(failed.sources(), failed.diagnostics(), failed.refusals());
+        terminal.out()
+                .print(TerminalCard.render(
+                        card,
+                        style,
+                        failed.sources().map(SubmittedSources::files).orElse(List.of()),
+                        Map.of()));
+        return RunResult.of(ExitCode.UNGRADABLE);
+    }
+
+    /** A trace carries its own seed, so it names the lab as every other run does. */
+    private static Scorer scorer(Installation program, Lab lab, LabManifest selected) {
+        ExaminationRequest standard =
+                ExaminationRequest.of(lab, new TreeMap<>()).withSeed(ExaminationRequest.STANDARD_ROOT_SEED, 1);
+        return new Scorer(selected, GradeInputs.of(GradeInputs.graderVersion(program), standard), 1);
+    }
+
+    /** The lab, the path and the packs as they were given, quoted for a shell. */
+    private String projectArguments() {
+        Stream<String> packs =
+                spec.findOption("--labs").originalStringValues().stream().flatMap(pack -> Stream.of("--labs", pack));
+        return Stream.concat(spec.positionalParameters().stream().flatMap(one -> one.originalStringValues().stream()), packs)
+                .map(word -> " " + Shell.ofUser().quote(word))
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,118 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.io.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of {@code check --watch}, typed at a terminal that util-linux's {@code script} provides. */
+@EnabledOnOs(OS.LINUX)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class WatchIT {
+    private static final String MAJORITY = "votes.size() > ctx.clusterSize() / 2";
+    private static final String ALL = "votes.size() == ctx.clusterSize()";
+    private static final String MENU = "[q] quit";
+
+    @TempDir
+    Path folder;
+
+    private StudentProject project;
+    private Process terminal;
+
+    @BeforeEach
+    void aProjectWithABug() throws IOException {
+        project = StudentProject.in(Files.createDirectory(folder.resolve("project")));
+        project.edited(MAJORITY, ALL);
+    }
+
+    @AfterEach
+    void closeTerminal() throws InterruptedException {
+        terminal.descendants().forEach(ProcessHandle::destroyForcibly);
+        terminal.destroyForcibly().waitFor();
+    }
+
+    @Test
+    void aStudentFindsAndFixesABugWithoutLeavingTheSession() throws Exception {
+        start("exec %s");
+        assertContains("Also failing", readUntil(MENU));
+        List<ProcessHandle> warm = terminal.descendants().sorted().toList();
+        assertContains("REPRODUCED", type("r", MENU));
+        assertTrue(type("a", MENU).lines().filter(line -> line.contains("rerun ")).count() > 1);
+        assertContains("found this failure", type("s", MENU));
+        assertContains("REPRODUCED", type("R", MENU));
+        assertTrue(warm.stream().allMatch(ProcessHandle::isAlive), "the processes are kept");
+
+        project.edited(ALL, MAJORITY);
+        assertContains("\n[s] stress  [p] pick step  [c] check", readUntil(MENU));
+        assertContains("not one of the available commands", type("r", MENU));
+        type("p", "for all tests:");
+        assertContains("selection is unchanged", type("nothing", MENU));
+        type("p", "for all tests:");
+        assertContains("selected tests passed", type("1", MENU));
+        type("p", "for all tests:");
+        assertContains("All 19 public tests passed.", type("", MENU));
+
+        type("s", "searching with seed 1");
+        project.edited(MAJORITY, ALL);
+        assertContains("the search was interrupted", readUntil("13 of 19 tests passed."));
+        type("q", MENU);
+        assertEquals(1, terminal.waitFor());
+    }
+
+    @Test
+    void itKeepsWatchingInTheBackgroundAndAfterTheEndOfItsInput() throws Exception {
+        start("set -m; %s & read line; fg");
+        readUntil("Ctrl-C to stop");
+        project.edited(ALL, MAJORITY);
+        assertFalse(readUntil("All 19 public tests passed.").contains(MENU));
+
+        type("", MENU);
+        String ctrlD = "\004";
+        type(ctrlD, "the input has ended");
+        project.edited(MAJORITY, ALL);
+        assertFalse(readUntil("13 of 19 tests passed.").contains(MENU));
+    }
+
+    /** Runs a shell script, in which {@code %s} stands for the command. */
+    private void start(String script) throws IOException {
+        Stream<String> arguments = Stream.of(
+                "-cp", Program.classPath(), "dev.assay.grader.cli.Assay", "check", project.folder().toString(), "--watch");
+        String command = Stream.concat(Program.java().stream(), arguments).map(Shell.SH::quote).collect(Collectors.joining(" "));
+        ProcessBuilder builder = new ProcessBuilder("script", "-qec", script.replace("%s", command), "/dev/null");
+        builder.environment().put("SHELL", "/bin/sh");
+        terminal = builder.directory(folder.toFile()).redirectErrorStream(true).start();
+    }
+
+    private String type(String line, String awaited) throws IOException {
+        terminal.outputWriter().append(line).append('\n').flush();
+        return readUntil(awaited);
+    }
+
+    private String readUntil(String awaited) throws IOException {
+        StringBuilder output = new StringBuilder();
+        while (output.indexOf(awaited) < 0) {
+            String line = terminal.inputReader().readLine();
+            assertTrue(line != null, () -> "the output ended without \"%s\":%n%s".formatted(awaited, output));
+            output.append(line).append('\n');
+        }
+        return output.toString();
+    }
+
+    private static void assertContains(String expected, String output) {
+        assertTrue(output.contains(expected), output);
+    }
+}
