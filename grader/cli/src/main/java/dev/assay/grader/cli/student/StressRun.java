@@ -63,6 +63,11 @@ record StressRun(Terminal terminal, CommandSpec spec, TerminalCard.Style style, 
         FailurePage page = new FailurePage(terminal, OutputFolder.asked(spec, out), out, "stress.html");
         line.show("compiling");
         SubmissionBuild build = builder.build(lab, named.path());
+        // A save during the build can leave it with a half-written file, whose errors would mislead.
+        if (search.isCancelled().getAsBoolean()) {
+            line.clear();
+            return Optional.empty();
+        }
         if (!(build instanceof SubmissionBuild.Ready(var sources, var classes, var fit))) {
             line.clear();
             return Optional.of(explainUnfit(program, named.lab(), (SubmissionBuild.Failed) build));
