@@ -190,7 +190,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <target xmlns:unless="ant:unless">
+              <target xmlns:if="ant:if" xmlns:unless="ant:unless">
                 <property name="labs" location="${assay.root}/labs"/>
                 <property name="next" location="${project.build.directory}/next"/>
                 <taskdef file="${assay.root}/.mvn/mirror.xml"/>
@@ -202,6 +202,18 @@
                   </restrict>
                   <path location="${project.build.directory}/${project.build.finalName}.jar"/>
                 </copy>
+                <!-- Lets the start-up cache hold picocli. If Maven runs on an older Java, the original jar is kept. -->
+                <condition property="runs.assay">
+                  <javaversion atleast="25"/>
+                </condition>
+                <java if:set="runs.assay" classname="dev.assay.grader.cli.startup.CacheableJar" failonerror="true">
+                  <classpath>
+                    <pathelement location="${project.build.outputDirectory}"/>
+                    <pathelement location="${info.picocli:picocli:jar}"/>
+                  </classpath>
+                  <arg file="${info.picocli:picocli:jar}"/>
+                  <arg file="${next}/lib/picocli-${picocli.version}.jar"/>
+                </java>
                 <!-- Poms name Assay's jars in box/, run/ and junit/ by their paths, which therefore have no version. -->
                 <copy todir="${next}">
                   <fileset dir="${labs}/exam/target" includes="box/*"/>

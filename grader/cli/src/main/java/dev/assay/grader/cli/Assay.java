@@ -85,6 +85,8 @@ public final class Assay {
     /** Runs one command and returns its exit code. */
     static int run(String[] arguments, CompilerPool compilers) {
         FixedDefaults.set();
+        // Otherwise picocli opens every jar on the class path to look for Groovy.
+        System.setProperty("picocli.disable.closures", "true");
         String command = arguments.length == 0 ? "" : arguments[0];
         // The other commands may print tables or data, whose lines must stay whole.
         boolean printsProse = Set.of("check", "stress", "replay", "grade", "labs", "doctor", "allowed").contains(command);
@@ -114,7 +116,7 @@ public final class Assay {
     }
 
     /** The commands that make sense where this process was started. */
-    static CommandLine ofThisProcess(Terminal terminal, CompilerPool compilers, String firstArgument) {
+    private static CommandLine ofThisProcess(Terminal terminal, CompilerPool compilers, String firstArgument) {
         boolean hasCheckout = System.getProperty("assay.root") != null || System.getProperty("assay.home") == null;
         return commandLine(terminal, Installation::fromSystemProperties, compilers, hasCheckout, firstArgument);
     }

@@ -1,8 +1,6 @@
 package dev.assay.grader.cli;
 
-import dev.assay.grader.cli.startup.FixedDefaults;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.compile.CompilerPool;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -18,14 +16,12 @@ final class RehearsalMain {
     private RehearsalMain() {}
 
     public static void main(String[] none) throws IOException {
-        FixedDefaults.set();
         List<String> arguments;
         try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
             arguments = in.lines().toList();
         }
         System.setProperty("assay.home", arguments.getFirst());
-        int exitCode = Assay.ofThisProcess(Terminal.ofThisProcess(), new CompilerPool(), arguments.get(1))
-                .execute(arguments.stream().skip(1).toArray(String[]::new));
+        int exitCode = Assay.run(arguments.stream().skip(1).toArray(String[]::new), new CompilerPool());
         // A verdict is one whatever it says.
         System.exit(exitCode == ExitCode.DOES_NOT_HOLD || exitCode == ExitCode.UNGRADABLE ? 0 : exitCode);
     }
