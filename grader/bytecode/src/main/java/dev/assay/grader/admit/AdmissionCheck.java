@@ -20,7 +20,6 @@ import java.lang.classfile.constantpool.StringEntry;
 import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.constant.ConstantDescs;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,11 +121,9 @@ public final class AdmissionCheck {
         if (ConstantDescs.CD_void == null) {
             throw new AssertionError();
         }
-        List<Path> known = new ArrayList<>(contract);
-        known.add(runtime);
         Metering metering;
         try {
-            metering = new Metering(ClassPath.of(known));
+            metering = new Metering(ClassPath.withRuntime(contract, runtime));
         } catch (IOException e) {
             throw new UncheckedIOException("the lab's contract cannot be read; rebuild the lab", e);
         }

@@ -90,7 +90,7 @@ public final class JUnitLinker {
             this.metering = !setup.has(Capability.METERING)
                     ? new StandardRewriting(libraries::classFile)
                     : new JUnitMetering(
-                            ClassPath.of(List.of(installation.simulatorJar())),
+                            ClassPath.withRuntime(List.of(), installation.simulatorJar()),
                             libraries::classFile,
                             setup.has(Capability.SIMULATED_THREADS),
                             TestLibraries.assertsEfficiency(TestJar.read(lab.contractJar())));

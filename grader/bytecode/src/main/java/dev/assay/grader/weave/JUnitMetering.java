@@ -39,7 +39,10 @@ public final class JUnitMetering implements JUnitRewriting {
         submissionPipeline = new Pipeline(CodeOwner.JUNIT_STUDENT, hasThreads, isMeasured);
         testPipeline = new Pipeline(CodeOwner.JUNIT_TEST, hasThreads, isMeasured);
         ConstantDescs.CD_Object.descriptorString(); // on 25.0.3, MethodTypeDesc fails when it is the first to be used
-        shared = new Hierarchy(name -> runtime.bytes(name) != null ? runtime.bytes(name) : libraries.apply(name));
+        shared = new Hierarchy(name -> {
+            byte[] own = runtime.bytes(name);
+            return own != null ? own : libraries.apply(name);
+        });
         Substitutes common = LibraryRelocator.substitutes(runtime)
                 .with(runtime, runtime.names(Relocation.JOINING_JUNIT))
                 .with(

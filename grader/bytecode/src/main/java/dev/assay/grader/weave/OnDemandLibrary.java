@@ -47,7 +47,7 @@ public final class OnDemandLibrary {
      */
     public synchronized byte[] classFile(String name) throws IOException {
         if (relocator == null) {
-            relocator = new LibraryRelocator(ClassPath.of(List.of(runtime)), hasThreads);
+            relocator = new LibraryRelocator(ClassPath.withRuntime(List.of(), runtime), hasThreads);
         }
         byte[] bytes = relocator.copy(name);
         if (bytes != null && !EXPORTS.containsAll(LibraryRelocator.hiddenPackages(List.of(bytes)))) {

@@ -2,22 +2,24 @@ package dev.assay.grader.weave.classes;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Class files from jars and folders, in memory and never loaded. Safe for use by several threads. */
+/** Class files from jars and folders, which are never loaded. Safe for use by several threads. */
 public final class ClassPath {
     private static final String SUFFIX = ".class";
 
-    private final Map<String, byte[]> classes;
+    private final Map<String, Supplier<byte[]>> classes;
 
-    private ClassPath(Map<String, byte[]> classes) {
+    private ClassPath(Map<String, Supplier<byte[]>> classes) {
         this.classes = classes;
     }
 
@@ -27,7 +29,7 @@ public final class ClassPath {
      * @throws IOException if one of them cannot be read
      */
     public static ClassPath of(List<Path> places) throws IOException {
-        Map<String, byte[]> classes = new HashMap<>();
+        Map<String, Supplier<byte[]>> classes = new HashMap<>();
         for (Path place : places) {
             if (Files.isDirectory(place)) {
                 read(place, classes);
@@ -38,30 +40,69 @@ public final class ClassPath {
         return new ClassPath(classes);
     }
 
+    /**
+     * Reads the places as {@link #of} does, followed by Assay's runtime. Weaving needs few of the runtime's classes, so
+     * they are unpacked on request. Its jar stays open until the result is garbage collected.
+     *
+     * @throws IOException if a place or the runtime cannot be read
+     */
+    public static ClassPath withRuntime(List<Path> places, Path runtime) throws IOException {
+        Map<String, Supplier<byte[]>> classes = of(places).classes;
+        if (Files.isDirectory(runtime)) {
+            read(runtime, classes);
+        } else {
+            ZipFile jar = new ZipFile(runtime.toFile());
+            for (ZipEntry entry : classEntries(jar)) {
+                classes.putIfAbsent(className(entry.getName()), () -> {
+                    try {
+                        return unpack(jar, entry);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(runtime + " cannot be read; rebuild Assay", e);
+                    }
+                });
+            }
+        }
+        return new ClassPath(classes);
+    }
+
     /** A zip file system is much slower in a JVM that has just started. */
-    private static void readJar(Path place, Map<String, byte[]> to) throws IOException {
+    private static void readJar(Path place, Map<String, Supplier<byte[]>> to) throws IOException {
         try (ZipFile jar = new ZipFile(place.toFile())) {
-            for (ZipEntry entry : jar.stream().filter(one -> one.getName().endsWith(SUFFIX)).toList()) {
-                try (InputStream in = jar.getInputStream(entry)) {
-                    String name = entry.getName();
-                    to.putIfAbsent(name.substring(0, name.length() - SUFFIX.length()), in.readAllBytes());
-                }
+            for (ZipEntry entry : classEntries(jar)) {
+                byte[] bytes = unpack(jar, entry);
+                to.putIfAbsent(className(entry.getName()), () -> bytes);
             }
         }
     }
 
-    private static void read(Path root, Map<String, byte[]> to) throws IOException {
+    private static List<? extends ZipEntry> classEntries(ZipFile jar) {
+        return jar.stream().filter(entry -> entry.getName().endsWith(SUFFIX)).toList();
+    }
+
+    private static byte[] unpack(ZipFile jar, ZipEntry entry) throws IOException {
+        try (InputStream in = jar.getInputStream(entry)) {
+            return in.readAllBytes();
+        }
+    }
+
+    private static String className(String path) {
+        return path.substring(0, path.length() - SUFFIX.length());
+    }
+
+    private static void read(Path root, Map<String, Supplier<byte[]>> to) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
             for (Path file : (Iterable<Path>) files.filter(file -> file.toString().endsWith(SUFFIX))::iterator) {
                 String name = root.relativize(file).toString().replace('\\', '/');
-                to.putIfAbsent(name.substring(0, name.length() - SUFFIX.length()), Files.readAllBytes(file));
+                byte[] bytes = Files.readAllBytes(file);
+                to.putIfAbsent(className(name), () -> bytes);
             }
         }
     }
 
     /** Bytes of the class of this internal name, or null when it is not there. */
     public byte[] bytes(String name) {
-        return classes.get(name);
+        Supplier<byte[]> file = classes.get(name);
+        return file == null ? null : file.get();
     }
 
     /** Internal names of the classes in a folder, {@code dev/assay/kit/}, and in those below it; sorted. */
