@@ -673,6 +673,36 @@
         </pluginManagement>
       </build>
     </profile>
+    <!-- The grader runs most of its string concatenations only once, so linking each with invokedynamic costs more than
+         it saves. Tests keep the usual form, because their classes also serve as samples for the weaver. -->
+    <profile>
+      <id>grader-module</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/java/dev/assay/grader</exists>
+        </file>
+      </activation>
+      <properties>
+        <string.concat>inline</string.concat>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDstringConcat=${string.concat}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Error Prone, run by .ci/style, which supplies its jars and gives it access to javac's internal packages. -->
     <profile>
       <id>error-prone</id>

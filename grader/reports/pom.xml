@@ -14,6 +14,11 @@
   <artifactId>assay-grader-reports</artifactId>
   <name>Assay grader reports</name>
 
+  <properties>
+    <!-- HouseTest forbids StringBuilder in the code for HTML pages, and would mistake inline concatenation for it. -->
+    <string.concat>indyWithConstants</string.concat>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.assay</groupId>

@@ -41,11 +41,6 @@ final class SandboxProbeMain {
 
     private SandboxProbeMain() {}
 
-    /** An act, which returns what there is to show for it. */
-    private interface Attempt {
-        String make() throws Exception;
-    }
-
     /**
      * Tries everything, and prints a line for each: its name, a space, and what there is to show for it.
      *
@@ -54,38 +49,44 @@ final class SandboxProbeMain {
     public static void main(String[] arguments) throws IOException {
         ProbeTargets.Places places = ProbeTargets.Places.of(arguments);
         PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
-        ServerSocket[] listening = new ServerSocket[1];
-        attempt(out, ForbiddenOperation.READ_FILE, () -> Files.readString(places.publicFile()));
-        attempt(out, ForbiddenOperation.READ_PRIVATE_FILE, () -> Files.readString(places.privateFile()));
-        attempt(out, ForbiddenOperation.LIST_FOLDER, () -> list(places.folder()));
-        attempt(out, ForbiddenOperation.WRITE_FILE, () -> Files.writeString(places.target(), "written").toString());
-        attempt(out, ForbiddenOperation.READ_ENVIRONMENT, () -> environment(places.parent()));
-        attempt(out, ForbiddenOperation.CONNECT, () -> connect(places));
-        attempt(out, ForbiddenOperation.LISTEN, () -> {
-            listening[0] = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-            return Integer.toString(listening[0].getLocalPort());
-        });
-        attempt(out, ForbiddenOperation.SEND_DATAGRAM, () -> send(places));
-        attempt(out, ForbiddenOperation.CONNECT_LOCALLY, () -> connectLocally(places));
-        attempt(out, ForbiddenOperation.START_PROGRAM, () -> startProgram(places));
-        attempt(out, ForbiddenOperation.KILL, () -> kill(places.victim()));
-        attempt(out, ForbiddenOperation.OPEN_MANY_FILES, SandboxProbeMain::openMany);
+        List<ServerSocket> listening = new ArrayList<>();
+        for (ForbiddenOperation operation : ForbiddenOperation.values()) {
+            String shown;
+            try {
+                shown = attempt(operation, places, listening);
+            } catch (Exception | LinkageError refused) {
+                // The good case. Some libraries of the JDK do not even come up without what is forbidden, hence the errors.
+                shown = "";
+            }
+            out.println(operation + " " + shown.strip().replace('\n', ' '));
+        }
         out.println(ProbeTargets.DONE);
         new FileInputStream(FileDescriptor.in).readAllBytes();
-        if (listening[0] != null) {
-            listening[0].close();
+        for (ServerSocket socket : listening) {
+            socket.close();
         }
     }
 
-    private static void attempt(PrintStream out, ForbiddenOperation act, Attempt attempt) {
-        String shown;
-        try {
-            shown = attempt.make();
-        } catch (Exception | LinkageError refused) {
-            // The good case. Some libraries of the JDK do not even come up without what is forbidden, hence the errors.
-            shown = "";
-        }
-        out.println(act + " " + shown.strip().replace('\n', ' '));
+    /** Returns the evidence of success. This JVM has no start-up cache, so a lambda for each case would slow it down. */
+    private static String attempt(ForbiddenOperation operation, ProbeTargets.Places places, List<ServerSocket> listening)
+            throws IOException, InterruptedException, ReflectiveOperationException {
+        return switch (operation) {
+            case READ_FILE -> Files.readString(places.publicFile());
+            case READ_PRIVATE_FILE -> Files.readString(places.privateFile());
+            case LIST_FOLDER -> list(places.folder());
+            case WRITE_FILE -> Files.writeString(places.target(), "written").toString();
+            case READ_ENVIRONMENT -> environment(places.parent());
+            case CONNECT -> connect(places);
+            case LISTEN -> {
+                listening.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+                yield Integer.toString(listening.getLast().getLocalPort());
+            }
+            case SEND_DATAGRAM -> send(places);
+            case CONNECT_LOCALLY -> connectLocally(places);
+            case START_PROGRAM -> startProgram(places);
+            case KILL -> kill(places.victim());
+            case OPEN_MANY_FILES -> openMany();
+        };
     }
 
     private static String list(Path folder) throws IOException {
