@@ -18,7 +18,11 @@ class CacheableJarTest {
     @Test
     @DisplayName("all of picocli's classes get valid stack maps, and the jar records the change")
     void convertsPicocli(@TempDir Path folder) throws Exception {
-        Path library = Path.of(CommandLine.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path library = Path.of(CommandLine.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
         Path result = folder.resolve("picocli.jar");
 
         CacheableJar.main(new String[] {library.toString(), result.toString()});
@@ -27,9 +31,13 @@ class CacheableJarTest {
                 ZipFile converted = new ZipFile(result.toFile())) {
             assertNotNull(converted.getEntry("META-INF/NOTICE-assay.txt"));
             for (String name : original.stream().map(ZipEntry::getName).toList()) {
-                byte[] bytes = converted.getInputStream(converted.getEntry(name)).readAllBytes();
+                byte[] bytes =
+                        converted.getInputStream(converted.getEntry(name)).readAllBytes();
                 if (name.startsWith("picocli/") && name.endsWith(".class")) {
-                    assertEquals(ClassFile.JAVA_6_VERSION, ClassFile.of().parse(bytes).majorVersion(), name);
+                    assertEquals(
+                            ClassFile.JAVA_6_VERSION,
+                            ClassFile.of().parse(bytes).majorVersion(),
+                            name);
                     assertEquals(List.of(), ClassFile.of().verify(bytes), name);
                 }
             }

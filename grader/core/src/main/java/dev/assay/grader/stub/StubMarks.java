@@ -53,7 +53,8 @@ public final class StubMarks {
                             copy.transformCode(
                                     code,
                                     new Marking(
-                                            code, byMethod.get(method.methodName().stringValue())));
+                                            code,
+                                            byMethod.get(method.methodName().stringValue())));
                         } else {
                             copy.with(part);
                         }
@@ -85,7 +86,8 @@ public final class StubMarks {
             }
             // A frame can refer to the position of a `new`, which must therefore stay at its label.
             if (pending != null && element instanceof Instruction && !(element instanceof NewObjectInstruction)) {
-                code.loadConstant(pending.id()).invokestatic(LOG, pending.stopsTests() ? "reachedThrowing" : "reached", REACHED);
+                code.loadConstant(pending.id())
+                        .invokestatic(LOG, pending.stopsTests() ? "reachedThrowing" : "reached", REACHED);
                 pending = null;
             }
             code.with(element);

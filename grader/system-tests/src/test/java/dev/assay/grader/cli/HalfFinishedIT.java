@@ -141,10 +141,13 @@ class HalfFinishedIT {
     @DisplayName("a test that stops at a stub is not traced")
     void untracedStubs() throws Exception {
         Lab lab = PROGRAM.labFolders().lab("hotel-booking").withPublicTests();
-        Scorecard card = graded(GRADER, lab, new Intake().read(skeleton("hotel-booking").toString()));
+        Scorecard card =
+                graded(GRADER, lab, new Intake().read(skeleton("hotel-booking").toString()));
 
         assertTrue(card.tests().stream().anyMatch(TestScore::notStarted));
-        assertEquals(List.of(), card.tests().stream().flatMap(test -> test.trace().stream()).toList());
+        assertEquals(
+                List.of(),
+                card.tests().stream().flatMap(test -> test.trace().stream()).toList());
     }
 
     @Test

@@ -51,7 +51,8 @@ class WatchIT {
         assertContains("Also failing", readUntil(MENU));
         List<ProcessHandle> warm = terminal.descendants().sorted().toList();
         assertContains("REPRODUCED", type("r", MENU));
-        assertTrue(type("a", MENU).lines().filter(line -> line.contains("rerun ")).count() > 1);
+        assertTrue(
+                type("a", MENU).lines().filter(line -> line.contains("rerun ")).count() > 1);
         assertContains("found this failure", type("s", MENU));
         assertContains("REPRODUCED", type("R", MENU));
         assertTrue(warm.stream().allMatch(ProcessHandle::isAlive), "the processes are kept");
@@ -90,8 +91,15 @@ class WatchIT {
     /** Runs a shell script, in which {@code %s} stands for the command. */
     private void start(String script) throws IOException {
         Stream<String> arguments = Stream.of(
-                "-cp", Program.classPath(), "dev.assay.grader.cli.Assay", "check", project.folder().toString(), "--watch");
-        String command = Stream.concat(Program.java().stream(), arguments).map(Shell.SH::quote).collect(Collectors.joining(" "));
+                "-cp",
+                Program.classPath(),
+                "dev.assay.grader.cli.Assay",
+                "check",
+                project.folder().toString(),
+                "--watch");
+        String command = Stream.concat(Program.java().stream(), arguments)
+                .map(Shell.SH::quote)
+                .collect(Collectors.joining(" "));
         ProcessBuilder builder = new ProcessBuilder("script", "-qec", script.replace("%s", command), "/dev/null");
         builder.environment().put("SHELL", "/bin/sh");
         terminal = builder.directory(folder.toFile()).redirectErrorStream(true).start();

@@ -40,7 +40,8 @@ public final class CacheableJar {
         ClassFile format = ClassFile.of(
                 ClassFile.StackMapsOption.GENERATE_STACK_MAPS,
                 ClassFile.ClassHierarchyResolverOption.of(
-                        ClassHierarchyResolver.ofResourceParsing(CacheableJar.class.getClassLoader()).cached()));
+                        ClassHierarchyResolver.ofResourceParsing(CacheableJar.class.getClassLoader())
+                                .cached()));
         try (ZipFile library = new ZipFile(arguments[0]);
                 ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(Path.of(arguments[1])))) {
             for (ZipEntry entry : library.stream().toList()) {

@@ -12,7 +12,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /** The test results of a check or a stress search, with everything that is needed to print them. */
-record Findings(Scorecard card, TerminalCard.Style style, List<PlotTable> plots, List<SourceFile> sources, SortedMap<String, TraceFile> traces) {
+record Findings(
+        Scorecard card,
+        TerminalCard.Style style,
+        List<PlotTable> plots,
+        List<SourceFile> sources,
+        SortedMap<String, TraceFile> traces) {
     String render(Detail detail) {
         return TerminalCard.progress(card, style, detail, plots, sources, traces);
     }

@@ -21,7 +21,8 @@ import picocli.CommandLine.ParameterException;
  *
  * @param command the command line that repeats the replay
  */
-record ReplayOutput(Terminal terminal, TerminalCard.Style style, String command, boolean steps, boolean allSteps, boolean debug) {
+record ReplayOutput(
+        Terminal terminal, TerminalCard.Style style, String command, boolean steps, boolean allSteps, boolean debug) {
     private static final int MOST_DIAGNOSTICS = 20;
 
     /** The output of a replay without options. */
@@ -49,10 +50,11 @@ record ReplayOutput(Terminal terminal, TerminalCard.Style style, String command,
                 terminal.err().println("assay: internal error (not a problem with the code): " + message);
                 yield ExitCode.TROUBLE;
             }
-            case ReplayResult.TestChanged _ -> throw new ParameterException(
-                    spec.commandLine(),
-                    "test %s has changed since %s was recorded; run the test again to get a new trace"
-                            .formatted(trace.test().id(), file));
+            case ReplayResult.TestChanged _ ->
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "test %s has changed since %s was recorded; run the test again to get a new trace"
+                                .formatted(trace.test().id(), file));
             case ReplayResult.Ungradable ungradable -> {
                 ungradable(ungradable);
                 yield ExitCode.UNGRADABLE;
@@ -61,19 +63,28 @@ record ReplayOutput(Terminal terminal, TerminalCard.Style style, String command,
                 head(trace);
                 terminal.out().println(inWords(answer.answer(), trace.run().hasPassed()));
                 if (!answer.answer().message().isEmpty() && answer.answer().kind() == ReplayAnswer.Kind.DIVERGED) {
-                    terminal.out().println(WorkflowCommands.inert(answer.answer().message()));
+                    terminal.out()
+                            .println(WorkflowCommands.inert(answer.answer().message()));
                 }
                 if (steps || !answer.answer().rule().isEmpty()) {
                     terminal.out().println();
-                    answer.run().ifPresentOrElse(this::print, () -> terminal.out().println(
-                            "There is no trace, because this run ended before its first step or is too large to record."));
+                    answer.run()
+                            .ifPresentOrElse(
+                                    this::print,
+                                    () -> terminal.out()
+                                            .println(
+                                                    "There is no trace, because this run ended before its first step or is too large to record."));
                 }
-                if (!answer.output().isEmpty() && (!steps || debug || answer.run().isEmpty())) {
+                if (!answer.output().isEmpty()
+                        && (!steps || debug || answer.run().isEmpty())) {
                     terminal.out().println();
                     terminal.out().println("Output of this run:");
-                    OutputText.all(answer.output()).forEach(line -> terminal.out().println(WorkflowCommands.inert("  " + line)));
+                    OutputText.all(answer.output())
+                            .forEach(line -> terminal.out().println(WorkflowCommands.inert("  " + line)));
                 }
-                if (!allSteps && !answer.answer().rule().isEmpty() && answer.run().isPresent()) {
+                if (!allSteps
+                        && !answer.answer().rule().isEmpty()
+                        && answer.run().isPresent()) {
                     offerAllSteps();
                 }
                 yield answer.answer().rule().isEmpty() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
@@ -90,23 +101,29 @@ record ReplayOutput(Terminal terminal, TerminalCard.Style style, String command,
     }
 
     private void print(FailedRun run) {
-        terminal.out().print(TraceText.opening(run, style) + TraceText.render(run, style, allSteps) + (steps ? TraceText.finalState(run) : ""));
+        terminal.out()
+                .print(TraceText.opening(run, style)
+                        + TraceText.render(run, style, allSteps)
+                        + (steps ? TraceText.finalState(run) : ""));
     }
 
     private static String inWords(ReplayAnswer answer, boolean hadPassed) {
         return switch (answer.kind()) {
             case REPRODUCED -> "REPRODUCED: it fails in the same way.";
-            case FIXED -> answer.parting().isEmpty()
-                    ? "FIXED: no rule is violated in this run."
-                    : "FIXED: no rule is violated in this run. It differs from the recording from %s on."
-                            .formatted(step(answer));
-            case HOLDS -> answer.parting().isEmpty()
-                    ? "HOLDS: it still passes."
-                    : "HOLDS: it still passes. It differs from the recording from %s on.".formatted(step(answer));
-            case DIVERGED -> answer.parting().isEmpty()
-                    ? (hadPassed ? "DIVERGED: it fails now." : "DIVERGED: it fails in a different way.")
-                    : "DIVERGED at %s: the run differs from the recording from there on, and it fails."
-                            .formatted(step(answer));
+            case FIXED ->
+                answer.parting().isEmpty()
+                        ? "FIXED: no rule is violated in this run."
+                        : "FIXED: no rule is violated in this run. It differs from the recording from %s on."
+                                .formatted(step(answer));
+            case HOLDS ->
+                answer.parting().isEmpty()
+                        ? "HOLDS: it still passes."
+                        : "HOLDS: it still passes. It differs from the recording from %s on.".formatted(step(answer));
+            case DIVERGED ->
+                answer.parting().isEmpty()
+                        ? (hadPassed ? "DIVERGED: it fails now." : "DIVERGED: it fails in a different way.")
+                        : "DIVERGED at %s: the run differs from the recording from there on, and it fails."
+                                .formatted(step(answer));
         };
     }
 
@@ -117,10 +134,16 @@ record ReplayOutput(Terminal terminal, TerminalCard.Style style, String command,
 
     private void ungradable(ReplayResult.Ungradable ungradable) {
         PrintStream err = terminal.err();
-        ungradable.diagnostics().stream().limit(MOST_DIAGNOSTICS).forEach(one -> err.println(
-                one.file().isEmpty() ? one.message() : "%s:%d: %s".formatted(one.file(), one.line(), one.message())));
-        ungradable.refusals().stream().limit(MOST_DIAGNOSTICS).forEach(one -> err.println(
-                "%s:%d: %s; %s".formatted(one.file(), one.line(), one.message(), one.instead())));
+        ungradable.diagnostics().stream()
+                .limit(MOST_DIAGNOSTICS)
+                .forEach(one -> err.println(
+                        one.file().isEmpty()
+                                ? one.message()
+                                : "%s:%d: %s".formatted(one.file(), one.line(), one.message())));
+        ungradable.refusals().stream()
+                .limit(MOST_DIAGNOSTICS)
+                .forEach(one ->
+                        err.println("%s:%d: %s; %s".formatted(one.file(), one.line(), one.message(), one.instead())));
         err.println("assay: the code cannot run; fix the errors above first");
     }
 }

@@ -112,7 +112,8 @@ final class SelectionOptions {
     /** The ids of the lab's steps, tasks and parts. */
     static Stream<String> ids(LabManifest lab) {
         return Stream.concat(
-                lab.guidance().steps().stream().flatMap(step -> Stream.concat(Stream.of(step.id()), step.taskIds().stream())),
+                lab.guidance().steps().stream()
+                        .flatMap(step -> Stream.concat(Stream.of(step.id()), step.taskIds().stream())),
                 lab.parts().stream().map(LabManifest.Part::id));
     }
 

@@ -130,11 +130,18 @@ public final class StressCommand extends LabCommand {
         Examiner examiner = runs < MIN_RUNS_TO_OPTIMIZE
                 ? Examiner.on(program, caches, line::announce).keepingChildren()
                 : Examiner.forLongRuns(program, line::announce);
-        WorkLimit limit = spec.commandLine().getParseResult().hasMatchedOption("--runs") ? WorkLimit.none() : WorkLimit.standard();
+        WorkLimit limit = spec.commandLine().getParseResult().hasMatchedOption("--runs")
+                ? WorkLimit.none()
+                : WorkLimit.standard();
         StressSearch search = new StressSearch(seed, runs, Runtime.getRuntime().availableProcessors());
         try (Compiler compiler = compilers.compiler(caches)) {
             return new StressRun(terminal, spec, style().of(named.path(), out.toString()), selection, search, limit)
-                    .run(program, named, new SubmissionBuilder(program, compiler), line, request -> examiner.examine(request, ExaminationProgress.NONE))
+                    .run(
+                            program,
+                            named,
+                            new SubmissionBuilder(program, compiler),
+                            line,
+                            request -> examiner.examine(request, ExaminationProgress.NONE))
                     .orElseThrow()
                     .exitCode();
         } catch (Rejected rejected) {

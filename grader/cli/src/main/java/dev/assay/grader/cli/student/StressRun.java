@@ -45,7 +45,13 @@ import picocli.CommandLine.ParameterException;
  * @param spec the running command, whose arguments are {@code [LAB] [PATH]}
  * @param style names the project and the output folder
  */
-record StressRun(Terminal terminal, CommandSpec spec, TerminalCard.Style style, SelectionOptions selection, StressSearch search, WorkLimit limit) {
+record StressRun(
+        Terminal terminal,
+        CommandSpec spec,
+        TerminalCard.Style style,
+        SelectionOptions selection,
+        StressSearch search,
+        WorkLimit limit) {
     private static final int MAX_MESSAGE_CHARS = 2_000;
 
     /**
@@ -55,8 +61,13 @@ record StressRun(Terminal terminal, CommandSpec spec, TerminalCard.Style style, 
      * @return empty if the search was cancelled, which leaves the files of earlier searches unchanged
      * @throws Rejected if the project does not exist
      */
-    Optional<RunResult> run(Installation program, LabAndPath named, SubmissionBuilder builder, ProgressLine line,
-            Function<ExaminationRequest, ExaminationResult> examine) throws IOException, Rejected {
+    Optional<RunResult> run(
+            Installation program,
+            LabAndPath named,
+            SubmissionBuilder builder,
+            ProgressLine line,
+            Function<ExaminationRequest, ExaminationResult> examine)
+            throws IOException, Rejected {
         Lab lab = named.lab().withStressTests();
         LabManifest selected = selected(lab.manifest());
         Path out = Path.of(style.results());
@@ -76,27 +87,32 @@ record StressRun(Terminal terminal, CommandSpec spec, TerminalCard.Style style, 
         WorkOrder order = new WorkOrder(selected, unwritten);
         line.show("starting up to %d runs".formatted(search.runs()));
         Optional<StressSearch.Stop> stop = search.searchInOrder(
-                                ExaminationRequest.of(lab, StubMarks.addedTo(fit.classes(), unwritten.stubs()))
-                                        .withTests(selected.tests())
-                                        .tracing(Tracing.SHRUNK_WORKLOADS),
-                                order,
-                                limit,
-                                examine,
-                                passed -> line.show("%d of up to %d runs have passed".formatted(passed, search.runs())),
-                                bug -> line.announce(
-                                        "%s failed: %s\nSearching the earlier steps, whose code may be the cause."
-                                                .formatted(
-                                                        bug.testId(),
-                                                        PrintableText.lines(
-                                                                Finished.withoutCalls(bug.message()),
-                                                                MAX_MESSAGE_CHARS))));
+                ExaminationRequest.of(lab, StubMarks.addedTo(fit.classes(), unwritten.stubs()))
+                        .withTests(selected.tests())
+                        .tracing(Tracing.SHRUNK_WORKLOADS),
+                order,
+                limit,
+                examine,
+                passed -> line.show("%d of up to %d runs have passed".formatted(passed, search.runs())),
+                bug -> line.announce("%s failed: %s\nSearching the earlier steps, whose code may be the cause."
+                        .formatted(
+                                bug.testId(),
+                                PrintableText.lines(Finished.withoutCalls(bug.message()), MAX_MESSAGE_CHARS))));
         line.clear();
         if (search.isCancelled().getAsBoolean()) {
             return Optional.empty();
         }
-        return Optional.of(stop.isEmpty()
-                ? reportNothing(limit.allowed(search.runs()), selected, page)
-                : report(stop.get(), scorer(program, lab, selected), order, sources, fit.trapped(), unwritten, page));
+        return Optional.of(
+                stop.isEmpty()
+                        ? reportNothing(limit.allowed(search.runs()), selected, page)
+                        : report(
+                                stop.get(),
+                                scorer(program, lab, selected),
+                                order,
+                                sources,
+                                fit.trapped(),
+                                unwritten,
+                                page));
     }
 
     /** The manifest with only the tests that the options select. */
@@ -105,7 +121,8 @@ record StressRun(Terminal terminal, CommandSpec spec, TerminalCard.Style style, 
         List<String> ids = selection.testIds(lab);
         for (String id : ids) {
             if (!known.contains(id)) {
-                throw new ParameterException(spec.commandLine(),
+                throw new ParameterException(
+                        spec.commandLine(),
                         "--test: there is no stress test %s; choose one of %s".formatted(id, String.join(", ", known)));
             }
         }
@@ -128,9 +145,7 @@ record StressRun(Terminal terminal, CommandSpec spec, TerminalCard.Style style, 
                     .println("The search ended after its default amount of work. --runs %d searches longer."
                             .formatted(search.runs()));
         }
-        new AfterPassing(lab, selection.step(lab), style)
-                .nextStep()
-                .ifPresent(terminal.out()::println);
+        new AfterPassing(lab, selection.step(lab), style).nextStep().ifPresent(terminal.out()::println);
         return RunResult.of(ExitCode.HOLDS);
     }
 
@@ -201,7 +216,8 @@ record StressRun(Terminal terminal, CommandSpec spec, TerminalCard.Style style, 
     private String projectArguments() {
         Stream<String> packs =
                 spec.findOption("--labs").originalStringValues().stream().flatMap(pack -> Stream.of("--labs", pack));
-        return Stream.concat(spec.positionalParameters().stream().flatMap(one -> one.originalStringValues().stream()), packs)
+        return Stream.concat(
+                        spec.positionalParameters().stream().flatMap(one -> one.originalStringValues().stream()), packs)
                 .map(word -> " " + Shell.ofUser().quote(word))
                 .collect(Collectors.joining());
     }

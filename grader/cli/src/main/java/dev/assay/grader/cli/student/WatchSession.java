@@ -65,7 +65,8 @@ final class WatchSession {
                 terminal.out().println("\n" + prompt());
             }
             terminal.out().flush();
-            SourceWatch.State current = sources.awaitChange(checked, () -> input.hasLine() || input.isAvailable() != hasPrompt);
+            SourceWatch.State current =
+                    sources.awaitChange(checked, () -> input.hasLine() || input.isAvailable() != hasPrompt);
             List<String> changed = current.changedSince(checked);
             checked = current;
             if (changed.isEmpty()) {
@@ -88,14 +89,16 @@ final class WatchSession {
     /** The commands that apply to the lab and to the latest result. */
     private List<MenuItem> menu() {
         List<MenuItem> items = new ArrayList<>();
-        findings.flatMap(Findings::firstReplayable).ifPresent(test ->
-                items.add(new MenuItem("r", "replay " + test.id(), () -> runs.replay(findings.orElseThrow()))));
+        findings.flatMap(Findings::firstReplayable)
+                .ifPresent(test ->
+                        items.add(new MenuItem("r", "replay " + test.id(), () -> runs.replay(findings.orElseThrow()))));
         boolean canRun = exitCode == ExitCode.HOLDS || exitCode == ExitCode.DOES_NOT_HOLD;
         if (canRun && runs.hasStressTests(selection)) {
             items.add(new MenuItem("s", "stress", this::stress));
         }
-        findings.filter(Findings::hasFailures).ifPresent(found ->
-                items.add(new MenuItem("a", "all failures", () -> terminal.out().print(found.render(Detail.EVERYTHING)))));
+        findings.filter(Findings::hasFailures)
+                .ifPresent(found -> items.add(new MenuItem(
+                        "a", "all failures", () -> terminal.out().print(found.render(Detail.EVERYTHING)))));
         boolean hasSteps = !lab.guidance().steps().isEmpty();
         if (hasSteps || lab.parts().size() > 1 || !selection.namedTests().isEmpty()) {
             items.add(new MenuItem("p", hasSteps ? "pick step" : "pick part", () -> mode = Mode.PICKING));
@@ -110,8 +113,12 @@ final class WatchSession {
             if (mode == Mode.PICKING) {
                 attempt(() -> pick(typed));
             } else if (!typed.isEmpty()) {
-                menu().stream().filter(item -> item.key().equalsIgnoreCase(typed)).findFirst().ifPresentOrElse(
-                        item -> attempt(item.action()), () -> terminal.say("that is not one of the available commands"));
+                menu().stream()
+                        .filter(item -> item.key().equalsIgnoreCase(typed))
+                        .findFirst()
+                        .ifPresentOrElse(
+                                item -> attempt(item.action()),
+                                () -> terminal.say("that is not one of the available commands"));
             }
         } catch (ParameterException e) {
             terminal.say(e.getMessage());
@@ -120,8 +127,12 @@ final class WatchSession {
 
     private void pick(String typed) throws IOException, Rejected {
         mode = Mode.MENU;
-        Optional<String> id = SelectionOptions.ids(lab).filter(typed::equals).findFirst()
-                .or(() -> SelectionOptions.ids(lab).filter(typed::equalsIgnoreCase).findFirst());
+        Optional<String> id = SelectionOptions.ids(lab)
+                .filter(typed::equals)
+                .findFirst()
+                .or(() -> SelectionOptions.ids(lab)
+                        .filter(typed::equalsIgnoreCase)
+                        .findFirst());
         if (id.isEmpty() && !typed.isEmpty()) {
             terminal.say("that is not one of the ids, so the selection is unchanged");
             return;
@@ -136,7 +147,8 @@ final class WatchSession {
         clearScreen();
         if (checked.isEmpty()) {
             accept(RunResult.of(ExitCode.UNGRADABLE));
-            terminal.say("%s no longer contains any source files; waiting for changes".formatted(runs.subject().path()));
+            terminal.say("%s no longer contains any source files; waiting for changes"
+                    .formatted(runs.subject().path()));
         } else {
             int more = changed.size() - 1;
             terminal.say("saved " + changed.getFirst() + (more == 0 ? "" : " and %d more".formatted(more)));

@@ -28,7 +28,8 @@ public final class TypedLines {
         if (console == null || !console.isTerminal()) {
             return new TypedLines(() -> false);
         }
-        TypedLines typed = new TypedLines(Terminal.isWindows() ? () -> true : JobControl.withoutStopOnRead()::isForeground);
+        TypedLines typed =
+                new TypedLines(Terminal.isWindows() ? () -> true : JobControl.withoutStopOnRead()::isForeground);
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, console.charset()));
         Thread.ofPlatform().daemon().name("typed lines").start(() -> typed.readAll(in, terminal));
         return typed;
