@@ -94,6 +94,16 @@ class LauncherTest {
     }
 
     @Test
+    void ignoresACacheThatIsOlderThanAJar() throws Exception {
+        Path cache = Files.createDirectories(built.resolveSibling("cache")).resolve("grader-0123-4567.aot");
+        Files.setLastModifiedTime(Files.createFile(cache), FileTime.from(Instant.EPOCH));
+        Files.createFile(Files.createDirectories(built.resolveSibling("lib")).resolve("rebuilt.jar"));
+        Run run = start(checkout.resolve("assay"), Map.of("ASSAY_JAVA_HOME", jdk25.toString()), "labs");
+        assertTrue(run.output().contains("dev.assay.grader.cli.Assay"), run.output());
+        assertFalse(run.output().contains("-XX:AOTCache"), run.output());
+    }
+
+    @Test
     void worksThroughLinksAndFromElsewhere() throws Exception {
         Path first = Files.createSymbolicLink(folder.resolve("link one"), Path.of("a checkout/assay"));
         Path second = Files.createSymbolicLink(Files.createDirectory(folder.resolve("bin")).resolve("assay"),
