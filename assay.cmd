@@ -282,6 +282,8 @@ set ASSAY_MODULES=-Dassay.partial -pl "grader/cli,labs/%ASSAY_LAB%"
 >&2 echo assay: building ...
 if not exist "%ASSAY_ROOT%\target" mkdir "%ASSAY_ROOT%\target"
 > "%ASSAY_ROOT%\target\build.stamp" echo started
+rem JDK 25 does not notice that a jar was rebuilt, and would run the old classes from the cache.
+del /f /q "%ASSAY_ROOT%\grader\cli\target\assay\cache\grader-*.aot" > nul 2>&1
 set "ASSAY_MAVEN=%ASSAY_ROOT%\mvnw.cmd"
 where /q mvn.cmd && set "ASSAY_MAVEN=mvn.cmd"
 set "JAVA_HOME=%ASSAY_JDK%"
