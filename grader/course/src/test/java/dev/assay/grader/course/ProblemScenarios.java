@@ -325,7 +325,7 @@ record ProblemScenarios(FakeCourse course) {
             case NOT_TESTED -> () -> receipt(List.of("Calc.rar was left out"), List.of());
             case NOT_WRITTEN -> () -> receipt(List.of(), List.of("kv.Lock"));
             case UNTOUCHED_STARTER -> () -> receipt(List.of(), List.of(), List.of(), true);
-            case DOUBTFUL_COPY -> () -> receipt(List.of(), List.of(), List.of(new Receipt.Copy("old/", "old")), false);
+            case DOUBTFUL_COPY -> () -> receipt(List.of(), List.of(), List.of(new Receipt.Copy("old/", "old", false)), false);
             case BROKEN_COPY -> this::brokenCopy;
             case PARTIAL_RESUBMISSION ->
                 () -> {
@@ -642,7 +642,7 @@ record ProblemScenarios(FakeCourse course) {
     }
 
     private void brokenCopy() throws Exception {
-        Receipt.Copy copy = new Receipt.Copy("old/", "old");
+        Receipt.Copy copy = new Receipt.Copy("old/", "old", false);
         receipt(List.of(), List.of(), List.of(copy), false);
         Attempt attempt = course.book.ledger().counted("kv", "bo").getLast();
         GradeKey key = new GradeKey(copy.sources(), attempt.grade().key().identity());

@@ -45,6 +45,8 @@ final class Audit {
         copies = new Copies(lab, taken, others);
         taken.forEach(source -> check(source, "does not declare that class"));
         others.forEach(source -> check(source, "was left out"));
+        taken.forEach(copies::addUnusedClasses);
+        others.forEach(copies::addDisplacedStarter);
     }
 
     /** The files that a student may have written. An archive stands for its files, and a document for itself too. */
@@ -105,6 +107,9 @@ final class Audit {
         if (!counterparts.isEmpty() && !copies.isOnlyWork(source, held)) {
             held.forEach(type -> copies.add(source, type));
             held = List.of();
+        } else if (!counterparts.isEmpty() && held.stream().allMatch(copies::hasRunnableStarter)) {
+            held.forEach(type -> copies.addOnlyWork(source, type));
+            held = List.of();
         }
         Stream<String> begun = copies.unwritten().stream()
                 .filter(type -> !counterparts.contains(type) && copies.hasWorkOn(type, source, counterparts));
@@ -162,7 +167,7 @@ final class Audit {
         List<IntakeReport.Copy> tried = copies.build(sources, kept);
         for (Source source : taken) {
             // A graded file is stored anyway, except for its original encoding.
-            kept.remove(source.file());
+            kept.removeIf(file -> file.place().equals(source.file().place()));
             if (source.content().filter(SourceText::mayBeGarbled).isPresent()) {
                 kept.add(source.file());
                 reasons.add(source.file().shown() + " is not UTF-8, so its strings may be misread");

@@ -41,6 +41,12 @@ final class Copies {
     /** By the place of a copy, its files by the classes that they replace. */
     private final Map<String, Map<String, Source>> byPlace = new LinkedHashMap<>();
 
+    /** How messages refer to the classes that were taken out of a graded file. */
+    private final Map<Source, String> labels = new HashMap<>();
+
+    /** The files of copies that may be the only work on a class. */
+    private final Set<Source> onlyWork = new HashSet<>();
+
     Copies(LabClasses lab, List<Source> taken, List<Source> others) {
         this.lab = lab;
         this.taken = taken;
@@ -183,11 +189,71 @@ final class Copies {
         return SourceText.haveSameCode(ClassText.renamed(source, type, Map.of(type, source)), lab.skeletonText(type));
     }
 
-    /** A folder or archive is one copy, and so are an editor's backups. Any other file beside the work is its own. */
+    /** Whether a graded class starts as code without stubs, which can earn points as it is. */
+    boolean hasRunnableStarter(String type) {
+        List<Member> given = Member.allIn(lab.skeletonText(type));
+        return graded.containsKey(type)
+                && given.stream().anyMatch(Member::isMethod)
+                && given.stream().noneMatch(Member::isStub);
+    }
+
+    /** Adds a starter file that may be the student's final version, although a changed file elsewhere was graded. */
+    void addDisplacedStarter(Source source) {
+        boolean isCandidate = source.file().isSource() && source.isWellNamed() && lab.isSkeleton(source);
+        // A bug such as "return 0" looks like a stub, so any other code is enough for the file to earn points.
+        if (isCandidate && Member.allIn(source.text()).stream().anyMatch(one -> !one.isStub())) {
+            counterparts(source).stream()
+                    .filter(type -> lab.assigned().contains(type) && !isUnwritten(type))
+                    .forEach(type -> add(source, type, "the starter code in "));
+        }
+    }
+
+    /** Adds the unused top-level classes that follow or precede the main class of a graded file. */
+    void addUnusedClasses(Source source) {
+        Set<String> names = new HashSet<>(source.outline().types());
+        names.remove(source.className());
+        lab.all().forEach(type -> names.remove(LabClasses.simpleName(type)));
+        if (names.isEmpty() || !source.declaresAny(program)) {
+            return;
+        }
+        program.stream().map(graded::get).filter(one -> !one.equals(source)).forEach(one -> names.removeAll(words(one)));
+        List<TopLevelClass> classes = TopLevelClass.allIn(source.text());
+        classes.forEach(one -> JavaLexer.words(one.text()).filter(word -> !word.equals(one.name())).forEach(names::remove));
+        for (TopLevelClass unused : classes) {
+            if (names.remove(unused.name())) {
+                withSameMethods(source.withText(unused.text()), true)
+                        .forEach(type -> addUnusedClass(source, unused, type));
+            }
+        }
+    }
+
+    private void addUnusedClass(Source source, TopLevelClass unused, String type) {
+        String name = LabClasses.simpleName(type);
+        boolean isPublic = graded(type).stream().allMatch(one -> one.outline().publicType().equals(Optional.of(name)));
+        List<TopLevelClass> neighbors = TopLevelClass.allIn(graded(type).map(Source::text).orElse(""));
+        Source version = source.withText(unused.replacing(name, isPublic, neighbors));
+        labels.put(version, unused.name() + " in " + source.file().place());
+        byPlace.put(labels.get(version) + " as " + type, Map.of(type, version));
+        if (isUnwritten(type)) {
+            onlyWork.add(version);
+        }
+    }
+
+    /** Adds work on an unwritten class apart from the rest of its folder, whose older files could cancel its gain. */
+    void addOnlyWork(Source source, String type) {
+        onlyWork.add(source);
+        add(source, type, "the changes in ");
+    }
+
     void add(Source source, String type) {
+        add(source, type, "");
+    }
+
+    /** A folder or archive is one copy, and so are an editor's backups. Any other file beside the work is its own. */
+    private void add(Source source, String type, String part) {
         boolean isBeside = taken.stream().anyMatch(one -> one.origin().equals(source.origin()));
         String place = isBeside && !source.entry().isByproduct() ? source.file().place() : source.origin();
-        Map<String, Source> copy = byPlace.computeIfAbsent(place, _ -> new TreeMap<>());
+        Map<String, Source> copy = byPlace.computeIfAbsent(part + (place.isEmpty() && !part.isEmpty() ? "the top folder" : place), _ -> new TreeMap<>());
         if (copy.containsKey(type)
                 && words(copy.get(type)).contains(source.className())
                 && !source.className().equals(copy.get(type).className())) {
@@ -211,7 +277,9 @@ final class Copies {
                 String shown = copy.size() == 1 || place.isEmpty() ? names(own) : SubmissionPaths.shown(place);
                 Set<String> code = new HashSet<>();
                 files.forEach(file -> code.add(codes.computeIfAbsent(file.text(), SourceText::plainCode)));
-                byCode.putIfAbsent(code, new IntakeReport.Copy(shown, SubmittedSources.of(files, List.of())));
+                boolean isOnlyWork = !Collections.disjoint(onlyWork, own.values());
+                byCode.putIfAbsent(code, new IntakeReport.Copy(shown, SubmittedSources.of(files, List.of()), isOnlyWork));
+                own.values().removeIf(lab::isSkeleton);
                 own.forEach(changed::putIfAbsent);
             }
         };
@@ -233,9 +301,9 @@ final class Copies {
         return graded.containsKey(type) && graded.get(type).hasCode(ClassText.renamed(copy.get(type), type, copy));
     }
 
-    private static String names(Map<String, Source> copy) {
+    private String names(Map<String, Source> copy) {
         return SubmissionPaths.shown(
-                copy.values().stream().map(one -> one.file().place()).collect(Collectors.joining(" with ")));
+                copy.values().stream().map(one -> labels.getOrDefault(one, one.file().place())).collect(Collectors.joining(" with ")));
     }
 
     /** The program with a copy's files and their helpers. Classes that it does not need might not compile with them. */

@@ -28,6 +28,10 @@ public record IntakeReport(
     /** An upload that is reported with this many copies may have more. */
     public static final int MAX_COPIES = 6;
 
-    /** The graded sources, with the files of the copy at {@code place} substituted for their counterparts. */
-    public record Copy(String place, SubmittedSources sources) {}
+    /**
+     * The graded sources, with the files of the copy at {@code place} substituted for their counterparts.
+     *
+     * @param isOnlyWork whether it replaces a class that the graded sources leave unwritten
+     */
+    public record Copy(String place, SubmittedSources sources, boolean isOnlyWork) {}
 }

@@ -60,7 +60,7 @@ record Member(String name, String code, boolean isInternal) {
         return tokens.size() - 1;
     }
 
-    private static int nesting(String token) {
+    static int nesting(String token) {
         return "{(".contains(token) ? 1 : "})".contains(token) ? -1 : 0;
     }
 

@@ -1,6 +1,7 @@
 package dev.assay.grader.intake;
 
 import dev.assay.grader.intake.SubmittedFile.Text;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -100,6 +101,11 @@ record Project(String archive, int depth, String root, List<Source> sources, Lis
         /** Whether it equals another source, apart from comments and spacing. */
         boolean hasCode(String other) {
             return content().isPresent() && SourceText.haveSameCode(text(), other);
+        }
+
+        Source withText(String text) {
+            int sizeBytes = text.getBytes(StandardCharsets.UTF_8).length;
+            return new Source(file.with(new Text(new SourceText(text, false), SourceOutline.of(text), sizeBytes)), path, isOfLab);
         }
 
         Source at(String otherPath) {

@@ -136,21 +136,48 @@ final class SourceChoice {
         return source.outline().packageName().split("\\.", 2)[0];
     }
 
-    /** Of two different files with an equal claim both stay, and the compiler reports them. */
-    private static List<Source> withoutCopies(List<Source> sources, LabClasses lab, List<Diagnostic> notes) {
+    /** By class, the one to grade among the files that are named after it. */
+    private static Map<String, Source> originals(List<Source> sources, LabClasses lab) {
         Map<String, Boolean> isSkeleton = new HashMap<>();
+        boolean hasSrc = sources.stream().anyMatch(SourceChoice::isInSrc);
         Comparator<Source> order = Comparator.comparing(
-                        (Source source) -> !source.outline().types().contains(source.stem()))
-                .thenComparing(source -> Project.isNamedLikeCopy(folder(source.path())))
+                        (Source source) -> Project.isNamedLikeCopy(folder(source.path())))
+                .thenComparing(source -> hasSrc && !isInSrc(source) && !source.outline().isWhole())
                 .thenComparing(source -> isSkeleton.computeIfAbsent(source.path(), _ -> lab.isSkeleton(source)))
                 .thenComparing(BEST_PLACED_FIRST);
-        Map<String, Source> originals = new HashMap<>();
-        for (Source source : sources) {
-            if (source.outline().types().contains(source.stem())) {
-                originals.merge(
-                        source.outline().packageName() + "." + source.stem(), source, BinaryOperator.minBy(order));
-            }
+        List<Source> named = sources.stream()
+                .filter(source -> source.outline().types().contains(source.stem()))
+                .toList();
+        Map<String, Source> best = firstByClass(named, order);
+        boolean isTied = named.stream().anyMatch(source -> {
+            Source rival = best.get(namedClass(source));
+            return order.compare(rival, source) == 0 && !rival.text().equals(source.text());
+        });
+        // Among identical files the first one stays, because its path is part of the digests of stored attempts.
+        if (!isTied) {
+            return best;
         }
+        Map<String, Long> sizes = named.stream().collect(Collectors.groupingBy(Source::origin, Collectors.counting()));
+        return firstByClass(
+                named,
+                order.thenComparing(source -> !isInSrc(source)).thenComparing(source -> -sizes.get(source.origin())));
+    }
+
+    private static Map<String, Source> firstByClass(List<Source> sources, Comparator<Source> order) {
+        return sources.stream()
+                .collect(Collectors.toMap(SourceChoice::namedClass, source -> source, BinaryOperator.minBy(order)));
+    }
+
+    private static String namedClass(Source source) {
+        return source.outline().packageName() + "." + source.stem();
+    }
+
+    private static boolean isInSrc(Source source) {
+        return ("/" + source.file().path()).contains("/src/");
+    }
+
+    private static List<Source> withoutCopies(List<Source> sources, LabClasses lab, List<Diagnostic> notes) {
+        Map<String, Source> originals = originals(sources, lab);
         List<Source> kept = new ArrayList<>();
         for (Source source : sources) {
             // A file that is named after a class of its own can only be a copy of a file with the same name.
@@ -160,8 +187,6 @@ final class SourceChoice {
                             .sorted()
                             .map(type -> originals.get(source.outline().packageName() + "." + type))
                             .filter(other -> other != null && !other.equals(source))
-                            .filter(other -> order.compare(other, source) < 0
-                                    || other.text().equals(source.text()))
                             .findFirst()
                             .orElse(null);
             if (original == null) {

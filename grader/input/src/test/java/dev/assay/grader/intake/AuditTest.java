@@ -28,15 +28,31 @@ class AuditTest {
     private static final String STUB = cart("throw new UnsupportedOperationException(\"total is not implemented\");");
     private static final String WRITTEN = cart("return 1;");
     private static final String OTHER = cart("return 2;");
-    private static final Intake INTAKE = new Intake()
-            .forPackage("shop")
-            .expecting(new LabClasses(
-                    new TreeSet<>(Set.of("shop.Cart")),
-                    new TreeSet<>(Set.of("shop.Cart")),
-                    new TreeMap<>(Map.of("shop.Cart", SourceFile.of("shop/Cart.java", STUB)))));
+    private static final String BUGGY = "package shop; public class Cart { int total() { return 3; } }";
+    private static final Intake INTAKE = intake(STUB);
 
     @TempDir
     Path work;
+
+    private static Intake intake(String skeleton) {
+        return new Intake()
+                .forPackage("shop")
+                .expecting(new LabClasses(
+                        new TreeSet<>(Set.of("shop.Cart")),
+                        new TreeSet<>(Set.of("shop.Cart")),
+                        new TreeMap<>(Map.of("shop.Cart", SourceFile.of("shop/Cart.java", skeleton)))));
+    }
+
+    private static List<String> texts(SubmittedSources sources) {
+        return sources.files().stream().map(SourceFile::text).toList();
+    }
+
+    private IntakeReport.Copy onlyCopy(Intake intake) throws Rejected {
+        IntakeReport report = intake.receive(work.toString()).report();
+        assertEquals(List.of(), report.doubts());
+        assertEquals(1, report.copies().size());
+        return report.copies().getFirst();
+    }
 
     private static String cart(String body) {
         return "package shop; public class Cart { Cart() {} int total() {\n" + body
@@ -88,6 +104,47 @@ class AuditTest {
         write(SHOP + "Basket.java", OTHER.replace("Cart", "Basket"));
         write(SHOP + "Demo.java", "package shop; class Demo { int sum = new Basket().total(); }");
         assertOneCopy(OTHER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v1", "drafts", "new"})
+    void a_folder_beside_src_is_a_copy(String folder) throws Exception {
+        Files.delete(work.resolve(SHOP + "Cart.java"));
+        write("src/Cart.java", WRITTEN);
+        write(folder + "/Cart.java", OTHER);
+        assertEquals(List.of(WRITTEN), texts(INTAKE.read(work.toString())));
+        assertEquals(List.of(OTHER), texts(onlyCopy(INTAKE).sources()));
+    }
+
+    @Test
+    void a_displaced_starter_is_a_copy() throws Exception {
+        Files.delete(work.resolve(SHOP + "Cart.java"));
+        write("src/Cart.java", BUGGY);
+        write("attempt1/Cart.java", OTHER);
+        assertEquals(List.of(BUGGY), texts(onlyCopy(intake(BUGGY)).sources()));
+        write("attempt1/Cart.java", OTHER + "}");
+        assertEquals(List.of(BUGGY), texts(intake(BUGGY).read(work.toString())));
+        write("src/Cart.java", WRITTEN);
+        write("attempt1/Cart.java", OTHER);
+        assertEquals(List.of(WRITTEN), texts(onlyCopy(intake(WRITTEN)).sources()));
+    }
+
+    @Test
+    void a_backup_beside_a_starter_without_stubs_is_tried_as_the_only_work() throws Exception {
+        write(SHOP + "Cart.java.bak", OTHER);
+        assertFalse(onlyCopy(intake(BUGGY)).isOnlyWork());
+        write(SHOP + "Cart.java", BUGGY);
+        assertTrue(onlyCopy(intake(BUGGY)).isOnlyWork());
+    }
+
+    @Test
+    void a_second_class_in_a_graded_file_is_a_copy_unless_it_is_used() throws Exception {
+        String second = OTHER.replace("package shop; public ", "").replace("Cart", "CartNew");
+        write(SHOP + "Cart.java", WRITTEN + second);
+        assertOneCopy(OTHER);
+        assertEquals("CartNew in " + SHOP + "Cart.java", onlyCopy(INTAKE).place());
+        write(SHOP + "Cart.java", cart("return new CartNew().total();") + second);
+        assertEquals(List.of(), report(work).copies());
     }
 
     @Test

@@ -36,8 +36,12 @@ public record Receipt(
         copies = Objects.requireNonNullElse(copies, List.of());
     }
 
-    /** Another version of the work: where it is in the upload, and the digest of its {@code sources}. */
-    public record Copy(String place, String sources) {
+    /**
+     * Another version of the work: where it is in the upload, and the digest of its {@code sources}.
+     *
+     * @param isOnlyWork whether it replaces a class that the graded sources leave unwritten
+     */
+    public record Copy(String place, String sources, boolean isOnlyWork) {
         /** The name of the setting with the digest of the repaired sources, after this copy's changes are applied. */
         public String settingFor(Decision.Repair repair) {
             return "copy %s of %s on %s".formatted(sources, repair.work(), repair.digest());
@@ -58,7 +62,7 @@ public record Receipt(
                 leftOut,
                 UploadIdentity.of(submission, report.upload(), isFullyGraded, leftOut),
                 report.copies().stream()
-                        .map(copy -> new Copy(copy.place(), copy.sources().digest()))
+                        .map(copy -> new Copy(copy.place(), copy.sources().digest(), copy.isOnlyWork()))
                         .toList(),
                 report.isStarter());
     }
@@ -80,7 +84,7 @@ public record Receipt(
                 one.leftOut,
                 one.identity,
                 one.copies.stream()
-                        .map(copy -> new Copy(change.apply(copy.place()), copy.sources()))
+                        .map(copy -> new Copy(change.apply(copy.place()), copy.sources(), copy.isOnlyWork()))
                         .toList(),
                 one.isStarter));
     }

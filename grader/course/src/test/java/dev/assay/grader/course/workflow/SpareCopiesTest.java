@@ -69,6 +69,13 @@ class SpareCopiesTest {
     }
 
     @Test
+    void theOnlyWorkOnAClassWithholdsTheGradeIfItDoesNotCompile() throws Exception {
+        course.submit("in/ben/src/main/java", CalcCourse.STUB);
+        course.write("in/ben/src/main/java/Util.java", CalcCourse.UTIL + "class Draft extends Stats { int OK = 1; }");
+        assertUpdate("100 -", "may be the only work");
+    }
+
+    @Test
     void aCopyIsTriedOnceForEachVersionOfTheLab() throws Exception {
         course.write("in/ben/old/Stats.java", stats("1"));
         assertUpdate("100 -", "would score 100 instead of 50");
