@@ -325,7 +325,8 @@ record ProblemScenarios(FakeCourse course) {
             case NOT_TESTED -> () -> receipt(List.of("Calc.rar was left out"), List.of());
             case NOT_WRITTEN -> () -> receipt(List.of(), List.of("kv.Lock"));
             case UNTOUCHED_STARTER -> () -> receipt(List.of(), List.of(), List.of(), true);
-            case DOUBTFUL_COPY -> () -> receipt(List.of(), List.of(), List.of(new Receipt.Copy("old/", "old", false)), false);
+            case DOUBTFUL_COPY ->
+                () -> receipt(List.of(), List.of(), List.of(new Receipt.Copy("old/", "old", false)), false);
             case BROKEN_COPY -> this::brokenCopy;
             case PARTIAL_RESUBMISSION ->
                 () -> {

@@ -216,9 +216,14 @@ final class Copies {
         if (names.isEmpty() || !source.declaresAny(program)) {
             return;
         }
-        program.stream().map(graded::get).filter(one -> !one.equals(source)).forEach(one -> names.removeAll(words(one)));
+        program.stream()
+                .map(graded::get)
+                .filter(one -> !one.equals(source))
+                .forEach(one -> names.removeAll(words(one)));
         List<TopLevelClass> classes = TopLevelClass.allIn(source.text());
-        classes.forEach(one -> JavaLexer.words(one.text()).filter(word -> !word.equals(one.name())).forEach(names::remove));
+        classes.forEach(one -> JavaLexer.words(one.text())
+                .filter(word -> !word.equals(one.name()))
+                .forEach(names::remove));
         for (TopLevelClass unused : classes) {
             if (names.remove(unused.name())) {
                 withSameMethods(source.withText(unused.text()), true)
@@ -229,8 +234,10 @@ final class Copies {
 
     private void addUnusedClass(Source source, TopLevelClass unused, String type) {
         String name = LabClasses.simpleName(type);
-        boolean isPublic = graded(type).stream().allMatch(one -> one.outline().publicType().equals(Optional.of(name)));
-        List<TopLevelClass> neighbors = TopLevelClass.allIn(graded(type).map(Source::text).orElse(""));
+        boolean isPublic =
+                graded(type).stream().allMatch(one -> one.outline().publicType().equals(Optional.of(name)));
+        List<TopLevelClass> neighbors =
+                TopLevelClass.allIn(graded(type).map(Source::text).orElse(""));
         Source version = source.withText(unused.replacing(name, isPublic, neighbors));
         labels.put(version, unused.name() + " in " + source.file().place());
         byPlace.put(labels.get(version) + " as " + type, Map.of(type, version));
@@ -253,7 +260,8 @@ final class Copies {
     private void add(Source source, String type, String part) {
         boolean isBeside = taken.stream().anyMatch(one -> one.origin().equals(source.origin()));
         String place = isBeside && !source.entry().isByproduct() ? source.file().place() : source.origin();
-        Map<String, Source> copy = byPlace.computeIfAbsent(part + (place.isEmpty() && !part.isEmpty() ? "the top folder" : place), _ -> new TreeMap<>());
+        Map<String, Source> copy = byPlace.computeIfAbsent(
+                part + (place.isEmpty() && !part.isEmpty() ? "the top folder" : place), _ -> new TreeMap<>());
         if (copy.containsKey(type)
                 && words(copy.get(type)).contains(source.className())
                 && !source.className().equals(copy.get(type).className())) {
@@ -278,7 +286,8 @@ final class Copies {
                 Set<String> code = new HashSet<>();
                 files.forEach(file -> code.add(codes.computeIfAbsent(file.text(), SourceText::plainCode)));
                 boolean isOnlyWork = !Collections.disjoint(onlyWork, own.values());
-                byCode.putIfAbsent(code, new IntakeReport.Copy(shown, SubmittedSources.of(files, List.of()), isOnlyWork));
+                byCode.putIfAbsent(
+                        code, new IntakeReport.Copy(shown, SubmittedSources.of(files, List.of()), isOnlyWork));
                 own.values().removeIf(lab::isSkeleton);
                 own.forEach(changed::putIfAbsent);
             }
@@ -302,8 +311,9 @@ final class Copies {
     }
 
     private String names(Map<String, Source> copy) {
-        return SubmissionPaths.shown(
-                copy.values().stream().map(one -> labels.getOrDefault(one, one.file().place())).collect(Collectors.joining(" with ")));
+        return SubmissionPaths.shown(copy.values().stream()
+                .map(one -> labels.getOrDefault(one, one.file().place()))
+                .collect(Collectors.joining(" with ")));
     }
 
     /** The program with a copy's files and their helpers. Classes that it does not need might not compile with them. */

@@ -142,7 +142,8 @@ final class SourceChoice {
         boolean hasSrc = sources.stream().anyMatch(SourceChoice::isInSrc);
         Comparator<Source> order = Comparator.comparing(
                         (Source source) -> Project.isNamedLikeCopy(folder(source.path())))
-                .thenComparing(source -> hasSrc && !isInSrc(source) && !source.outline().isWhole())
+                .thenComparing(source ->
+                        hasSrc && !isInSrc(source) && !source.outline().isWhole())
                 .thenComparing(source -> isSkeleton.computeIfAbsent(source.path(), _ -> lab.isSkeleton(source)))
                 .thenComparing(BEST_PLACED_FIRST);
         List<Source> named = sources.stream()

@@ -25,7 +25,9 @@ record TopLevelClass(String name, String header, String text) {
                 headerEnd = found.isEmpty() ? start : headerEnd;
             } else if (depth == 0 && token.text().equals("}")) {
                 String text = source.substring(start, token.end());
-                String header = found.isEmpty() ? source.substring(0, headerEnd) : found.getFirst().header();
+                String header = found.isEmpty()
+                        ? source.substring(0, headerEnd)
+                        : found.getFirst().header();
                 Set<String> names = SourceOutline.of(text).types();
                 names.forEach(name -> found.add(new TopLevelClass(name, header, text)));
                 start = token.end();

@@ -44,7 +44,15 @@ import picocli.CommandLine.ParameterException;
  *
  * @param style names the project and the output folder
  */
-record ProjectRuns(Terminal terminal, CommandSpec spec, TerminalCard.Style style, ProgressLine line, Grader grader, Subject subject, ProjectLab project, OutputFolder folder) {
+record ProjectRuns(
+        Terminal terminal,
+        CommandSpec spec,
+        TerminalCard.Style style,
+        ProgressLine line,
+        Grader grader,
+        Subject subject,
+        ProjectLab project,
+        OutputFolder folder) {
     /** What is checked. */
     record Subject(Installation program, Lab lab, String path, Optional<EarlierSolution> earlier, CopyNotice notice) {}
 
@@ -54,14 +62,18 @@ record ProjectRuns(Terminal terminal, CommandSpec spec, TerminalCard.Style style
         OwnTests own;
         try {
             own = project.ownTests(subject.path(), subject.program(), subject.lab());
-            var request = new GradeRequest.Check(subject.lab(), choice(own, subject.lab(), selection), subject.earlier(), keepsProcess);
+            var request = new GradeRequest.Check(
+                    subject.lab(), choice(own, subject.lab(), selection), subject.earlier(), keepsProcess);
             graded = grader.grade(request, subject.path(), line.watcher());
         } finally {
             line.clear();
         }
         return switch (graded) {
-            case Graded.Trouble(String message, _, boolean isAboutRules) -> {
-                terminal.say((isAboutRules ? "there is no result, because " : "internal error (not a problem with your code): ") + message);
+            case Graded.Trouble(String message, var _, boolean isAboutRules) -> {
+                terminal.say((isAboutRules
+                                ? "there is no result, because "
+                                : "internal error (not a problem with your code): ")
+                        + message);
                 yield RunResult.of(ExitCode.TROUBLE);
             }
             case Graded.Verdict verdict -> {
@@ -69,12 +81,14 @@ record ProjectRuns(Terminal terminal, CommandSpec spec, TerminalCard.Style style
                 List<PlotTable> plots = plots(verdict);
                 List<SourceFile> sources = new ArrayList<>(verdict.sources());
                 own.sources().forEach(test -> sources.add(SourceFile.of("src/test/java/" + test.path(), test.text())));
-                Scorecard card = verdict.card().asSelectionOf(subject.lab().manifest().withPublicTests());
+                Scorecard card =
+                        verdict.card().asSelectionOf(subject.lab().manifest().withPublicTests());
                 Findings findings = new Findings(card, style, plots, sources, verdict.traces());
                 terminal.out().print(findings.render(selection.detail()));
                 advise(card, selection);
                 ContractEdits.warning(subject.path()).ifPresent(terminal::say);
-                new FailurePage(terminal, folder, Path.of(style.results()), "check.html").write(card, verdict.sources(), verdict.traces(), style, plots);
+                new FailurePage(terminal, folder, Path.of(style.results()), "check.html")
+                        .write(card, verdict.sources(), verdict.traces(), style, plots);
                 yield new RunResult(exitCode(verdict.card()), Optional.of(findings));
             }
         };
@@ -85,11 +99,14 @@ record ProjectRuns(Terminal terminal, CommandSpec spec, TerminalCard.Style style
         Scorecard.TestScore failure = findings.firstReplayable().orElseThrow();
         TraceFile trace = findings.traces().get(failure.id());
         // A stress search always uses the supplied solution of an earlier lab.
-        Optional<LabManifest.Test> stressTest = stressTests().filter(test -> test.id().equals(failure.id())).findFirst();
+        Optional<LabManifest.Test> stressTest =
+                stressTests().filter(test -> test.id().equals(failure.id())).findFirst();
         Replayer replayer = new Replayer(grader, stressTest.isPresent() ? Optional.empty() : subject.earlier());
         LabManifest.Test test = OwnTests.isOwn(failure.id())
                 ? replayer.ownTest(project.ownTests(subject.path(), subject.program(), subject.lab()), trace)
-                : stressTest.or(() -> subject.lab().manifest().test(failure.id())).orElseThrow();
+                : stressTest
+                        .or(() -> subject.lab().manifest().test(failure.id()))
+                        .orElseThrow();
         ReplayResult result = replayer.replay(subject.lab(), test, trace, subject.path());
         String file = failure.trace().orElseThrow();
         ReplayOutput.standard(terminal, style, findings.style().replayOf(file))
@@ -103,15 +120,24 @@ record ProjectRuns(Terminal terminal, CommandSpec spec, TerminalCard.Style style
     }
 
     /** Searches the selected step or the whole lab, and prints the result. Returns empty if it was cancelled. */
-    Optional<RunResult> stress(SelectionOptions selection, long seed, BooleanSupplier isCancelled) throws IOException, Rejected {
-        subject.earlier().ifPresent(own -> terminal.say("stress tests use the supplied solution instead of " + own.path()));
-        SelectionOptions step = selection.selecting(selection.step(subject.lab().manifest()).map(Step::id));
-        var search = new StressSearch(seed, StressSearch.DEFAULT_RUNS, Runtime.getRuntime().availableProcessors(), isCancelled);
+    Optional<RunResult> stress(SelectionOptions selection, long seed, BooleanSupplier isCancelled)
+            throws IOException, Rejected {
+        subject.earlier()
+                .ifPresent(own -> terminal.say("stress tests use the supplied solution instead of " + own.path()));
+        SelectionOptions step =
+                selection.selecting(selection.step(subject.lab().manifest()).map(Step::id));
+        var search = new StressSearch(
+                seed, StressSearch.DEFAULT_RUNS, Runtime.getRuntime().availableProcessors(), isCancelled);
         LabAndPath named = new LabAndPath(subject.lab(), subject.path());
         Examiner overflow = grader.examiner().keepingChildren();
         try {
             return new StressRun(terminal, spec, style.runOn(""), step, search, WorkLimit.standard())
-                    .run(subject.program(), named, grader.builder(), line, request -> grader.repeatedChecks().stress(request, overflow));
+                    .run(
+                            subject.program(),
+                            named,
+                            grader.builder(),
+                            line,
+                            request -> grader.repeatedChecks().stress(request, overflow));
         } finally {
             line.clear();
             overflow.endIdleChildren();
@@ -124,7 +150,9 @@ record ProjectRuns(Terminal terminal, CommandSpec spec, TerminalCard.Style style
 
     private static List<PlotTable> plots(Graded.Verdict verdict) {
         return verdict.run().examined().orElse(null) instanceof ExaminationResult.Outcomes run
-                ? PlotTable.of(run.outcomes().stream().flatMap(test -> test.observations().series().stream()).toList())
+                ? PlotTable.of(run.outcomes().stream()
+                        .flatMap(test -> test.observations().series().stream())
+                        .toList())
                 : List.of();
     }
 
@@ -132,15 +160,18 @@ record ProjectRuns(Terminal terminal, CommandSpec spec, TerminalCard.Style style
         subject.notice().besideVerdict(terminal);
         ProjectLab.omittedTests(subject.program(), subject.lab()).ifPresent(terminal.out()::println);
         if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
-            terminal.out().println(subject.lab().manifest().has(Capability.PUBLIC_POINTS)
-                    ? "These are the points of the tests that you have. Your course may grade with more tests."
-                    : "These points are for practice: the real grade uses different random schedules.");
+            terminal.out()
+                    .println(
+                            subject.lab().manifest().has(Capability.PUBLIC_POINTS)
+                                    ? "These are the points of the tests that you have. Your course may grade with more tests."
+                                    : "These points are for practice: the real grade uses different random schedules.");
         }
         LabManifest lab = subject.lab().manifest();
         if (exitCode(card) == ExitCode.HOLDS && !card.steps().isEmpty()) {
             AfterPassing next = new AfterPassing(lab, selection.step(lab), style);
             boolean namesTests = !selection.namedTests().isEmpty();
-            (namesTests ? next.nextTask(card) : next.check(card)).ifPresent(advice -> terminal.out().print("\n" + advice + "\n"));
+            (namesTests ? next.nextTask(card) : next.check(card))
+                    .ifPresent(advice -> terminal.out().print("\n" + advice + "\n"));
             if (!namesTests) {
                 next.explore(subject.lab().publicJar()).ifPresent(terminal.out()::println);
             }
@@ -149,7 +180,10 @@ record ProjectRuns(Terminal terminal, CommandSpec spec, TerminalCard.Style style
     }
 
     private static TestChoice choice(OwnTests own, Lab lab, SelectionOptions selection) {
-        return new TestChoice(own, selection.testIds(lab.manifest().withPublicTests()), !selection.namedTests().isEmpty());
+        return new TestChoice(
+                own,
+                selection.testIds(lab.manifest().withPublicTests()),
+                !selection.namedTests().isEmpty());
     }
 
     private static int exitCode(Scorecard card) {
@@ -165,11 +199,20 @@ record ProjectRuns(Terminal terminal, CommandSpec spec, TerminalCard.Style style
     private void requireNamedTests(Scorecard card, Lab lab, SelectionOptions selection) {
         for (String id : selection.namedTests()) {
             boolean isUnknown = card.status() == Scorecard.Status.GRADED
-                    && card.tests().stream().noneMatch(test -> test.id().equals(id) || test.id().equals(OwnTests.qualified(id)));
+                    && card.tests().stream()
+                            .noneMatch(test -> test.id().equals(id) || test.id().equals(OwnTests.qualified(id)));
             if (isUnknown) {
-                throw new ParameterException(spec.commandLine(), ("--test: test %s does not exist, is hidden or does not compile; the supplied tests are %s. Select one of"
-                        + " your own tests by the id of its @Check if that is unique, or by its method, as in --test own.myMethod").formatted(
-                        id, String.join(", ", lab.manifest().entries().stream().map(LabManifest.Test::id).toList())));
+                throw new ParameterException(
+                        spec.commandLine(),
+                        ("--test: test %s does not exist, is hidden or does not compile; the supplied tests are %s. Select one of"
+                                        + " your own tests by the id of its @Check if that is unique, or by its method, as in --test own.myMethod")
+                                .formatted(
+                                        id,
+                                        String.join(
+                                                ", ",
+                                                lab.manifest().entries().stream()
+                                                        .map(LabManifest.Test::id)
+                                                        .toList())));
             }
         }
     }

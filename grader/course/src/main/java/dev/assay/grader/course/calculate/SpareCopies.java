@@ -33,7 +33,9 @@ record SpareCopies(List<String> doubts, List<String> uncompilable, List<Receipt.
                 untried.add(copy);
                 doubts.add(copy.place() + " has not been tried; run `assay class update --regrade`");
             } else if (!score.isGraded()) {
-                if (attempt.score().isGraded() && copy.isOnlyWork() && attempt.repair().isEmpty()) {
+                if (attempt.score().isGraded()
+                        && copy.isOnlyWork()
+                        && attempt.repair().isEmpty()) {
                     doubts.add(copy.place() + " cannot be compiled, and may be the only work on a class");
                 } else if (attempt.score().isGraded()) {
                     uncompilable.add(copy.place());
