@@ -161,7 +161,8 @@ final class SourceChoice {
         Map<String, Long> sizes = named.stream().collect(Collectors.groupingBy(Source::origin, Collectors.counting()));
         return firstByClass(
                 named,
-                order.thenComparing(source -> !isInSrc(source)).thenComparing(source -> -sizes.get(source.origin())));
+                order.thenComparing(source -> !isInSrc(source))
+                        .thenComparingLong(source -> -sizes.get(source.origin())));
     }
 
     private static Map<String, Source> firstByClass(List<Source> sources, Comparator<Source> order) {
