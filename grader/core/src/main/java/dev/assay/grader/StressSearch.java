@@ -26,8 +26,8 @@ import java.util.stream.IntStream;
  * @param seed what the root seeds of all runs are derived from
  * @param runs how many runs are made if none fails, at least 1
  * @param atOnce how many runs are in progress at the same time, at least 1
- * @param isCancelled is asked before each run, from any thread; once it is true, it must stay true, and the caller must
- *     discard the search's result
+ * @param isCancelled is asked before each run, from any thread; once it is true, it must stay true. A failure that a
+ *     cancelled search returns is real but may not be the first, and an empty result does not mean that the runs passed
  */
 public record StressSearch(long seed, int runs, int atOnce, BooleanSupplier isCancelled) {
     /** The seed of a search for which none is given. */

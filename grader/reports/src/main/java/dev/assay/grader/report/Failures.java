@@ -4,9 +4,11 @@ import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.trace.TraceFile;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -55,6 +57,14 @@ public final class Failures {
         return Stream.concat(reproducible.stream(), failures.stream())
                 .distinct()
                 .toList();
+    }
+
+    /** The first failure whose trace can be rerun, given the traces by test id. */
+    public static Optional<TestScore> firstReplayable(Scorecard card, Map<String, TraceFile> traces) {
+        return of(card).stream()
+                .filter(test -> test.trace().isPresent() && traces.containsKey(test.id()))
+                .filter(test -> traces.get(test.id()).run().replay().isPresent())
+                .findFirst();
     }
 
     /** Empty only if there is a test and all tests have passed, apart from stretch goals. Otherwise, the reason. */

@@ -38,31 +38,32 @@ public final class TerminalCard {
      * @param subject what was graded, as the reader would write it
      * @param program how the reader starts Assay
      * @param on the solution of an earlier lab that it ran on, as the reader would write it; empty for the given one
+     * @param hasMenu whether the reader can type the commands of {@code check --watch}
      */
     public record Style(
             boolean colour, int width, boolean isPlain, String results, String subject, String program, String on,
-            List<String> packs) {
+            List<String> packs, boolean hasMenu) {
         /** Without colours, 80 cells, not plain. */
         public static final Style DEFAULT = new Style(false, 80, false);
 
         /** With results in the folder that everything is written to where nobody says otherwise. */
         public Style(boolean colour, int width, boolean isPlain) {
-            this(colour, width, isPlain, "assay-out", HERE, "assay", "", List.of());
+            this(colour, width, isPlain, "assay-out", HERE, "assay", "", List.of(), false);
         }
 
         /** The same with results in another folder, or of something that is not the folder of the reader. */
         public Style of(String otherSubject, String otherResults) {
-            return new Style(colour, width, isPlain, otherResults, otherSubject, program, on, packs);
+            return new Style(colour, width, isPlain, otherResults, otherSubject, program, on, packs, hasMenu);
         }
 
         /** The same for who starts Assay in another way than by its name. */
         public Style startedAs(String otherProgram) {
-            return new Style(colour, width, isPlain, results, subject, otherProgram, on, packs);
+            return new Style(colour, width, isPlain, results, subject, otherProgram, on, packs, hasMenu);
         }
 
         /** The same for a run on the reader's own solution of an earlier lab. */
         public Style runOn(String earlier) {
-            return new Style(colour, width, isPlain, results, subject, program, earlier, packs);
+            return new Style(colour, width, isPlain, results, subject, program, earlier, packs, hasMenu);
         }
 
         /** The command that runs a recorded failure again. */
@@ -77,7 +78,22 @@ public final class TerminalCard {
 
         /** The same style for commands that need these lab packs. */
         public Style withPacks(List<String> otherPacks) {
-            return new Style(colour, width, isPlain, results, subject, program, on, List.copyOf(otherPacks));
+            return new Style(colour, width, isPlain, results, subject, program, on, List.copyOf(otherPacks), hasMenu);
+        }
+
+        /** The same style for a reader who can or cannot type the commands of {@code check --watch}. */
+        public Style withMenu(boolean isShown) {
+            return new Style(colour, width, isPlain, results, subject, program, on, packs, isShown);
+        }
+
+        /** Advice to type these keys if there is a menu, or else the equivalent for a shell. */
+        public String keysOr(String keys, String command) {
+            return hasMenu ? "type " + keys : command;
+        }
+
+        /** Introduces a shell command for which the menu has no equivalent. */
+        public String inShell(String purpose, String command) {
+            return purpose + (hasMenu ? " (in another terminal): " : ": ") + command;
         }
 
         private String options() {

@@ -42,6 +42,10 @@ final class TerminalFailure {
      * its message refers to the earlier failure.
      */
     void all() {
+        if (style.hasMenu() && ofCheck.equals(Optional.of(TerminalCard.Detail.FIRST_FAILURE))) {
+            Failures.of(card).stream().findFirst().ifPresent(this::withCountOfOthers);
+            return;
+        }
         for (List<TestScore> sameCause : Failures.byCause(card)) {
             TestScore first = sameCause.getFirst();
             if (!card.steps().isEmpty()) {
@@ -59,6 +63,16 @@ final class TerminalFailure {
         }
     }
 
+    /** Explains one failure and only counts the others, so that the explanation stays on the screen. */
+    void withCountOfOthers(TestScore test) {
+        inFull(List.of(test));
+        int others = Failures.of(card).size() - 1;
+        if (others > 0) {
+            String count = others == 1 ? "1 more test" : others + " more tests";
+            page.line(page.paint(Colour.DIM, "Also failing: %s; type a for the details.".formatted(count)));
+        }
+    }
+
     /** Explains the first of several failures with one cause, and lists the others. */
     void inFull(List<TestScore> sameCause) {
         TestScore first = sameCause.getFirst();
@@ -67,10 +81,8 @@ final class TerminalFailure {
         int maxCallLines = ofCheck.equals(Optional.of(TerminalCard.Detail.EVERYTHING))
                 ? Integer.MAX_VALUE
                 : Sentences.MAX_CALL_LINES;
-        block(
-                "calls",
-                Sentences.calls(
-                        first, textWidth(), maxCallLines, ofCheck.isPresent() ? "--all shows more" : "shortened"));
+        String more = ofCheck.isPresent() ? style.keysOr("a for more", "--all shows more") : "shortened";
+        block("calls", Sentences.calls(first, textWidth(), maxCallLines, more));
         Set<String> shownHints = new HashSet<>(first.hint().stream().toList());
         for (TestScore test : sameCause.subList(1, sameCause.size())) {
             oneLine(test, "same failure as " + safe(first.id()));
@@ -119,13 +131,15 @@ final class TerminalFailure {
         }
         output(test);
         // Students cannot rerun a hidden test. A stress failure without a trace is repeated by its search.
-        if (test.trace().isPresent()) {
+        if (style.hasMenu() && Failures.firstReplayable(card, traces).equals(Optional.of(test))) {
+            command("rerun", "type r");
+        } else if (test.trace().isPresent()) {
             String trace = test.trace().get();
             command(
                     test.isHidden() ? "steps" : "rerun",
                     test.isHidden() ? style.stepsOf(trace) : style.replayOf(trace));
         } else if (!test.isHidden() && !test.part().equals(Guidance.STRESS.id())) {
-            command("rerun", style.checkOf(test.id()));
+            command("rerun", style.keysOr("c", style.checkOf(test.id())));
         }
     }
 

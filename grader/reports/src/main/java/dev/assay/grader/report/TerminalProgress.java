@@ -73,6 +73,10 @@ final class TerminalProgress {
         if (failures.isEmpty()) {
             return;
         }
+        if (page.style().hasMenu()) {
+            writer.withCountOfOthers(failures.getFirst());
+            return;
+        }
         writer.inFull(failures.subList(0, 1));
         if (failures.size() > 1) {
             page.line("");

@@ -27,9 +27,13 @@ final class StudentProject {
     }
 
     static StudentProject in(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(REFERENCE)) {
+        return copyOf(REFERENCE, folder);
+    }
+
+    static StudentProject copyOf(Path solution, Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(solution)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = folder.resolve(REFERENCE.relativize(file).toString());
+                Path copy = folder.resolve(solution.relativize(file).toString());
                 Files.createDirectories(copy.getParent());
                 Files.copy(file, copy);
             }

@@ -48,7 +48,11 @@ class WatchIT {
     @Test
     void aStudentFindsAndFixesABugWithoutLeavingTheSession() throws Exception {
         start("exec %s");
-        assertContains("Also failing", readUntil(MENU));
+        String first = readUntil(MENU);
+        assertContains("5 more tests; type a for the details.", first);
+        assertContains("type r", first);
+        assertFalse(first.contains("same failure as"), first);
+        assertContains("explains all failures", type("help", MENU));
         List<ProcessHandle> warm = terminal.descendants().sorted().toList();
         assertContains("REPRODUCED", type("r", MENU));
         assertTrue(
@@ -59,25 +63,55 @@ class WatchIT {
 
         project.edited(ALL, MAJORITY);
         assertContains("\n[s] stress  [p] pick step  [c] check", readUntil(MENU));
-        assertContains("not one of the available commands", type("r", MENU));
+        assertContains("there is no failure to show", type("replay", MENU));
+        assertContains("not a command", type("x", MENU));
         type("p", "for all tests:");
         assertContains("selection is unchanged", type("nothing", MENU));
         type("p", "for all tests:");
         assertContains("selected tests passed", type("1", MENU));
         type("p", "for all tests:");
-        assertContains("All 19 public tests passed.", type("", MENU));
+        String passed = type("", MENU);
+        assertContains("All 19 public tests passed.", passed);
+        assertContains("these examples miss: type s", passed);
 
         type("s", "searching with seed 1");
         project.edited(MAJORITY, ALL);
         assertContains("the search was interrupted", readUntil("13 of 19 tests passed."));
-        type("q", MENU);
+        type("quit", "quit");
         assertEquals(1, terminal.waitFor());
+    }
+
+    @Test
+    void anInterruptedSearchKeepsTheBugThatItFound() throws Exception {
+        // This lab has stress tests in several steps, so the search continues after a failure.
+        Path reference = Checkout.root().resolve("solutions/key-value-server/reference");
+        String clerk = "src/main/java/keyvalue/Clerk.java";
+        project = StudentProject.copyOf(reference, folder.resolve("key-value"))
+                .file(clerk, Files.readString(reference.resolve(clerk)).replace(".MAYBE", ".REFUSED"));
+        start("exec %s");
+        readUntil(MENU);
+        type("s", "Searching the earlier steps");
+        assertContains("found this failure. Type s", type("", MENU));
+        assertTrue(Files.exists(folder.resolve("assay-out/stress.html")));
+        assertContains("REPRODUCED", type("r", "More detail"));
+    }
+
+    @Test
+    void aNarrowMenuWrapsBetweenCommandsAndExplainsThoseThatItOmits() throws Exception {
+        start("JDK_JAVA_OPTIONS=-Dassay.columns=72 exec %s");
+        assertContains("[c] check\n" + MENU, readUntil(MENU));
+        project.edited(ALL, "undefined");
+        readUntil(MENU);
+        assertContains("could not run your code", type("s", MENU));
+        type("p", "for all tests:");
+        type("q", "q");
+        assertEquals(3, terminal.waitFor());
     }
 
     @Test
     void itKeepsWatchingInTheBackgroundAndAfterTheEndOfItsInput() throws Exception {
         start("set -m; %s & read line; fg");
-        readUntil("Ctrl-C to stop");
+        assertContains("--all shows the details", readUntil("Ctrl-C to stop"));
         project.edited(ALL, MAJORITY);
         assertFalse(readUntil("All 19 public tests passed.").contains(MENU));
 

@@ -25,26 +25,25 @@ record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style sty
     Optional<String> check(Scorecard card) {
         if (card.steps().stream().anyMatch(one -> one.unselected() > 0)) {
             return nextTask(card)
-                    .or(() -> step.map(one -> "Next, check the whole step: " + style.onProject("check", option(one))));
+                    .or(() -> step.map(one -> "Next, check the whole step: " + checkOf(one.id())));
         }
         Optional<Scorecard.UnwrittenMethod> unwritten =
                 card.steps().stream().flatMap(one -> one.unwritten().stream()).findFirst();
         if (unwritten.isPresent()) {
             Scorecard.UnwrittenMethod method = unwritten.get();
-            return Optional.of("Next, write %s (%s:%d).\nNo public test calls it, but graded tests may. Then run: %s"
+            return Optional.of("Next, write %s (%s:%d).\nNo public test calls it, but graded tests may. Then %s"
                     .formatted(
                             method.name(),
                             PrintableText.line(method.file(), MAX_CHARS),
                             method.line(),
-                            style.onProject("check", "")));
+                            style.hasMenu() ? "save the file." : "run: " + style.onProject("check", "")));
         }
         boolean hasStress = lab.withStressTests().tests().stream()
                 .anyMatch(test -> step.map(one -> one.has(test)).orElse(true));
+        String stress =
+                style.runOn("").onProject("stress", step.map(AfterPassing::option).orElse(""));
         return hasStress
-                ? Optional.of("Next, search for bugs that these examples miss: "
-                        + style.runOn("")
-                                .onProject(
-                                        "stress", step.map(AfterPassing::option).orElse("")))
+                ? Optional.of("Next, search for bugs that these examples miss: " + style.keysOr("s", stress))
                 : nextStep();
     }
 
@@ -61,7 +60,7 @@ record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style sty
             String id = current.taskIds().get(i);
             if (!task.tests().isEmpty()) {
                 next = Optional.of("Next, continue with task %s (%s): %s"
-                        .formatted(id, task.title(), style.onProject("check", "--part " + id)));
+                        .formatted(id, task.title(), checkOf(id)));
             }
         }
         return Optional.empty();
@@ -74,8 +73,9 @@ record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style sty
         }
         try (ZipFile jar = new ZipFile(publicJar.toFile())) {
             return Optional.ofNullable(jar.getEntry(lab.contract().replace('.', '/') + "/testbed/Plays.class"))
-                    .map(_ -> "Watch your solution run, message by message: "
-                            + style.runOn("").onProject("explore", ""));
+                    .map(_ -> style.inShell(
+                            "Watch your solution run, message by message",
+                            style.runOn("").onProject("explore", "")));
         }
     }
 
@@ -84,12 +84,16 @@ record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style sty
         List<Step> steps = lab.guidance().steps();
         return step.map(done -> steps.indexOf(done) + 1).map(index -> {
             if (index == steps.size()) {
-                return "Next, check the whole lab: " + style.onProject("check", "");
+                return "Next, check the whole lab: " + style.keysOr("p, then only Enter", style.onProject("check", ""));
             }
             Step next = steps.get(index);
             return "Next, continue with step %s (%s): %s"
-                    .formatted(next.id(), next.title(), style.onProject("check", option(next)));
+                    .formatted(next.id(), next.title(), checkOf(next.id()));
         });
+    }
+
+    private String checkOf(String id) {
+        return style.keysOr("p, then " + id, style.onProject("check", "--part " + id));
     }
 
     private static String option(Step step) {

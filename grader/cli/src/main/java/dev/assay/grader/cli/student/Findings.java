@@ -28,9 +28,6 @@ record Findings(
 
     /** The first failure that has a trace which can be rerun. */
     Optional<Scorecard.TestScore> firstReplayable() {
-        return Failures.of(card).stream()
-                .filter(test -> test.trace().isPresent() && traces.containsKey(test.id()))
-                .filter(test -> traces.get(test.id()).run().replay().isPresent())
-                .findFirst();
+        return Failures.firstReplayable(card, traces);
     }
 }

@@ -56,6 +56,11 @@ record ProjectRuns(
     /** What is checked. */
     record Subject(Installation program, Lab lab, String path, Optional<EarlierSolution> earlier, CopyNotice notice) {}
 
+    /** The same runs, whose advice names the menu's keys if it is shown. */
+    ProjectRuns withMenu(boolean isShown) {
+        return new ProjectRuns(terminal, spec, style.withMenu(isShown), line, grader, subject, project, folder);
+    }
+
     /** Runs the selected tests, and prints the result. */
     RunResult check(SelectionOptions selection, boolean keepsProcess) throws IOException, Rejected {
         Graded graded;
@@ -119,7 +124,7 @@ record ProjectRuns(
         return stressTests().anyMatch(test -> step.isEmpty() || step.get().has(test));
     }
 
-    /** Searches the selected step or the whole lab, and prints the result. Returns empty if it was cancelled. */
+    /** Searches the selected step or the whole lab, and prints the result. Empty if cancelled without a bug. */
     Optional<RunResult> stress(SelectionOptions selection, long seed, BooleanSupplier isCancelled)
             throws IOException, Rejected {
         subject.earlier()

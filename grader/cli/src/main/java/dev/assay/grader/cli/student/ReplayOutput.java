@@ -93,7 +93,7 @@ record ReplayOutput(
     }
 
     private void offerAllSteps() {
-        terminal.out().println(WorkflowCommands.inert("\nMore detail: " + command + " --all-steps"));
+        terminal.out().println(WorkflowCommands.inert(style.inShell("\nMore detail", command + " --all-steps")));
     }
 
     private void head(TraceFile trace) {

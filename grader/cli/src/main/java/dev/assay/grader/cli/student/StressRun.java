@@ -58,7 +58,7 @@ record StressRun(
      * Builds the project, searches, and prints the result.
      *
      * @param examine makes one run, and is called by several threads at once
-     * @return empty if the search was cancelled, which leaves the files of earlier searches unchanged
+     * @return empty if the search was cancelled before it found a bug, which leaves earlier files unchanged
      * @throws Rejected if the project does not exist
      */
     Optional<RunResult> run(
@@ -100,7 +100,13 @@ record StressRun(
                                 PrintableText.lines(Finished.withoutCalls(bug.message()), MAX_MESSAGE_CHARS))));
         line.clear();
         if (search.isCancelled().getAsBoolean()) {
-            return Optional.empty();
+            boolean hasBug = stop.isPresent()
+                    && stop.get().result() instanceof ExaminationResult.Outcomes found
+                    && found.outcomes().stream().anyMatch(order::isBug);
+            if (!hasBug) {
+                return Optional.empty();
+            }
+            terminal.say("the search was interrupted after it found a bug; earlier steps may have bugs too");
         }
         return Optional.of(
                 stop.isEmpty()
@@ -136,11 +142,11 @@ record StressRun(
 
     private RunResult reportNothing(int runsMade, LabManifest lab, FailurePage page) {
         page.clear(lab.tests().stream().map(LabManifest.Test::id).toList());
+        String again = style.keysOr("s for", "--seed %d tries".formatted(search.seed() + 1));
         terminal.out()
-                .println(("No bug found in %d %s with seed %d. There may still be bugs: --seed %d tries different"
-                                + " runs.")
-                        .formatted(runsMade, runsMade == 1 ? "run" : "runs", search.seed(), search.seed() + 1));
-        if (runsMade < search.runs()) {
+                .println("No bug found in %d %s with seed %d. There may still be bugs: %s different runs."
+                        .formatted(runsMade, runsMade == 1 ? "run" : "runs", search.seed(), again));
+        if (runsMade < search.runs() && !style.hasMenu()) {
             terminal.out()
                     .println("The search ended after its default amount of work. --runs %d searches longer."
                             .formatted(search.runs()));
@@ -168,29 +174,26 @@ record StressRun(
         card.tests().stream()
                 .filter(Scorecard.TestScore::startHere)
                 .forEach(test -> terminal.out()
-                        .println(
-                                "Run %d found this failure. `%s stress%s%s --seed %d --runs %d` repeats the search up to that run."
-                                        .formatted(
-                                                stop.run(),
-                                                Terminal.program(),
-                                                projectArguments(),
-                                                card.steps().isEmpty()
-                                                                && selection
-                                                                        .namedTests()
-                                                                        .isEmpty()
-                                                        ? ""
-                                                        : " --test " + test.id(),
-                                                search.seed(),
-                                                stop.run())));
+                        .println("Run %d found this failure. %s".formatted(stop.run(), howToRepeat(stop, card, test))));
         if (!card.steps().isEmpty()
                 && card.tests().stream().anyMatch(test -> test.startHere() && order.stepIndex(test.id()) > 0)) {
-            terminal.out()
-                    .println("Stress tests run the code of earlier steps too. If `%s` fails, fix that first."
-                            .formatted(style.onProject("check", "")));
+            String advice = style.hasMenu()
+                    ? "Type p to check those first."
+                    : "If `%s` fails, fix that first.".formatted(style.onProject("check", ""));
+            terminal.out().println("Stress tests run the code of earlier steps too. " + advice);
         }
         terminal.out().flush();
         page.write(card, sources.files(), findings.traces(), style, List.of());
         return new RunResult(ExitCode.DOES_NOT_HOLD, Optional.of(findings));
+    }
+
+    private String howToRepeat(StressSearch.Stop stop, Scorecard card, Scorecard.TestScore test) {
+        if (style.hasMenu()) {
+            return "Type s to repeat the search.";
+        }
+        String only = card.steps().isEmpty() && selection.namedTests().isEmpty() ? "" : " --test " + test.id();
+        return "`%s stress%s%s --seed %d --runs %d` repeats the search up to that run."
+                .formatted(Terminal.program(), projectArguments(), only, search.seed(), stop.run());
     }
 
     private RunResult explainUnfit(Installation program, Lab lab, SubmissionBuild.Failed failed) {

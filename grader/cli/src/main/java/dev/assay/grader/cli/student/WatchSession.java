@@ -9,22 +9,32 @@ import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.TerminalCard.Detail;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import picocli.CommandLine.ParameterException;
 
 /** The loop of {@code check --watch}: checks after every save, and runs the commands that the student types. */
 final class WatchSession {
     private static final String CLEAR_SCREEN = "\033[H\033[2J\033[3J";
+    private static final Set<String> HELP_WORDS = Set.of("h", "help", "?");
+    private static final String HELP = """
+            r  replays the first failure that has a trace
+            s  searches for bugs with the stress tests; Enter or a save interrupts it
+            a  explains all failures
+            p  asks which step or part to check
+            c  checks again, as saving a source file does
+            q  quits
+            """;
 
     private final ProjectRuns runs;
     private final Terminal terminal;
     private final LabManifest lab;
     private final SourceWatch sources;
     private final TypedLines input;
+    private final MenuItem quit = new MenuItem("quit", Optional.empty(), () -> this.mode = Mode.QUIT);
     private SelectionOptions selection;
     private SourceWatch.State checked;
     private Optional<Findings> findings = Optional.empty();
@@ -42,7 +52,16 @@ final class WatchSession {
         void run() throws IOException, Rejected;
     }
 
-    private record MenuItem(String key, String label, Action action) {}
+    /** A command, which is typed as the first letter or the first word of its label. */
+    private record MenuItem(String label, Optional<String> whyUnavailable, Action action) {
+        String key() {
+            return label.substring(0, 1);
+        }
+
+        boolean matches(String typed) {
+            return typed.equalsIgnoreCase(key()) || typed.equalsIgnoreCase(label.split(" ", 2)[0]);
+        }
+    }
 
     WatchSession(ProjectRuns runs, SourceWatch sources, TypedLines input, SelectionOptions selection) {
         this.runs = runs;
@@ -58,10 +77,11 @@ final class WatchSession {
         checked = sources.look();
         attempt(this::check);
         afterFirstCheck.run();
-        terminal.say("watching for changes; save a source file to check again, or press Ctrl-C to stop");
+        terminal.say("watching for changes; save a source file to check again"
+                + (input.isAvailable() ? "" : ", or press Ctrl-C to stop"));
         while (mode != Mode.QUIT) {
             boolean hasPrompt = input.isAvailable();
-            if (hasPrompt) {
+            if (hasPrompt && !input.hasLine()) {
                 terminal.out().println("\n" + prompt());
             }
             terminal.out().flush();
@@ -79,46 +99,75 @@ final class WatchSession {
     }
 
     private String prompt() {
-        return mode == Mode.PICKING
-                ? SelectionOptions.choices(lab) + "\nType an id and Enter, or only Enter for all tests:"
-                : menu().stream()
-                        .map(item -> "[%s] %s".formatted(item.key(), item.label()))
-                        .collect(Collectors.joining("  ", "Type a letter and Enter:\n", ""));
+        if (mode == Mode.PICKING) {
+            return SelectionOptions.choices(lab) + "\nType an id and Enter, or only Enter for all tests:";
+        }
+        StringBuilder text = new StringBuilder("Type a letter and Enter:\n");
+        menu().stream().filter(item -> item.whyUnavailable().isEmpty()).forEach(item -> {
+            String entry = "[%s] %s".formatted(item.key(), item.label());
+            int column = text.length() - text.lastIndexOf("\n") - 1;
+            if (column > 0) {
+                text.append(column + 2 + entry.length() > runs.style().width() ? "\n" : "  ");
+            }
+            text.append(entry);
+        });
+        return text.toString();
     }
 
-    /** The commands that apply to the lab and to the latest result. */
     private List<MenuItem> menu() {
-        List<MenuItem> items = new ArrayList<>();
-        findings.flatMap(Findings::firstReplayable)
-                .ifPresent(test ->
-                        items.add(new MenuItem("r", "replay " + test.id(), () -> runs.replay(findings.orElseThrow()))));
-        boolean canRun = exitCode == ExitCode.HOLDS || exitCode == ExitCode.DOES_NOT_HOLD;
-        if (canRun && runs.hasStressTests(selection)) {
-            items.add(new MenuItem("s", "stress", this::stress));
-        }
-        findings.filter(Findings::hasFailures)
-                .ifPresent(found -> items.add(new MenuItem(
-                        "a", "all failures", () -> terminal.out().print(found.render(Detail.EVERYTHING)))));
+        Optional<String> notRun = unless(
+                exitCode == ExitCode.HOLDS || exitCode == ExitCode.DOES_NOT_HOLD,
+                "the last check could not run your code; fix what it reported, then save");
+        Optional<String> noFailure = notRun.or(() -> unless(
+                findings.filter(Findings::hasFailures).isPresent(),
+                "there is no failure to show; type c to see what to do next"));
+        Optional<String> replay = findings.flatMap(Findings::firstReplayable).map(test -> "replay " + test.id());
+        Optional<String> noTrace = noFailure.or(
+                () -> unless(replay.isPresent(), "no failure has a trace that can be replayed; type a for the details"));
+        Optional<String> noStress = unless(
+                        runs.hasStressTests(selection.selecting(Optional.empty())),
+                        "this project has no stress tests; type c to run its other tests")
+                .or(() -> unless(runs.hasStressTests(selection), "this step has no stress tests; type p to pick another"))
+                .or(() -> notRun);
         boolean hasSteps = !lab.guidance().steps().isEmpty();
-        if (hasSteps || lab.parts().size() > 1 || !selection.namedTests().isEmpty()) {
-            items.add(new MenuItem("p", hasSteps ? "pick step" : "pick part", () -> mode = Mode.PICKING));
-        }
-        items.add(new MenuItem("c", "check", this::checkAgain));
-        items.add(new MenuItem("q", "quit", () -> mode = Mode.QUIT));
-        return items;
+        Optional<String> noChoice = unless(
+                hasSteps || lab.parts().size() > 1 || !selection.namedTests().isEmpty(),
+                "this lab has only one part; type c to check it");
+        return List.of(
+                new MenuItem(replay.orElse("replay"), noTrace, () -> currentRuns().replay(findings.orElseThrow())),
+                new MenuItem("stress", noStress, this::stress),
+                new MenuItem(
+                        "all failures",
+                        noFailure,
+                        () -> terminal.out().print(findings.orElseThrow().render(Detail.EVERYTHING))),
+                new MenuItem(hasSteps ? "pick step" : "pick part", noChoice, () -> mode = Mode.PICKING),
+                new MenuItem("check", Optional.empty(), this::checkAgain),
+                quit);
+    }
+
+    private static Optional<String> unless(boolean isAvailable, String reason) {
+        return isAvailable ? Optional.empty() : Optional.of(reason);
+    }
+
+    /** The menu comes and goes as the job moves between the foreground and the background. */
+    private ProjectRuns currentRuns() {
+        return runs.withMenu(input.isAvailable());
     }
 
     private void execute(String typed) {
         try {
             if (mode == Mode.PICKING) {
                 attempt(() -> pick(typed));
+            } else if (HELP_WORDS.contains(typed.toLowerCase(Locale.ROOT))) {
+                terminal.out().print(HELP);
             } else if (!typed.isEmpty()) {
                 menu().stream()
-                        .filter(item -> item.key().equalsIgnoreCase(typed))
+                        .filter(item -> item.matches(typed))
                         .findFirst()
                         .ifPresentOrElse(
-                                item -> attempt(item.action()),
-                                () -> terminal.say("that is not one of the available commands"));
+                                item -> item.whyUnavailable()
+                                        .ifPresentOrElse(terminal::say, () -> attempt(item.action())),
+                                () -> terminal.say("that is not a command; type h for help"));
             }
         } catch (ParameterException e) {
             terminal.say(e.getMessage());
@@ -133,6 +182,10 @@ final class WatchSession {
                 .or(() -> SelectionOptions.ids(lab)
                         .filter(typed::equalsIgnoreCase)
                         .findFirst());
+        if (id.isEmpty() && quit.matches(typed)) {
+            mode = Mode.QUIT;
+            return;
+        }
         if (id.isEmpty() && !typed.isEmpty()) {
             terminal.say("that is not one of the ids, so the selection is unchanged");
             return;
@@ -164,7 +217,7 @@ final class WatchSession {
     private void check() throws IOException, Rejected {
         // If the check throws, the previous result must not count for the changed code.
         accept(RunResult.of(ExitCode.TROUBLE));
-        accept(runs.check(selection, /* keepsProcess= */ true));
+        accept(currentRuns().check(selection, /* keepsProcess= */ true));
     }
 
     private void accept(RunResult check) {
@@ -175,7 +228,7 @@ final class WatchSession {
     private void stress() throws IOException, Rejected {
         terminal.say("searching with seed %d; save a source file or press Enter to interrupt".formatted(seed));
         AtomicBoolean isInterrupted = new AtomicBoolean();
-        Optional<RunResult> result = runs.stress(selection, seed, () -> {
+        Optional<RunResult> result = currentRuns().stress(selection, seed, () -> {
             if (!isInterrupted.get() && (input.hasLine() || hasUncheckedSave())) {
                 isInterrupted.set(true);
             }
