@@ -41,6 +41,21 @@ class StaffNotesTest {
         assertFalse(course.output.toString().contains("match"), course.output::toString);
     }
 
+    @Test
+    void anErasureListsLeftOutFilesThatAnotherRosterRowShares() throws Exception {
+        CalcCourse course = new CalcCourse(folder);
+        course.configure("'labs': {'kv': {'submissions': 'roster.csv'}}");
+        course.write("roster.csv", "student,path\nben,team\ncy,team\n");
+        course.submit("team", CalcCourse.STUB);
+        course.write("team/work.rar", "Rar!\032\007\0");
+        course.update();
+        try (Gradebook book = course.open()) {
+            List<String> remains =
+                    book.erase(book.ledger().classList().withId("ben").orElseThrow(), "On request.");
+            assertTrue(remains.toString().contains("the left-out files"), remains::toString);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"ben, cy", "cy, ben"})
     void aTeammateKeepsTheLeftOutFilesAndTheErasureSaysSo(String erased, String teammate) throws Exception {
