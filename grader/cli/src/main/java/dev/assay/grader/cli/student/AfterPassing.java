@@ -24,8 +24,7 @@ record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style sty
     /** The advice after {@code check}, or empty if there is nothing left to run. */
     Optional<String> check(Scorecard card) {
         if (card.steps().stream().anyMatch(one -> one.unselected() > 0)) {
-            return nextTask(card)
-                    .or(() -> step.map(one -> "Next, check the whole step: " + checkOf(one.id())));
+            return nextTask(card).or(() -> step.map(one -> "Next, check the whole step: " + checkOf(one.id())));
         }
         Optional<Scorecard.UnwrittenMethod> unwritten =
                 card.steps().stream().flatMap(one -> one.unwritten().stream()).findFirst();
@@ -40,8 +39,8 @@ record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style sty
         }
         boolean hasStress = lab.withStressTests().tests().stream()
                 .anyMatch(test -> step.map(one -> one.has(test)).orElse(true));
-        String stress =
-                style.runOn("").onProject("stress", step.map(AfterPassing::option).orElse(""));
+        String stress = style.runOn("")
+                .onProject("stress", step.map(AfterPassing::option).orElse(""));
         return hasStress
                 ? Optional.of("Next, search for bugs that these examples miss: " + style.keysOr("s", stress))
                 : nextStep();
@@ -59,8 +58,7 @@ record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style sty
             }
             String id = current.taskIds().get(i);
             if (!task.tests().isEmpty()) {
-                next = Optional.of("Next, continue with task %s (%s): %s"
-                        .formatted(id, task.title(), checkOf(id)));
+                next = Optional.of("Next, continue with task %s (%s): %s".formatted(id, task.title(), checkOf(id)));
             }
         }
         return Optional.empty();
@@ -87,8 +85,7 @@ record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style sty
                 return "Next, check the whole lab: " + style.keysOr("p, then only Enter", style.onProject("check", ""));
             }
             Step next = steps.get(index);
-            return "Next, continue with step %s (%s): %s"
-                    .formatted(next.id(), next.title(), checkOf(next.id()));
+            return "Next, continue with step %s (%s): %s".formatted(next.id(), next.title(), checkOf(next.id()));
         });
     }
 

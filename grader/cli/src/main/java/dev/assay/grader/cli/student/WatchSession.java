@@ -122,19 +122,21 @@ final class WatchSession {
                 findings.filter(Findings::hasFailures).isPresent(),
                 "there is no failure to show; type c to see what to do next"));
         Optional<String> replay = findings.flatMap(Findings::firstReplayable).map(test -> "replay " + test.id());
-        Optional<String> noTrace = noFailure.or(
-                () -> unless(replay.isPresent(), "no failure has a trace that can be replayed; type a for the details"));
+        Optional<String> noTrace = noFailure.or(() ->
+                unless(replay.isPresent(), "no failure has a trace that can be replayed; type a for the details"));
         Optional<String> noStress = unless(
                         runs.hasStressTests(selection.selecting(Optional.empty())),
                         "this project has no stress tests; type c to run its other tests")
-                .or(() -> unless(runs.hasStressTests(selection), "this step has no stress tests; type p to pick another"))
+                .or(() ->
+                        unless(runs.hasStressTests(selection), "this step has no stress tests; type p to pick another"))
                 .or(() -> notRun);
         boolean hasSteps = !lab.guidance().steps().isEmpty();
         Optional<String> noChoice = unless(
                 hasSteps || lab.parts().size() > 1 || !selection.namedTests().isEmpty(),
                 "this lab has only one part; type c to check it");
         return List.of(
-                new MenuItem(replay.orElse("replay"), noTrace, () -> currentRuns().replay(findings.orElseThrow())),
+                new MenuItem(
+                        replay.orElse("replay"), noTrace, () -> currentRuns().replay(findings.orElseThrow())),
                 new MenuItem("stress", noStress, this::stress),
                 new MenuItem(
                         "all failures",
