@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Training has no sandbox, so it must never choose code that somebody else has written into a project. */
+/** Training has no sandbox, so it must never choose code from an untrusted project. */
 class ChildTrainingTest {
     @TempDir
     Path folder;

@@ -23,7 +23,7 @@ import picocli.CommandLine.ParameterException;
  */
 record ReplayOutput(
         Terminal terminal, TerminalCard.Style style, String command, boolean steps, boolean allSteps, boolean debug) {
-    private static final int MOST_DIAGNOSTICS = 20;
+    private static final int MAX_DIAGNOSTICS = 20;
 
     /** The output of a replay without options. */
     static ReplayOutput standard(Terminal terminal, TerminalCard.Style style, String command) {
@@ -135,13 +135,13 @@ record ReplayOutput(
     private void ungradable(ReplayResult.Ungradable ungradable) {
         PrintStream err = terminal.err();
         ungradable.diagnostics().stream()
-                .limit(MOST_DIAGNOSTICS)
+                .limit(MAX_DIAGNOSTICS)
                 .forEach(one -> err.println(
                         one.file().isEmpty()
                                 ? one.message()
                                 : "%s:%d: %s".formatted(one.file(), one.line(), one.message())));
         ungradable.refusals().stream()
-                .limit(MOST_DIAGNOSTICS)
+                .limit(MAX_DIAGNOSTICS)
                 .forEach(one ->
                         err.println("%s:%d: %s; %s".formatted(one.file(), one.line(), one.message(), one.instead())));
         err.println("assay: the code cannot run; fix the errors above first");
