@@ -15,6 +15,7 @@ set "ASSAY_STAGE=%ASSAY_ROOT%\grader\cli\target\assay"
 set "ASSAY_CACHE_DIR=%ASSAY_STAGE%\cache"
 set "ASSAY_PLACE=-Dassay.root=%ASSAY_ROOT%"
 set "ASSAY_NAME=assay"
+set "ASSAY_CACHE_NAME=grader"
 rem STUDENT: set "ASSAY_STAGE=%ASSAY_ROOT%\.assay"
 rem STUDENT: rem Beside the project, not in it: what Assay makes for this machine would make whoever hands it in wait.
 rem STUDENT: set "ASSAY_CACHE_DIR=%LOCALAPPDATA%"
@@ -22,6 +23,8 @@ rem STUDENT: if not defined ASSAY_CACHE_DIR set "ASSAY_CACHE_DIR=%TEMP%"
 rem STUDENT: if defined ASSAY_CACHE_DIR set "ASSAY_CACHE_DIR=%ASSAY_CACHE_DIR%\assay\@lab.id@"
 rem STUDENT: set "ASSAY_PLACE=-Dassay.cache=%ASSAY_CACHE_DIR%"
 rem STUDENT: set "ASSAY_NAME=.\assay.cmd"
+rem STUDENT: rem After an update, JDK 25 would run the cached classes of the previous jars.
+rem STUDENT: set "ASSAY_CACHE_NAME=grader-@program.id@"
 rem STUDENT: rem A double click checks the project and leaves the window open.
 rem STUDENT: set "ASSAY_START=%CMDCMDLINE:"=%"
 rem STUDENT: if "%~1" == "" if not "%ASSAY_START:assay.cmd=%" == "%ASSAY_START%" (
@@ -41,6 +44,7 @@ rem PROGRAM: for %%D in ("%~dp0..") do set "ASSAY_STAGE=%%~fD"
 rem PROGRAM: set "ASSAY_CACHE_DIR=%ASSAY_STAGE%\cache"
 rem PROGRAM: set "ASSAY_PLACE=-Dassay.root=%ASSAY_STAGE%\share"
 rem PROGRAM: set "ASSAY_NAME=assay"
+rem PROGRAM: set "ASSAY_CACHE_NAME=grader-@program.id@"
 rem PROGRAM: if not exist "%ASSAY_STAGE%\lib" (
 rem PROGRAM:     >&2 echo assay: "%ASSAY_STAGE%" is incomplete. Unpack the whole archive again.
 rem PROGRAM:     exit /b 4
@@ -100,11 +104,11 @@ rem STUDENT: :start
 rem END CHECKOUT
 rem What makes a start cheap is made by an earlier one. Java looks whether it is whole and fits, and does without if not.
 set "ASSAY_CACHE="
-for %%F in ("%ASSAY_CACHE_DIR%\grader-*.aot") do (
+for %%F in ("%ASSAY_CACHE_DIR%\%ASSAY_CACHE_NAME%-*.aot") do (
     set ASSAY_CACHE="-XX:AOTCache=%%~fF" -XX:+UnlockDiagnosticVMOptions -XX:+VerifySharedSpaces
 )
 "%ASSAY_JDK%\bin\java.exe" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:Tier3BackEdgeThreshold=6000 --enable-native-access=ALL-UNNAMED %ASSAY_CACHE% ^
-    -Xlog:disable -Dassay.launched=yes -Dassay.shell=cmd "-Dassay.name=%ASSAY_NAME%" ^
+    -Xlog:disable -Dassay.launched=yes -Dassay.cache.name=%ASSAY_CACHE_NAME% -Dassay.shell=cmd "-Dassay.name=%ASSAY_NAME%" ^
     "-Dassay.home=%ASSAY_STAGE%" "%ASSAY_PLACE%" -cp "%ASSAY_STAGE%\lib\*" dev.assay.grader.cli.Assay %*
 if not "%ERRORLEVEL%" == "1" exit /b %ERRORLEVEL%
 rem Either a check failed, or Java could not load Assay.

@@ -9,13 +9,16 @@ import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * The built program as it lies in everything that is published with one: {@code lib/}, {@code box/} and {@code labs/},
@@ -125,6 +128,17 @@ public record ProgramFiles(Bundle bundle, String prefix) {
             bundle.add(prefix + "box/" + jar.getFileName(), Files.readAllBytes(jar));
         }
         ThirdPartyNotices.addTo(bundle, prefix + "THIRD-PARTY.txt");
+    }
+
+    /** A digest of the jars that were added to {@code lib/} and {@code box/}, as 16 hexadecimal digits. */
+    public String id() {
+        MessageDigest digest = DigestUtils.getSha256Digest();
+        bundle.items().forEach((path, item) -> {
+            if (path.startsWith(prefix + "lib/") || path.startsWith(prefix + "box/")) {
+                digest.update(item.bytes());
+            }
+        });
+        return HexFormat.of().formatHex(digest.digest(), 0, 8);
     }
 
     /** Adds a lab with its hidden tests and its skeleton: for packages that only instructors can read. */

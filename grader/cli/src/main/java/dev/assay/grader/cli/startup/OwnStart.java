@@ -30,6 +30,9 @@ public final class OwnStart {
     /** Set by the launcher, which is the only one that uses the cache. */
     static final String LAUNCHED = "assay.launched";
 
+    /** The name under which the launcher looks for the cache. It includes the program's id if its jars can be replaced. */
+    private static final String CACHE_NAME = "assay.cache.name";
+
     private static final String MAIN = "dev.assay.grader.cli.RehearsalMain";
 
     private OwnStart() {}
@@ -87,7 +90,7 @@ public final class OwnStart {
                 .map(Path::of)
                 .toList();
         JvmStart start = new JvmStart(flags, classPath, MAIN);
-        caches.use("grader", start, rehearsal);
+        caches.use(System.getProperty(CACHE_NAME, "grader"), start, rehearsal);
     }
 
     private static TrainingRun rehearsal(Installation installation, Lab lab, Path path) {

@@ -77,7 +77,7 @@ public record GitHubRepositories(Installation installation) {
         program.addAllJars(installation);
         labs.forEach(program::addWhole);
         String launcher = Launcher.forProgram(
-                "assay", Files.readString(installation.checkout().resolve("assay")), "\n");
+                "assay", Files.readString(installation.checkout().resolve("assay")), "\n", program.id());
         String minutes = IntStream.iterate(MINUTE_OFFSET % intervalMinutes, at -> at < 60, at -> at + intervalMinutes)
                 .mapToObj(Integer::toString)
                 .collect(Collectors.joining(","));

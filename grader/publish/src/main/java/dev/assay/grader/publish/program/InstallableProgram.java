@@ -58,12 +58,13 @@ public final class InstallableProgram {
     public Bundle bundle() throws IOException {
         Path checkout = installation.checkout();
         Bundle bundle = new Bundle();
-        String launcher = Launcher.forProgram("assay", Files.readString(checkout.resolve("assay")), "\n");
-        bundle.addProgram("bin/assay", launcher.getBytes(StandardCharsets.UTF_8));
-        bundle.add("bin/assay.cmd",
-                Launcher.forProgram("assay.cmd", Files.readString(checkout.resolve("assay.cmd")), "\r\n"));
         ProgramFiles program = new ProgramFiles(bundle, "");
         program.addAllJars(installation);
+        String programId = program.id();
+        String launcher = Launcher.forProgram("assay", Files.readString(checkout.resolve("assay")), "\n", programId);
+        bundle.addProgram("bin/assay", launcher.getBytes(StandardCharsets.UTF_8));
+        bundle.add("bin/assay.cmd",
+                Launcher.forProgram("assay.cmd", Files.readString(checkout.resolve("assay.cmd")), "\r\n", programId));
         for (Path alias : installation.aliasJars()) {
             bundle.add(alias.getParent().getFileName() + "/" + alias.getFileName(), Files.readAllBytes(alias));
         }

@@ -38,10 +38,11 @@ public final class Launcher {
      * @param place what it is called, for messages
      * @param text its text
      * @param lineEnd what its lines end with
+     * @param programId the digest of the program's jars, which names its start-up cache
      * @throws InvalidLab if the marks do not fit together
      */
-    public static String forProgram(String place, String text, String lineEnd) {
-        return edited(place, text, lineEnd, PROGRAM);
+    public static String forProgram(String place, String text, String lineEnd, String programId) {
+        return edited(place, text, lineEnd, PROGRAM).replace("@program.id@", programId);
     }
 
     private static String edited(String place, String text, String lineEnd, Pattern replacement) {

@@ -27,16 +27,13 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * A lab as a student gets it: the skeleton with the public tests, what there is to read, and an Assay of its own, which
@@ -273,7 +270,7 @@ public final class StudentPackage {
         program.addTestLibraries(installation, List.of(lab));
         program.addJars(installation, lab);
         addForwardingJars(bundle);
-        String programId = programId(bundle);
+        String programId = program.id();
         bundle.addProgram("assay", launcher("assay", "\n", programId));
         bundle.add("assay.cmd", launcher("assay.cmd", "\r\n", programId));
         program.addPublic(lab, manifest, tests);
@@ -411,17 +408,6 @@ public final class StudentPackage {
         return filled(Launcher.forStudents(name, text, lineEnd))
                 .replace("@program.id@", programId)
                 .getBytes(StandardCharsets.UTF_8);
-    }
-
-    /** Is the same in packages that have the same jars. */
-    private static String programId(Bundle withJars) {
-        MessageDigest digest = DigestUtils.getSha256Digest();
-        withJars.items().forEach((path, item) -> {
-            if (path.startsWith(HOME + "/lib/") || path.startsWith(HOME + "/box/")) {
-                digest.update(item.bytes());
-            }
-        });
-        return HexFormat.of().formatHex(digest.digest(), 0, 8);
     }
 
     private String filled(String template) {

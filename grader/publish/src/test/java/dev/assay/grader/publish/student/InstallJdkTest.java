@@ -72,7 +72,7 @@ class InstallJdkTest {
         new Bundle()
                 .add("checkout", launcher)
                 .add("student", Launcher.forStudents("assay", launcher, "\n"))
-                .add("program", Launcher.forProgram("assay", launcher, "\n"))
+                .add("program", Launcher.forProgram("assay", launcher, "\n", "0123"))
                 .writeFolder(folder);
     }
 

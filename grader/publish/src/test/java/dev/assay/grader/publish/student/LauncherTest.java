@@ -60,10 +60,7 @@ class LauncherTest {
     @DisabledOnOs(OS.WINDOWS)
     void starts() throws Exception {
         Path project = Files.createDirectories(folder.resolve("my labs (1)/it's $raft"));
-        Path jdk = Files.createDirectories(folder.resolve("a jdk/bin")).getParent();
-        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
-        script(jdk.resolve("bin/javac"), "#!/bin/sh\n");
-        script(jdk.resolve("bin/java"), "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+        Path jdk = jdkThatPrintsItsArguments();
         script(project.resolve("assay"),
                 Launcher.forStudents("assay", Files.readString(CHECKOUT.resolve("assay")), "\n"));
 
@@ -94,6 +91,30 @@ class LauncherTest {
         Files.createFile(project.resolve(".assay/updating"));
         assertEquals("assay: an update was interrupted. Run the same update command again.\n", run(project, jdk, "check"));
         assertTrue(run(project, jdk, "update", "new.zip").endsWith("Assay\nupdate\nnew.zip\n"));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void anInstalledProgramUsesOnlyTheCacheOfItsOwnBuild() throws IOException {
+        Path jdk = jdkThatPrintsItsArguments();
+        Path bin = Files.createDirectory(folder.resolve("bin"));
+        Path caches = Files.createDirectory(folder.resolve("cache")).toRealPath();
+        Files.createDirectory(folder.resolve("lib"));
+        script(bin.resolve("assay"), Launcher.forProgram("assay", Files.readString(CHECKOUT.resolve("assay")), "\n", "aa"));
+
+        Files.createFile(caches.resolve("grader-bb-1.aot"));
+        assertFalse(run(bin, jdk, "labs").contains("AOTCache"));
+        Path own = Files.createFile(caches.resolve("grader-aa-1.aot"));
+        List<String> words = run(bin, jdk, "labs").lines().toList();
+        assertTrue(words.containsAll(List.of("-XX:AOTCache=" + own, "-Dassay.cache.name=grader-aa")), words.toString());
+    }
+
+    private Path jdkThatPrintsItsArguments() throws IOException {
+        Path jdk = Files.createDirectories(folder.resolve("a jdk/bin")).getParent();
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
+        script(jdk.resolve("bin/javac"), "#!/bin/sh\n");
+        script(jdk.resolve("bin/java"), "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+        return jdk;
     }
 
     private static void script(Path file, String text) throws IOException {

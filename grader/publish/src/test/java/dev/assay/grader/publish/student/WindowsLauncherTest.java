@@ -39,6 +39,10 @@ class WindowsLauncherTest {
             # anywhere on PATH
             set "PATH=%ROOT%\\jdk-17\\bin;%PATH%;%ROOT%\\jdk 25\\bin"
             call assay.cmd check "a b" --out=x
+            # caches
+            set "JAVA_HOME=%ROOT%\\jdk 25"
+            set "LOCALAPPDATA=%ROOT%\\cached"
+            call assay.cmd labs
             # quotes
             set JAVA_HOME="%ROOT%\\R&D (x86)"
             call assay.cmd labs
@@ -93,6 +97,9 @@ class WindowsLauncherTest {
         Path project = folder.resolve("a project (1) & co");
         Files.createDirectories(project.resolve(".assay/lib"));
         Files.createFile(project.resolve(".assay/lib/cli.jar"));
+        Path caches = Files.createDirectories(folder.resolve("cached/assay/@lab.id@"));
+        Files.createFile(caches.resolve("grader-@program.id@-1.aot"));
+        Files.createFile(caches.resolve("grader-previous-1.aot"));
         String launcher = Files.readString(CHECKOUT.resolve("assay.cmd"));
         Files.writeString(project.resolve("assay.cmd"), Launcher.forStudents("assay.cmd", launcher, "\r\n"));
         Files.writeString(
@@ -164,6 +171,13 @@ class WindowsLauncherTest {
     @DisplayName("takes a JAVA_HOME in quotes for what is between them")
     void quotes() {
         assertStarts("R&D (x86)", "quotes", "labs");
+    }
+
+    @Test
+    void usesOnlyTheCacheOfItsOwnJars() {
+        String own = windows(folder.resolve("cached/assay/@lab.id@/grader-@program.id@-1.aot"));
+        List<String> lines = linesOf("caches");
+        assertTrue(lines.containsAll(List.of("-XX:AOTCache=" + own, "-Dassay.cache.name=grader-@program.id@")), lines.toString());
     }
 
     @Test
