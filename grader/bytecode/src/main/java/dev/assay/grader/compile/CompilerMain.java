@@ -49,6 +49,8 @@ final class CompilerMain {
 
     private static final int MOST_DIAGNOSTICS = 100;
 
+    private static final String BASE_MODULE_ONLY = "--limit-modules=java.base";
+
     private static final Pattern RESERVED_PACKAGE =
             Pattern.compile("(java|javax|jdk|sun|com\\.sun|dev\\.assay|org\\.junit)(\\..*)?");
 
@@ -186,7 +188,7 @@ final class CompilerMain {
     }
 
     private Attempt attempt(CompilerProtocol.Order order) throws IOException {
-        Attempt current = attempt(order, options(order));
+        Attempt current = attemptCurrentRelease(order);
         if (current.answer().errors() == 0 || order.release() == 0) {
             return current;
         }
@@ -194,6 +196,26 @@ final class CompilerMain {
         options.addAll(List.of("--release=" + order.release(), "-Xlint:-options"));
         Attempt older = attempt(order, options);
         return older.answer().errors() < current.answer().errors() && !older.hasSyntaxErrors() ? older : current;
+    }
+
+    /** Most submissions need only java.base. All modules are read only if they could change the result. */
+    private Attempt attemptCurrentRelease(CompilerProtocol.Order order) throws IOException {
+        boolean hasLibraries = order.isOfJUnitLab() && !order.classPath().isEmpty();
+        if (order.compiled().isEmpty() && !hasLibraries) {
+            List<String> options = options(order);
+            options.add(BASE_MODULE_ONLY);
+            Attempt limited = attempt(order, options);
+            boolean mayLackModule = limited.answer().end() == CompilerProtocol.End.ERRORS && !limited.hasSyntaxErrors();
+            if (!mayLackModule && limited.answer().classes().stream().noneMatch(CompilerMain::isInJdkPackage)) {
+                return limited;
+            }
+        }
+        return attempt(order, options(order));
+    }
+
+    private static boolean isInJdkPackage(CompilerProtocol.ClassFile file) {
+        String packageName = file.name().substring(0, Math.max(0, file.name().lastIndexOf('.')));
+        return ModuleLayer.boot().modules().stream().anyMatch(module -> module.getPackages().contains(packageName));
     }
 
     private Attempt attempt(CompilerProtocol.Order order, List<String> options) throws IOException {
@@ -266,7 +288,7 @@ final class CompilerMain {
     private static List<String> options(CompilerProtocol.Order order) {
         List<String> options = new ArrayList<>(OPTIONS);
         if (!order.compiled().isEmpty()) {
-            options.add("--limit-modules=java.base");
+            options.add(BASE_MODULE_ONLY);
         }
         return options;
     }

@@ -83,6 +83,20 @@ class CompilerTest {
     }
 
     @Test
+    void everyModuleOfTheJdkIsVisible() {
+        SubmittedSources logs = TinyLab.withMembers("Object log = java.util.logging.Logger.getGlobal();");
+        assertEquals(List.of(), classes(compiler.compile(logs, contract)).warnings());
+    }
+
+    @Test
+    void aPackageOfAnyJdkModuleIsRefused() {
+        Compiler.Contract anyPackage = new Compiler.Contract(contract.classPath(), "", contract.entry(), contract.solution());
+        SubmittedSources sources = TinyLab.submission(Map.of("Mine.java", "package org.w3c.dom; class Mine {}"));
+        String error = only(diagnostics(compiler.compile(sources, anyPackage)));
+        assertTrue(error.contains("java.xml"), error);
+    }
+
+    @Test
     void a_warm_compiler_answers_as_a_cold_one_does() {
         SubmittedSources submission = TinyLab.withMembers(
                 """
