@@ -60,11 +60,13 @@ final class GapFilling {
 
     private void fillHelpersOf(Source user) {
         Set<String> words = JavaLexer.words(user.text()).collect(Collectors.toSet());
+        Predicate<Source> isUsable = offer -> offer.isOfLab() && user.sees(offer) && !isBeside(offer, user);
         for (String type : List.copyOf(offers.keySet())) {
             String name = LabClasses.simpleName(type);
             if (words.contains(name)
+                    && offers.getOrDefault(type, List.of()).stream().anyMatch(isUsable)
                     && taken.values().stream().noneMatch(one -> LabClasses.hasDeclaration(one.text(), name))) {
-                fill(type, offer -> offer.isOfLab() && user.sees(offer) && !isBeside(offer, user));
+                fill(type, isUsable);
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.assay.grader.io;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,13 +39,18 @@ public final class JavaLexer {
 
     private final String source;
     private final String decoded;
-    private final int[] sourceOffsets;
+    private final IntUnaryOperator sourceOffset;
     private int at;
     private int line = 1;
 
     private JavaLexer(String source) {
         this.source = source;
-        sourceOffsets = new int[source.length() + 1];
+        if (!source.contains("\\u")) {
+            decoded = source;
+            sourceOffset = IntUnaryOperator.identity();
+            return;
+        }
+        int[] sourceOffsets = new int[source.length() + 1];
         StringBuilder text = new StringBuilder(source.length());
         Matcher escape = ESCAPE.matcher(source);
         boolean oddBackslashes = false;
@@ -59,6 +65,7 @@ public final class JavaLexer {
             sourceOffsets[text.append(c).length()] = i;
         }
         decoded = text.toString();
+        sourceOffset = offset -> sourceOffsets[offset];
     }
 
     /** All tokens in order, read on demand. */
@@ -85,8 +92,10 @@ public final class JavaLexer {
         }
         int from = at;
         Kind kind = scan(decoded.codePointAt(at));
-        String text = source.substring(sourceOffsets[from], sourceOffsets[at]);
-        Token token = new Token(kind, sourceOffsets[from], line, text, decoded.substring(from, at));
+        int start = sourceOffset.applyAsInt(from);
+        String text = source.substring(start, sourceOffset.applyAsInt(at));
+        boolean hasEscapes = text.length() != at - from;
+        Token token = new Token(kind, start, line, text, hasEscapes ? decoded.substring(from, at) : text);
         for (int i = 0; i < text.length(); i++) {
             line += isLineEnd(text.charAt(i)) && !text.startsWith("\r\n", i) ? 1 : 0;
         }
@@ -94,9 +103,9 @@ public final class JavaLexer {
     }
 
     private Kind scan(int first) {
-        if (skip("//")) {
+        if (first == '/' && skip("//")) {
             return skipWhile(Kind.COMMENT, c -> !isLineEnd(c));
-        } else if (skip("/*")) {
+        } else if (first == '/' && skip("/*")) {
             int close = decoded.indexOf("*/", at);
             at = close < 0 ? decoded.length() : close + 2;
             return Kind.COMMENT;

@@ -30,8 +30,8 @@ record ReadableFiles(List<Path> readable, List<Path> executable, List<Path> devi
         Path home = Path.of(System.getProperty("java.home")).toRealPath();
         SequencedSet<Path> readable = new LinkedHashSet<>(List.of(home));
         // Distributions keep parts of the JDK elsewhere (conf in /etc, say) and leave links.
-        try (Stream<Path> files = Files.walk(home, DEEPEST_LINK)) {
-            for (Path link : files.filter(Files::isSymbolicLink).filter(Files::exists).toList()) {
+        try (Stream<Path> files = Files.find(home, DEEPEST_LINK, (_, file) -> file.isSymbolicLink())) {
+            for (Path link : files.filter(Files::exists).toList()) {
                 Path target = link.toRealPath();
                 if (!target.startsWith(home)) {
                     readable.add(target);

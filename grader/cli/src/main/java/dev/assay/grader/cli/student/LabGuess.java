@@ -49,7 +49,8 @@ final class LabGuess {
      * @throws IOException if a file cannot be read
      */
     String wayToProject(Path folder) throws IOException {
-        if (!labsWithEntryIn(folder).isEmpty()) {
+        // The mark comes first, because looking for entry classes reads every manifest.
+        if (mark(folder.resolve("pom.xml")).isPresent() || !labsWithEntryIn(folder).isEmpty()) {
             return HERE;
         }
         String way = HERE;
