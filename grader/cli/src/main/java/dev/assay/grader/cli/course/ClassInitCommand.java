@@ -40,6 +40,7 @@ import picocli.CommandLine.Option;
             "It writes course.json and its JSON Schema. The `class`, `worker` and `similar` commands read their"
                     + " settings from that file.",
             "You can omit any option and edit the file afterwards. See docs/how-to/grade-a-class.md."
+                    + " An installed Assay has the manual in its share folder."
         },
         footer = {
             "  assay class init --time-zone Europe/Berlin --lab \"chat=2026-10-23 23:59\" --percent-per-day 10",

@@ -83,10 +83,10 @@ public final class CheckCommand extends LabCommand {
     @Option(
             names = "--watch",
             description = "Run the tests again whenever you save a source file. In a terminal, type a letter and Enter:"
-                    + " `r` replays the first failure, `s` runs the stress tests, `a` shows all failures, `p` picks"
-                    + " a step, `c` checks again, and `q` quits with the exit code of the last check. A save or a"
-                    + " command interrupts a stress search. After a search that finds nothing, `s` uses the next"
-                    + " seed.")
+                    + " `r` replays the first failure that has a trace, `s` runs the stress tests, `a` shows all"
+                    + " failures, `p` picks a step, `c` checks again, and `q` quits with the exit code of the last"
+                    + " check. A save or a command interrupts a stress search. After a search that finds nothing, `s`"
+                    + " uses the next seed.")
     private boolean watch;
 
     @Option(names = "--verbose", description = "Print each step on standard error.")
