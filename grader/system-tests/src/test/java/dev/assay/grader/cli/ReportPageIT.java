@@ -77,6 +77,7 @@ class ReportPageIT {
         assertEquals(List.of(), browser.told("Runtime.consoleAPICalled"));
         assertEquals(List.of(page.toString()), requests());
         assertEquals("0", browser.value("document.scripts.length"));
+        assertEquals("[]", Axe.violations(browser));
     }
 
     @Test

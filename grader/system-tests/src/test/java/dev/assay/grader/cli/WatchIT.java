@@ -109,6 +109,14 @@ class WatchIT {
     }
 
     @Test
+    void unwrittenCodeOffersNoReplay() throws Exception {
+        project = StudentProject.copyOf(Checkout.root().resolve("skeletons/hotel-booking"), folder.resolve("hotel"));
+        start("exec %s");
+        assertFalse(readUntil(MENU).contains("[r]"));
+        assertContains("type c to see what to do next", type("r", MENU));
+    }
+
+    @Test
     void itKeepsWatchingInTheBackgroundAndAfterTheEndOfItsInput() throws Exception {
         start("set -m; %s & read line; fg");
         assertContains("--all shows the details", readUntil("Ctrl-C to stop"));
