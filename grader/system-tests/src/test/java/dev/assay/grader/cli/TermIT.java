@@ -93,6 +93,17 @@ class TermIT {
     }
 
     @Test
+    void initSaysWhichPackItDoesNotList() throws IOException {
+        copy("grader/cli/target/assay/labs/" + RAFT, "pack/" + RAFT);
+        Files.createDirectory(folder.resolve("course"));
+        run(0, "init", "--labs", "./pack", "--course", "./course");
+        assertTrue(err.contains("pack is outside the course folder"), err);
+        inCourse(0, "init", "--labs", "./pack");
+        assertFalse(err.contains("outside the course folder"), err);
+        assertTrue(Files.readString(folder.resolve("course.json")).contains("\"pack\""));
+    }
+
+    @Test
     @DisplayName("takes its settings from the course file, and every mistake can be undone")
     void courseFile() throws IOException {
         releasedStore();

@@ -136,6 +136,12 @@ final class ClassInitCommand extends LabCommand {
             throw usage(unfit.getMessage());
         }
         terminal.out().println("wrote %s and %s".formatted(file, file.resolveSibling(CourseFile.SCHEMA_FILE)));
+        LabPacks.places(spec).stream()
+                .filter(pack -> !pack.toAbsolutePath().normalize().startsWith(folder))
+                .forEach(
+                        pack -> terminal.say(("the pack %s is outside the course folder, so %s does not list it. Add it"
+                                        + " to \"packs\" in that file, or name it with --labs or ASSAY_LABS for every command")
+                                .formatted(pack, file)));
         terminal.say("for manual points, set a lab's rubric to a file and declare its items, such as"
                 + " {\"report\": {\"max\": 20}, \"style\": {\"max\": 5, \"deduction\": true, \"optional\": true}}");
         if (courseKey != null && !Files.exists(courseKey)) {
