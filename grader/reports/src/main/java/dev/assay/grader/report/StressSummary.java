@@ -19,7 +19,7 @@ public final class StressSummary {
     /** Such as {@code 1 of 3 failed}; empty unless these are stress tests. */
     static Optional<String> count(List<TestScore> tests) {
         return !tests.isEmpty() && tests.stream().allMatch(StressSummary::isStress)
-                ? Optional.of("%d of %d failed".formatted(failed(tests), tests.size()))
+                ? Optional.of("%d of %d failed%s".formatted(failed(tests), tests.size(), notStarted(tests)))
                 : Optional.empty();
     }
 
@@ -29,8 +29,8 @@ public final class StressSummary {
                 card.tests().stream().filter(test -> isStoppedEarly(card, test)).count();
         String rest = stopped == 0 ? "" : ", and %d %s stopped early".formatted(stopped, stopped == 1 ? "was" : "were");
         return count(card.tests())
-                .map(_ -> "%d of %d stress tests failed%s."
-                        .formatted(failed(card.tests()), card.tests().size(), rest));
+                .map(_ -> "%d of %d stress tests failed%s%s."
+                        .formatted(failed(card.tests()), card.tests().size(), notStarted(card.tests()), rest));
     }
 
     /** Whether the search of a test ended because of a bug in its own step or an earlier one. */
@@ -44,8 +44,14 @@ public final class StressSummary {
         return card.stepOf(test).map(card.steps()::indexOf).orElse(card.steps().size());
     }
 
+    private static String notStarted(List<TestScore> tests) {
+        long count = tests.stream().filter(TestScore::notStarted).count();
+        return count == 0 ? "" : " (%d not started)".formatted(count);
+    }
+
     private static long failed(List<TestScore> tests) {
         return tests.stream()
+                .filter(test -> !test.notStarted())
                 .filter(test -> test.status() != TestStatus.PASSED && test.status() != TestStatus.SKIPPED)
                 .count();
     }

@@ -465,6 +465,14 @@ class StepsTest {
     }
 
     @Test
+    void aStressTestOfUnwrittenCodeIsNotCountedAsAFailure() {
+        LabManifest lab = withStress().withStressTests();
+        Scorecard card =
+                card(lab, List.of(FILL), failed("X1", "size"), failed("X2", "size", FILL), failed("X3", "size", FILL));
+        assertEquals("1 of 3 stress tests failed (2 not started).", Sentences.passed(card));
+    }
+
+    @Test
     void aStressFailureBelongsToTheStepOfItsRuleOrPartAndStopsLaterSteps() {
         LabManifest lab = withStress().withStressTests();
         Scorecard byRule = card(lab, List.of(), passed("X1"), passed("X2"), failed("X3", "owner"));
