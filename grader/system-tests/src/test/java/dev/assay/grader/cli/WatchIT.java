@@ -68,7 +68,9 @@ class WatchIT {
         type("p", "for all tests:");
         assertContains("selection is unchanged", type("nothing", MENU));
         type("p", "for all tests:");
-        assertContains("selected tests passed", type("1", MENU));
+        String firstStep = type("1", MENU);
+        assertContains("selected tests passed", firstStep);
+        assertContains("continue with step 2 (Voting): type p, then 2", firstStep);
         type("p", "for all tests:");
         String passed = type("", MENU);
         assertContains("All 19 public tests passed.", passed);

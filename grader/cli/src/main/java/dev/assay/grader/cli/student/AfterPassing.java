@@ -41,8 +41,11 @@ record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style sty
                 .anyMatch(test -> step.map(one -> one.has(test)).orElse(true));
         String stress = style.runOn("")
                 .onProject("stress", step.map(AfterPassing::option).orElse(""));
+        // A watch session keeps its selection, so it also says how to leave the step.
+        String afterwards = style.hasMenu() ? nextStep("\nAfter that").orElse("") : "";
         return hasStress
-                ? Optional.of("Next, search for bugs that these examples miss: " + style.keysOr("s", stress))
+                ? Optional.of(
+                        "Next, search for bugs that these examples miss: " + style.keysOr("s", stress) + afterwards)
                 : nextStep();
     }
 
@@ -79,13 +82,18 @@ record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style sty
 
     /** Where to continue after the selected step. */
     Optional<String> nextStep() {
+        return nextStep("Next");
+    }
+
+    private Optional<String> nextStep(String opening) {
         List<Step> steps = lab.guidance().steps();
         return step.map(done -> steps.indexOf(done) + 1).map(index -> {
             if (index == steps.size()) {
-                return "Next, check the whole lab: " + style.keysOr("p, then only Enter", style.onProject("check", ""));
+                return opening + ", check the whole lab: "
+                        + style.keysOr("p, then only Enter", style.onProject("check", ""));
             }
             Step next = steps.get(index);
-            return "Next, continue with step %s (%s): %s".formatted(next.id(), next.title(), checkOf(next.id()));
+            return "%s, continue with step %s (%s): %s".formatted(opening, next.id(), next.title(), checkOf(next.id()));
         });
     }
 
