@@ -94,7 +94,9 @@ final class GapFilling {
                     if (!taken.containsKey(path)) {
                         take(source.at(path));
                         notes.add(Diagnostic.warning(
-                                source.file().shown(), "was graded as " + SubmissionPaths.shown(path)));
+                                source.file().shown(),
+                                "was graded as %s, to match the class that it declares"
+                                        .formatted(SubmissionPaths.shown(path))));
                     }
                 });
     }

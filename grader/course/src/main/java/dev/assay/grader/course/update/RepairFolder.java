@@ -252,7 +252,7 @@ public final class RepairFolder {
             print.accept("To repair an attempt, edit its copy and run `assay class update`: "
                     + (names.size() == 1 || !students.isEmpty()
                             ? String.join(", ", names)
-                            : "repairs/" + labId + " has " + names.size()));
+                            : "repairs/" + labId + " has " + names.size() + " copies"));
         }
         return areKnown;
     }
