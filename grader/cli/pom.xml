@@ -223,17 +223,30 @@
                     <identitymapper/>
                   </firstmatchmapper>
                 </copy>
-                <!-- The poms of lab packs and projects from these releases name the jars with a version. -->
+                <!-- Poms from these releases name the jars with a version. Each such jar only points to the real one. -->
+                <macrodef name="forward">
+                  <attribute name="folder"/>
+                  <attribute name="name"/>
+                  <sequential>
+                    <jar destfile="${next}/@{folder}/@{name}-0.1.0.jar" modificationtime="${project.build.outputTimestamp}">
+                      <manifest>
+                        <attribute name="Class-Path" value="@{name}.jar"/>
+                      </manifest>
+                    </jar>
+                  </sequential>
+                </macrodef>
+                <forward folder="box" name="assay-kit"/>
+                <forward folder="box" name="assay-simulator"/>
+                <forward folder="box" name="assay-exam"/>
+                <forward folder="run" name="assay-runner"/>
                 <copy todir="${next}" enablemultiplemappings="true">
-                  <fileset dir="${labs}/exam/target" includes="box/assay-*"/>
-                  <fileset dir="${labs}/runner/target" includes="run/assay-*"/>
+                  <fileset dir="${next}" includes="*/assay-*-0.1.0.jar"/>
                   <compositemapper>
-                    <globmapper from="*-${project.version}.jar" to="*-0.1.0.jar"/>
-                    <globmapper from="*-${project.version}.jar" to="*-0.2.0.jar"/>
-                    <globmapper from="*-${project.version}.jar" to="*-0.3.0.jar"/>
-                    <globmapper from="*-${project.version}.jar" to="*-0.4.0.jar"/>
-                    <globmapper from="*-${project.version}.jar" to="*-0.5.0.jar"/>
-                    <globmapper from="*-${project.version}.jar" to="*-0.6.0.jar"/>
+                    <globmapper from="*-0.1.0.jar" to="*-0.2.0.jar"/>
+                    <globmapper from="*-0.1.0.jar" to="*-0.3.0.jar"/>
+                    <globmapper from="*-0.1.0.jar" to="*-0.4.0.jar"/>
+                    <globmapper from="*-0.1.0.jar" to="*-0.5.0.jar"/>
+                    <globmapper from="*-0.1.0.jar" to="*-0.6.0.jar"/>
                   </compositemapper>
                 </copy>
                 <copy file="${dev.assay:assay-cases:jar}" tofile="${next}/junit/assay-cases.jar"/>
