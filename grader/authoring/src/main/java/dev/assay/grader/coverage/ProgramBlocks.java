@@ -1,9 +1,7 @@
 package dev.assay.grader.coverage;
 
 import dev.assay.exam.protocol.ExaminationOrder;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.assay.grader.io.Resources;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -165,7 +163,7 @@ final class ProgramBlocks {
     SortedMap<String, byte[]> instrumented() {
         // A probe changes no frame, so the stack maps are copied; making them anew would need every superclass.
         ClassFile files = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
-        SortedMap<String, byte[]> probed = new TreeMap<>(Map.of(ExaminationOrder.COVERAGE_PROBE, probeClass()));
+        SortedMap<String, byte[]> probed = new TreeMap<>(Map.of(ExaminationOrder.COVERAGE_PROBE, Resources.bytes(BlockProbe.class, "BlockProbe.class")));
         classes.forEach((name, bytes) -> probed.put(name, files.transformClass(files.parse(bytes), (type, element) -> {
             if (element instanceof MethodModel method && method.code().isPresent()) {
                 type.withMethodBody(method.methodName(), method.methodType(), method.flags().flagsMask(),
@@ -192,14 +190,6 @@ final class ProgramBlocks {
         }
         original.findAttribute(Attributes.stackMapTable())
                 .ifPresent(table -> code.with(StackMapTableAttribute.of(table.entries())));
-    }
-
-    private static byte[] probeClass() {
-        try (InputStream bytes = BlockProbe.class.getResourceAsStream("BlockProbe.class")) {
-            return bytes.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException("the grader's own jar cannot be read", e);
-        }
     }
 
     private static SortedMap<String, CodeModel> code(ClassModel type) {

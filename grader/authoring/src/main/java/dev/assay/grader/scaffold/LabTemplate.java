@@ -1,9 +1,6 @@
 package dev.assay.grader.scaffold;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.assay.grader.io.Resources;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,11 +15,7 @@ record LabTemplate(Map<String, String> values) {
 
     /** A text of this package, filled. */
     String file(String resource) {
-        try (InputStream in = LabTemplate.class.getResourceAsStream(resource + ".template")) {
-            return filled(new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n"));
-        } catch (IOException e) {
-            throw new UncheckedIOException("a template cannot be read: " + resource, e);
-        }
+        return filled(Resources.text(LabTemplate.class, resource + ".template"));
     }
 
     /** A text with values in place of names. */

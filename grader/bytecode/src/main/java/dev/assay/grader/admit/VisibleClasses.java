@@ -1,14 +1,13 @@
 package dev.assay.grader.admit;
 
+import dev.assay.grader.io.Jars;
+import dev.assay.grader.io.Resources;
 import dev.assay.grader.weave.classes.Checkpoint;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.reflect.AccessFlag;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,8 +19,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /**
  * All classes that there are for a submission: its own, those of the contract, and those of the JDK. It answers what a
@@ -91,27 +88,11 @@ final class VisibleClasses {
     }
 
     private static List<byte[]> classes(Path path) {
-        List<byte[]> classes = new ArrayList<>();
         try {
-            if (Files.isDirectory(path)) {
-                try (Stream<Path> files = Files.walk(path)) {
-                    for (Path file : (Iterable<Path>) files.filter(file -> isClass(file.toString()))::iterator) {
-                        classes.add(Files.readAllBytes(file));
-                    }
-                }
-            } else {
-                try (ZipFile zip = new ZipFile(path.toFile())) {
-                    for (ZipEntry entry : (Iterable<ZipEntry>) zip.stream().map(ZipEntry.class::cast)::iterator) {
-                        if (isClass(entry.getName())) {
-                            classes.add(zip.getInputStream(entry).readAllBytes());
-                        }
-                    }
-                }
-            }
+            return List.copyOf(Jars.read(path, VisibleClasses::isClass).values());
         } catch (IOException e) {
             throw new UncheckedIOException("the lab's contract cannot be read; rebuild the lab", e);
         }
-        return classes;
     }
 
     private static boolean isClass(String file) {
@@ -151,12 +132,8 @@ final class VisibleClasses {
 
     private static Optional<ClassOutline> jdkShape(String name) {
         // Only what comes with the JDK: this program's own libraries are on the class path, not in the image.
-        String resource = name.replace('.', '/') + ".class";
-        try (InputStream in = ClassLoader.getPlatformClassLoader().getResourceAsStream(resource)) {
-            return in == null ? Optional.empty() : Optional.of(ClassOutline.of(ClassFile.of().parse(in.readAllBytes())));
-        } catch (IOException e) {
-            throw new UncheckedIOException("the JDK's " + name + " cannot be read", e);
-        }
+        return Resources.classFile(ClassLoader.getPlatformClassLoader(), name)
+                .map(bytes -> ClassOutline.of(ClassFile.of().parse(bytes)));
     }
 
     /** Whether a type of the kit stands in a signature of the lab's own contract. */

@@ -1,11 +1,9 @@
 package dev.assay.grader.compile;
 
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.io.Resources;
 import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
@@ -25,7 +23,7 @@ final class CompilerTraining {
                 PACKAGE,
                 PACKAGE + ".Entry",
                 PACKAGE + ".Solution",
-                List.of(SourceFile.of(PACKAGE + "/Entry.java", source())),
+                List.of(SourceFile.of(PACKAGE + "/Entry.java", Resources.text(CompilerTraining.class, SOURCE))),
                 Map.of());
         CompilerProtocol.write(process.getOutputStream(), order);
         CompilerProtocol.Answer answer = CompilerProtocol.readAnswer(new BufferedInputStream(process.getInputStream()));
@@ -34,13 +32,5 @@ final class CompilerTraining {
         }
         // No more orders: this ends it.
         process.getOutputStream().close();
-    }
-
-    private static String source() {
-        try (InputStream in = CompilerTraining.class.getResourceAsStream(SOURCE)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("a resource of the grader cannot be read", e);
-        }
     }
 }

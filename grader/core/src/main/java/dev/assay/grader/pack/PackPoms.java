@@ -1,10 +1,9 @@
 package dev.assay.grader.pack;
 
+import dev.assay.grader.io.Resources;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,9 +56,7 @@ public final class PackPoms {
 
     /** The template of a new pack's {@code pom.xml}, with placeholders for versions. */
     public static String template() throws IOException {
-        try (InputStream in = PackPoms.class.getResourceAsStream("pom.xml.template")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-        }
+        return Resources.text(PackPoms.class, "pom.xml.template");
     }
 
     /** Whether the lab is a Maven module that the pack's pom does not list, for example because it is a draft. */

@@ -1,11 +1,10 @@
 package dev.assay.grader.junit;
 
+import dev.assay.grader.io.Resources;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -98,11 +97,7 @@ public final class TestLibraries {
     }
 
     private Optional<byte[]> read(String name) {
-        try (InputStream in = finder.getResourceAsStream(name + ".class")) {
-            return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException("the test libraries cannot be read; rebuild Assay", e);
-        }
+        return Resources.classFile(finder, name);
     }
 
     /** The text of the {@link #LIST} for code with these class files, which also imports these internal names. */

@@ -1,5 +1,6 @@
 package dev.assay.grader.lab;
 
+import dev.assay.grader.io.Jars;
 import dev.assay.grader.io.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
@@ -257,16 +257,8 @@ public record Lab(
     }
 
     private static SortedMap<String, byte[]> contents(Path jar) throws IOException {
-        TreeMap<String, byte[]> contents = new TreeMap<>();
-        try (ZipFile zip = new ZipFile(jar.toFile())) {
-            for (ZipEntry entry : (Iterable<ZipEntry>) zip.stream().map(ZipEntry.class::cast)::iterator) {
-                // The packing tools' own notes: they hold dates and versions of tools.
-                if (!entry.isDirectory() && !entry.getName().startsWith("META-INF/")) {
-                    contents.put(entry.getName(), zip.getInputStream(entry).readAllBytes());
-                }
-            }
-        }
-        return contents;
+        // The packing tools' own notes: they hold dates and versions of tools.
+        return Jars.read(jar, name -> !name.startsWith("META-INF/"));
     }
 
     /** Feeds the length first, so that moving a byte from one thing to the next changes the digest. */

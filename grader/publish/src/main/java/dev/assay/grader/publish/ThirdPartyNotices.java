@@ -1,15 +1,14 @@
 package dev.assay.grader.publish;
 
+import dev.assay.grader.io.Resources;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,15 +43,7 @@ public final class ThirdPartyNotices {
     private ThirdPartyNotices() {}
 
     static String ofCheckstyle(String version) {
-        return resource(CHECKSTYLE).replace("@version@", version) + "\n" + resource("licences/LGPL-2.1.txt");
-    }
-
-    private static String resource(String name) {
-        try (InputStream in = Objects.requireNonNull(ThirdPartyNotices.class.getResourceAsStream(name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(name + " cannot be read", e);
-        }
+        return Resources.text(ThirdPartyNotices.class, CHECKSTYLE).replace("@version@", version) + "\n" + Resources.text(ThirdPartyNotices.class, "licences/LGPL-2.1.txt");
     }
 
     /**
@@ -94,7 +85,7 @@ public final class ThirdPartyNotices {
         List<String> texts = textsIn(jar);
         if (licences.containsKey(name + ".texts")) {
             for (String file : licences.getProperty(name + ".texts").split(" ", -1)) {
-                texts.add(resource("licences/" + file + ".txt").strip());
+                texts.add(Resources.text(ThirdPartyNotices.class, "licences/" + file + ".txt").strip());
             }
         }
         String terms = TERMS.get(licences.getProperty(name));

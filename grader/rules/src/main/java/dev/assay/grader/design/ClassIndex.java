@@ -1,8 +1,6 @@
 package dev.assay.grader.design;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.assay.grader.io.Resources;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -58,12 +56,9 @@ final class ClassIndex {
     }
 
     private Optional<ClassModel> read(String name) {
-        try (InputStream jdk = ClassLoader.getPlatformClassLoader().getResourceAsStream(name + ".class")) {
-            return Optional.ofNullable(jdk == null ? libraries.apply(name) : jdk.readAllBytes())
-                    .map(ClassFile.of()::parse);
-        } catch (IOException e) {
-            throw new UncheckedIOException("the JDK's class %s cannot be read".formatted(name), e);
-        }
+        return Resources.classFile(ClassLoader.getPlatformClassLoader(), name)
+                .or(() -> Optional.ofNullable(libraries.apply(name)))
+                .map(ClassFile.of()::parse);
     }
 
     /** A class itself, its superclasses from the nearest one, and then their interfaces. */

@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 
 /**
  * What was noticed while a test ran, apart from its verdict.
@@ -73,172 +74,82 @@ public record Observations(
     }
 
     public Observations lasting(long nanos) {
-        return new Observations(
-                nanos,
-                origin,
-                toleratedRace,
-                stubs,
-                passedCases,
-                timeoutPercent,
-                measurement,
-                output,
-                probes,
-                reach,
-                series);
+        return with(copy -> copy.elapsedNanos = nanos);
     }
 
     public Observations from(Origin other) {
-        return new Observations(
-                elapsedNanos,
-                other,
-                toleratedRace,
-                stubs,
-                passedCases,
-                timeoutPercent,
-                measurement,
-                output,
-                probes,
-                reach,
-                series);
+        return with(copy -> copy.origin = other);
     }
 
     public Observations tolerating(Optional<String> race) {
-        return new Observations(
-                elapsedNanos,
-                origin,
-                race,
-                stubs,
-                passedCases,
-                timeoutPercent,
-                measurement,
-                output,
-                probes,
-                reach,
-                series);
+        return with(copy -> copy.toleratedRace = race);
     }
 
     public Observations reaching(List<String> reached) {
-        return new Observations(
-                elapsedNanos,
-                origin,
-                toleratedRace,
-                reached,
-                passedCases,
-                timeoutPercent,
-                measurement,
-                output,
-                probes,
-                reach,
-                series);
+        return with(copy -> copy.stubs = reached);
     }
 
     public Observations passing(int cases) {
-        return new Observations(
-                elapsedNanos,
-                origin,
-                toleratedRace,
-                stubs,
-                cases,
-                timeoutPercent,
-                measurement,
-                output,
-                probes,
-                reach,
-                series);
+        return with(copy -> copy.passedCases = cases);
     }
 
     public Observations usingOfTimeout(OptionalInt percent) {
-        return new Observations(
-                elapsedNanos,
-                origin,
-                toleratedRace,
-                stubs,
-                passedCases,
-                percent,
-                measurement,
-                output,
-                probes,
-                reach,
-                series);
+        return with(copy -> copy.timeoutPercent = percent);
     }
 
     public Observations printing(TestOutput printed) {
-        return new Observations(
-                elapsedNanos,
-                origin,
-                toleratedRace,
-                stubs,
-                passedCases,
-                timeoutPercent,
-                measurement,
-                printed,
-                probes,
-                reach,
-                series);
+        return with(copy -> copy.output = printed);
     }
 
     public Observations measuring(Optional<Measurement> counts) {
-        return new Observations(
-                elapsedNanos,
-                origin,
-                toleratedRace,
-                stubs,
-                passedCases,
-                timeoutPercent,
-                counts,
-                output,
-                probes,
-                reach,
-                series);
+        return with(copy -> copy.measurement = counts);
     }
 
     public Observations covering(BitSet reached) {
-        return new Observations(
-                elapsedNanos,
-                origin,
-                toleratedRace,
-                stubs,
-                passedCases,
-                timeoutPercent,
-                measurement,
-                output,
-                reached,
-                reach,
-                series);
+        return with(copy -> copy.probes = reached);
     }
 
     public Observations exploring(Reach explored) {
-        return new Observations(
-                elapsedNanos,
-                origin,
-                toleratedRace,
-                stubs,
-                passedCases,
-                timeoutPercent,
-                measurement,
-                output,
-                probes,
-                explored,
-                series);
+        return with(copy -> copy.reach = explored);
     }
 
     public Observations plotting(List<Series> measured) {
-        return new Observations(
-                elapsedNanos,
-                origin,
-                toleratedRace,
-                stubs,
-                passedCases,
-                timeoutPercent,
-                measurement,
-                output,
-                probes,
-                reach,
-                measured);
+        return with(copy -> copy.series = measured);
     }
 
     /** Whether the failure happened in the workload of a stress test that this test also runs. */
     public boolean isInWorkload() {
         return !origin.workload().isEmpty();
+    }
+
+    private final class Copy {
+        private long elapsedNanos = Observations.this.elapsedNanos;
+        private Origin origin = Observations.this.origin;
+        private Optional<String> toleratedRace = Observations.this.toleratedRace;
+        private List<String> stubs = Observations.this.stubs;
+        private int passedCases = Observations.this.passedCases;
+        private OptionalInt timeoutPercent = Observations.this.timeoutPercent;
+        private Optional<Measurement> measurement = Observations.this.measurement;
+        private TestOutput output = Observations.this.output;
+        private BitSet probes = Observations.this.probes;
+        private Reach reach = Observations.this.reach;
+        private List<Series> series = Observations.this.series;
+    }
+
+    private Observations with(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
+        return new Observations(
+                copy.elapsedNanos,
+                copy.origin,
+                copy.toleratedRace,
+                copy.stubs,
+                copy.passedCases,
+                copy.timeoutPercent,
+                copy.measurement,
+                copy.output,
+                copy.probes,
+                copy.reach,
+                copy.series);
     }
 }

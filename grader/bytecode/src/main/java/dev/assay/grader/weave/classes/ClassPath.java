@@ -1,5 +1,6 @@
 package dev.assay.grader.weave.classes;
 
+import dev.assay.grader.io.Jars;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -31,11 +31,7 @@ public final class ClassPath {
     public static ClassPath of(List<Path> places) throws IOException {
         Map<String, Supplier<byte[]>> classes = new HashMap<>();
         for (Path place : places) {
-            if (Files.isDirectory(place)) {
-                read(place, classes);
-            } else {
-                readJar(place, classes);
-            }
+            read(place, classes);
         }
         return new ClassPath(classes);
     }
@@ -65,16 +61,6 @@ public final class ClassPath {
         return new ClassPath(classes);
     }
 
-    /** A zip file system is much slower in a JVM that has just started. */
-    private static void readJar(Path place, Map<String, Supplier<byte[]>> to) throws IOException {
-        try (ZipFile jar = new ZipFile(place.toFile())) {
-            for (ZipEntry entry : classEntries(jar)) {
-                byte[] bytes = unpack(jar, entry);
-                to.putIfAbsent(className(entry.getName()), () -> bytes);
-            }
-        }
-    }
-
     private static List<? extends ZipEntry> classEntries(ZipFile jar) {
         return jar.stream().filter(entry -> entry.getName().endsWith(SUFFIX)).toList();
     }
@@ -90,13 +76,7 @@ public final class ClassPath {
     }
 
     private static void read(Path root, Map<String, Supplier<byte[]>> to) throws IOException {
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : (Iterable<Path>) files.filter(file -> file.toString().endsWith(SUFFIX))::iterator) {
-                String name = root.relativize(file).toString().replace('\\', '/');
-                byte[] bytes = Files.readAllBytes(file);
-                to.putIfAbsent(className(name), () -> bytes);
-            }
-        }
+        Jars.read(root, name -> name.endsWith(SUFFIX)).forEach((name, bytes) -> to.putIfAbsent(className(name), () -> bytes));
     }
 
     /** Bytes of the class of this internal name, or null when it is not there. */

@@ -1,11 +1,9 @@
 package dev.assay.grader.weave.classes;
 
+import dev.assay.grader.io.Resources;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.weave.classes.Type.Method;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.util.LinkedHashMap;
@@ -49,11 +47,7 @@ public final class Hierarchy {
 
     /** Bytes of a class of the JDK that this grader runs on, or null. */
     public static byte[] jdkBytes(String name) {
-        try (InputStream in = ClassLoader.getPlatformClassLoader().getResourceAsStream(name + ".class")) {
-            return in == null ? null : in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.classFile(ClassLoader.getPlatformClassLoader(), name).orElse(null);
     }
 
     /** Computes stack maps from the class files that a function finds by internal name; it returns null for none. */

@@ -10,11 +10,11 @@ import dev.assay.grader.course.model.RubricItem;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.io.JsonValue;
+import dev.assay.grader.io.Resources;
 import dev.assay.grader.io.UserPath;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -72,9 +72,7 @@ public final class CourseJson {
 
     /** The JSON Schema, with which editors check and complete a course file. */
     public static byte[] schema() throws IOException {
-        try (InputStream in = CourseJson.class.getResourceAsStream(CourseFile.SCHEMA_FILE)) {
-            return in.readAllBytes();
-        }
+        return Resources.bytes(CourseJson.class, CourseFile.SCHEMA_FILE);
     }
 
     /** The text of a valid course file as the database stores it: without {@code store}, which may hold a password. */

@@ -4,9 +4,8 @@ import com.github.kagkarlsson.shaded.jdbc.SQLRuntimeException;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool;
+import dev.assay.grader.io.Resources;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -281,9 +280,7 @@ final class StoreDatabase implements AutoCloseable {
     }
 
     private static String schema() throws IOException {
-        try (InputStream in = StoreDatabase.class.getResourceAsStream("store.sql")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceAll("(?m)^--.*\\n", "");
-        }
+        return Resources.text(StoreDatabase.class, "store.sql").replaceAll("(?m)^--.*\\n", "");
     }
 
     /** Reads one row. */

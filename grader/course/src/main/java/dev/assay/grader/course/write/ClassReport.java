@@ -10,12 +10,9 @@ import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.io.Resources;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.html.HtmlReport;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -138,12 +135,12 @@ public final class ClassReport {
         page.put("isAnonymous", isAnonymous);
         return Mustache.compiler()
                 .emptyStringIsFalse(true)
-                .compile(text(ClassReport.class, "class-report.mustache"))
+                .compile(Resources.text(ClassReport.class, "class-report.mustache"))
                 .execute(page);
     }
 
     static String style() {
-        return text(HtmlReport.class, "colours.css") + text(ClassReport.class, "class-report.css");
+        return Resources.text(HtmlReport.class, "colours.css") + Resources.text(ClassReport.class, "class-report.css");
     }
 
     /** The highest first; the order of ids would identify anonymous students. */
@@ -393,13 +390,5 @@ public final class ClassReport {
                         "why", isAnonymous ? "reason omitted, because file names could identify the student"
                                 : PrintableText.line(attempt.score().problem().orElse(""), MOST_CHARS)))
                 .toList();
-    }
-
-    static String text(Class<?> beside, String name) {
-        try (InputStream in = beside.getResourceAsStream(name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(name + " cannot be read; rebuild Assay", e);
-        }
     }
 }

@@ -7,6 +7,7 @@ import dev.assay.grader.course.calculate.Step;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.io.Resources;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IntSummaryStatistics;
@@ -86,7 +87,7 @@ public final class CoursePage {
                 "students",
                 students);
         return Mustache.compiler()
-                .compile(ClassReport.text(CoursePage.class, "course-page.mustache"))
+                .compile(Resources.text(CoursePage.class, "course-page.mustache"))
                 .execute(page);
     }
 

@@ -1,5 +1,6 @@
 package dev.assay.grader.publish.github;
 
+import dev.assay.grader.io.Resources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.Bundle;
@@ -8,7 +9,6 @@ import dev.assay.grader.publish.site.Course;
 import dev.assay.grader.publish.student.Launcher;
 import dev.assay.grader.publish.student.StudentPackage;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,16 +53,21 @@ public record GitHubRepositories(Installation installation) {
     public Bundle template(Lab lab, Course.Assignment assignment, List<String> checkpoints, boolean hasWorkflow)
             throws IOException {
         String id = lab.manifest().id();
-        String submitting = text("submitting.md.template").replace("@assignment@", assignment.name());
+        String submitting = Resources.text(GitHubRepositories.class, "submitting.md.template")
+                .replace("@assignment@", assignment.name());
         if (checkpoints.size() > 1) {
-            submitting += text("checkpoints.md.template").replace("@names@", String.join("`, `", checkpoints));
+            submitting += Resources.text(GitHubRepositories.class, "checkpoints.md.template")
+                    .replace("@names@", String.join("`, `", checkpoints));
         }
         Bundle bundle = new StudentPackage(installation, lab)
                 .forAssignment(Optional.of(assignment))
                 .withReadmeSection(submitting)
                 .bundle();
         return hasWorkflow
-                ? bundle.add(STUDENT_WORKFLOW, text("public-tests.yml").replace("@lab.id@", id))
+                ? bundle.add(
+                        STUDENT_WORKFLOW,
+                        Resources.text(GitHubRepositories.class, "public-tests.yml")
+                                .replace("@lab.id@", id))
                 : bundle;
     }
 
@@ -85,16 +90,15 @@ public record GitHubRepositories(Installation installation) {
                 .add(
                         PROGRAM + "/LICENSE",
                         Files.readAllBytes(installation.checkout().resolve("LICENSE")))
-                .addProgram("database", text("database.sh").getBytes(StandardCharsets.UTF_8))
-                .add(WORKFLOW, text("grade.yml").replace("cron: '" + MINUTE_OFFSET, "cron: '" + minutes))
-                .add(".gitignore", text("gitignore.template"))
+                .addProgram(
+                        "database",
+                        Resources.text(GitHubRepositories.class, "database.sh").getBytes(StandardCharsets.UTF_8))
+                .add(
+                        WORKFLOW,
+                        Resources.text(GitHubRepositories.class, "grade.yml")
+                                .replace("cron: '" + MINUTE_OFFSET, "cron: '" + minutes))
+                .add(".gitignore", Resources.text(GitHubRepositories.class, "gitignore.template"))
                 .add(".gitattributes", "* -text\n")
-                .add("README.md", text("README.md.template"));
-    }
-
-    private static String text(String name) throws IOException {
-        try (InputStream in = GitHubRepositories.class.getResourceAsStream(name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-        }
+                .add("README.md", Resources.text(GitHubRepositories.class, "README.md.template"));
     }
 }

@@ -1,10 +1,8 @@
 package dev.assay.grader.publish.platform;
 
 import com.google.gson.Gson;
+import dev.assay.grader.io.Resources;
 import dev.assay.grader.lab.LabManifest;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,14 +14,7 @@ final class PackageTemplate {
 
     /** A file that is the same for all labs. */
     static String text(String name) {
-        try (InputStream in = PackageTemplate.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IllegalStateException("%s is missing in the grader's jar; build again".formatted(name));
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(name + " cannot be read in the grader's jar", e);
-        }
+        return Resources.text(PackageTemplate.class, name);
     }
 
     /**

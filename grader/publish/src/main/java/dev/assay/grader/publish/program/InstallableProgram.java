@@ -1,5 +1,6 @@
 package dev.assay.grader.publish.program;
 
+import dev.assay.grader.io.Resources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.pack.SolutionDigests;
 import dev.assay.grader.publish.Bundle;
@@ -7,7 +8,6 @@ import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.publish.TestApiSources;
 import dev.assay.grader.publish.student.Launcher;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,10 +80,10 @@ public final class InstallableProgram {
         } else {
             bundle.add("labs/" + Installation.NO_LABS, "This copy of Assay was published without the built-in labs.\n");
         }
-        bundle.add("README.md", resource(hasLabs ? "README.md" : "README-no-labs.md")
+        bundle.add("README.md", Resources.text(InstallableProgram.class, hasLabs ? "README.md" : "README-no-labs.md")
                 .replace("@version@", installation.version()));
-        bundle.add("Containerfile", resource("Containerfile"));
-        bundle.add(".dockerignore", resource("dockerignore"));
+        bundle.add("Containerfile", Resources.text(InstallableProgram.class, "Containerfile"));
+        bundle.add(".dockerignore", Resources.text(InstallableProgram.class, "dockerignore"));
         bundle.add("LICENSE", Files.readString(checkout.resolve("LICENSE")));
         for (String file : List.of("assay", "assay.cmd", "LICENSE", "README.md")) {
             bundle.add(SHARE + file, Files.readAllBytes(checkout.resolve(file)));
@@ -110,11 +110,5 @@ public final class InstallableProgram {
         }
         String skeleton = "skeletons/%s/src/main/java".formatted(id);
         bundle.addAll(SHARE + skeleton + "/", project.resolve(skeleton));
-    }
-
-    private static String resource(String name) throws IOException {
-        try (InputStream in = InstallableProgram.class.getResourceAsStream(name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-        }
     }
 }

@@ -2,13 +2,12 @@ package dev.assay.grader.publish.site;
 
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
+import dev.assay.grader.io.Resources;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.report.html.HtmlReport;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,8 +44,8 @@ final class Layout {
 
     Layout(Optional<String> courseTitle) {
         this.courseTitle = courseTitle;
-        frame = compiler.compile(text(Layout.class, "page.mustache"));
-        index = compiler.compile(text(Layout.class, "index.mustache"));
+        frame = compiler.compile(Resources.text(Layout.class, "page.mustache"));
+        index = compiler.compile(Resources.text(Layout.class, "index.mustache"));
     }
 
     /** A link of the bar above each page, with a shorter label for phones. */
@@ -73,7 +72,7 @@ final class Layout {
 
     /** A page that needs no other file. */
     String offline(Page page) {
-        return compiler.compile(text(Layout.class, "offline.mustache")).execute(Map.of(
+        return compiler.compile(Resources.text(Layout.class, "offline.mustache")).execute(Map.of(
                 "title", page.title(), "style", style(), "body", html(page.body()), "contents", contents(page, "h2")));
     }
 
@@ -89,7 +88,7 @@ final class Layout {
     }
 
     private static String style() {
-        return text(HtmlReport.class, "colours.css") + text(Layout.class, "site.css");
+        return Resources.text(HtmlReport.class, "colours.css") + Resources.text(Layout.class, "site.css");
     }
 
     /** The page that lists the labs. */
@@ -104,23 +103,23 @@ final class Layout {
 
     /** Fills in a template for a part of a page. */
     Element fragment(String template, Map<String, Object> values) {
-        String html = compiler.compile(text(Layout.class, template)).execute(values);
+        String html = compiler.compile(Resources.text(Layout.class, template)).execute(values);
         return Jsoup.parseBodyFragment(html).body().tagName("div");
     }
 
     /** Adds what all pages share. */
     void addAssets(Bundle files) {
         files.add("assets/site.css", style());
-        files.add("assets/site.js", text(Layout.class, "site.js"));
+        files.add("assets/site.js", Resources.text(Layout.class, "site.js"));
         String lunr = "/META-INF/resources/webjars/lunr/%s/".formatted(lunrVersion());
-        files.add("assets/lunr.js", text(Layout.class, lunr + "lunr.min.js"));
-        files.add("assets/lunr-license.txt", text(Layout.class, lunr + "LICENSE"));
+        files.add("assets/lunr.js", Resources.text(Layout.class, lunr + "lunr.min.js"));
+        files.add("assets/lunr-license.txt", Resources.text(Layout.class, lunr + "LICENSE"));
     }
 
     private static String lunrVersion() {
         Properties properties = new Properties();
         try {
-            properties.load(new StringReader(text(Layout.class, LUNR_PROPERTIES)));
+            properties.load(new StringReader(Resources.text(Layout.class, LUNR_PROPERTIES)));
         } catch (IOException e) {
             throw new UncheckedIOException(LUNR_PROPERTIES + " cannot be read; build again", e);
         }
@@ -147,13 +146,5 @@ final class Layout {
         Element copy = heading.clone();
         copy.select("small").remove();
         return copy.text();
-    }
-
-    private static String text(Class<?> beside, String name) {
-        try (InputStream in = beside.getResourceAsStream(name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(name + " cannot be read; build again", e);
-        }
     }
 }

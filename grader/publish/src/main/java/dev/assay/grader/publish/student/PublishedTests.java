@@ -1,12 +1,12 @@
 package dev.assay.grader.publish.student;
 
+import dev.assay.grader.io.Jars;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Test;
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.PoolEntry;
@@ -24,8 +24,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /**
  * The tests that go into a student package. Hidden classes are added only if an opened test reaches them, so what serves
@@ -138,17 +136,6 @@ final class PublishedTests {
     }
 
     private static Map<String, byte[]> entries(Path jar) throws IOException {
-        Map<String, byte[]> entries = new TreeMap<>();
-        if (Files.exists(jar)) {
-            try (ZipFile zip = new ZipFile(jar.toFile())) {
-                for (ZipEntry entry :
-                        zip.stream().filter(one -> !one.isDirectory()).toList()) {
-                    try (InputStream in = zip.getInputStream(entry)) {
-                        entries.put(entry.getName(), in.readAllBytes());
-                    }
-                }
-            }
-        }
-        return entries;
+        return Files.exists(jar) ? Jars.read(jar, _ -> true) : new TreeMap<>();
     }
 }

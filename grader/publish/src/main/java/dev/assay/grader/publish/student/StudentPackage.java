@@ -3,6 +3,7 @@ package dev.assay.grader.publish.student;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.admit.AllowedPage;
 import dev.assay.grader.checkstyle.CheckstyleRun;
+import dev.assay.grader.io.Resources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -23,7 +24,6 @@ import dev.assay.grader.skeleton.Skeleton;
 import dev.assay.grader.skeleton.TestSettings;
 import dev.assay.grader.update.Edition;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,7 +176,7 @@ public final class StudentPackage {
         PublishedTests tests = new PublishedTests(lab, contents);
         Map<String, String> skeleton = new Skeleton(installation, lab.manifest().id()).files(HOME);
         String plugins = "</testSourceDirectory>\n    <plugins>\n";
-        bundle.add("pom.xml", skeleton.get("pom.xml").replace(plugins, plugins + resource("contract-sources.xml.template")));
+        bundle.add("pom.xml", skeleton.get("pom.xml").replace(plugins, plugins + Resources.text(StudentPackage.class, "contract-sources.xml.template")));
         for (Map.Entry<String, String> file : skeleton.entrySet()) {
             String path = file.getKey();
             boolean isLeftOut = !contents.hasStress()
@@ -187,7 +187,7 @@ public final class StudentPackage {
             }
         }
         addOpenSources(bundle, tests);
-        bundle.add("README.md", readme(resource("README.md.template")));
+        bundle.add("README.md", readme(Resources.text(StudentPackage.class, "README.md.template")));
         addProgram(bundle, tests.manifest(), tests.jar());
         addPages(bundle);
         return bundle;
@@ -209,10 +209,10 @@ public final class StudentPackage {
         boolean hidesTests = tests.manifest().tests().stream().anyMatch(LabManifest.Test::isHidden);
         boolean hasGoals = !lab.manifest().goals().isEmpty();
         boolean isTesting = lab.manifest().gradesOnlyStudentTests();
-        bundle.add("README.md", readme(resource("junit-README.md.template")
+        bundle.add("README.md", readme(Resources.text(StudentPackage.class, "junit-README.md.template")
                 .replace("@contents@", isTesting ? "the code to test" : "code to complete, the tests,")
                 .replace("@run@", isTesting ? "your tests" : "them")
-                .replace("@steps@", resource(isTesting ? "testing-steps.md.template" : "junit-steps.md.template"))
+                .replace("@steps@", Resources.text(StudentPackage.class, isTesting ? "testing-steps.md.template" : "junit-steps.md.template"))
                 .replace("@graded@", isTesting ? "`src/test/java`" : hasGoals ? "`src/main/java` and `src/test/java`" : "`src/main/java`")
                 .replace("@points@", isTesting ? GOALS : (hidesTests ? SOME_HIDDEN : NONE_HIDDEN) + (hasGoals ? " " + GOALS : ""))));
         Bundle jar = new Bundle();
@@ -222,7 +222,7 @@ public final class StudentPackage {
         for (Path library : libraries) {
             bundle.add(JUnitSources.LIBRARIES + "/" + JUnitSources.libraryPath(library), Files.readAllBytes(library));
         }
-        bundle.add(WRITING_TESTS, resource("junit-writing-tests.md.template").replace("@worth@", hasGoals ? GOALS + " Tests that you add to a supplied file count too." : NO_GOALS));
+        bundle.add(WRITING_TESTS, Resources.text(StudentPackage.class, "junit-writing-tests.md.template").replace("@worth@", hasGoals ? GOALS + " Tests that you add to a supplied file count too." : NO_GOALS));
         Map<String, String> guides = pages(JUNIT_GUIDES, bundle);
         guides.put(JUNIT_ALLOWED, AllowedPage.markdown(lab.manifest().setup().runtime()));
         addLinked(bundle, guides);
@@ -260,11 +260,11 @@ public final class StudentPackage {
     /** Adds Assay with the lab, once the tests' sources are in the bundle. */
     private void addProgram(Bundle bundle, LabManifest manifest, byte[] tests) throws IOException {
         TestSettings.files(manifest, "./assay").forEach(bundle::add);
-        bundle.add(".gitattributes", resource("gitattributes.template"));
-        bundle.add(".gitignore", resource("gitignore.template"));
-        bundle.addProgram("mvnw", resource("mvnw").getBytes(StandardCharsets.UTF_8));
-        bundle.add("mvnw.cmd", resource("mvnw.cmd").replace("\n", "\r\n"));
-        bundle.add(".mvn/wrapper/maven-wrapper.properties", resource("maven-wrapper.properties"));
+        bundle.add(".gitattributes", Resources.text(StudentPackage.class, "gitattributes.template"));
+        bundle.add(".gitignore", Resources.text(StudentPackage.class, "gitignore.template"));
+        bundle.addProgram("mvnw", Resources.text(StudentPackage.class, "mvnw").getBytes(StandardCharsets.UTF_8));
+        bundle.add("mvnw.cmd", Resources.text(StudentPackage.class, "mvnw.cmd").replace("\n", "\r\n"));
+        bundle.add(".mvn/wrapper/maven-wrapper.properties", Resources.text(StudentPackage.class, "maven-wrapper.properties"));
         ProgramFiles program = new ProgramFiles(bundle, HOME + "/");
         program.addRunner(installation, lab);
         program.addTestLibraries(installation, List.of(lab));
@@ -420,11 +420,5 @@ public final class StudentPackage {
                 .replace("@lab.id@", manifest.id())
                 .replace("@lab.title@", manifest.title())
                 .replace("@lab.package@", manifest.studentPackage().replace('.', '/'));
-    }
-
-    private static String resource(String name) throws IOException {
-        try (InputStream in = StudentPackage.class.getResourceAsStream(name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-        }
     }
 }

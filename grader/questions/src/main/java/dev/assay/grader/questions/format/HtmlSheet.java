@@ -1,29 +1,18 @@
 package dev.assay.grader.questions.format;
 
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.io.Resources;
 import dev.assay.grader.questions.Question;
 import dev.assay.grader.questions.QuestionSheet;
 import dev.assay.grader.report.html.Element;
 import dev.assay.grader.report.html.HtmlPage;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** A sheet of questions as a page for screen and paper, and the pages with its code and its answers. */
 final class HtmlSheet {
-    private static final HtmlPage PAGE = HtmlPage.likeTheReport(style());
+    private static final HtmlPage PAGE = HtmlPage.likeTheReport(Resources.text(HtmlSheet.class, "questions.css"));
 
     private HtmlSheet() {}
-
-    private static String style() {
-        try (InputStream in = HtmlSheet.class.getResourceAsStream("questions.css")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("questions.css cannot be read; rebuild Assay", e);
-        }
-    }
 
     static byte[] questions(QuestionSheet sheet) {
         Element main = Element.of("main");

@@ -1,8 +1,6 @@
 package dev.assay.grader.questions.recording;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.assay.grader.io.Resources;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.MethodModel;
 import java.lang.constant.ClassDesc;
@@ -66,10 +64,6 @@ final class ProbeClasses {
     }
 
     private static byte[] read(Class<?> type) {
-        try (InputStream in = type.getResourceAsStream(type.getSimpleName() + ".class")) {
-            return in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException("the grader's own jar cannot be read; rebuild Assay", e);
-        }
+        return Resources.bytes(type, type.getSimpleName() + ".class");
     }
 }

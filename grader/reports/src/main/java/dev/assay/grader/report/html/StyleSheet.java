@@ -1,9 +1,8 @@
 package dev.assay.grader.report.html;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.assay.grader.io.Resources;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The styles of pages and drawings: a file for the colours, one for diagrams, one for the rest of a page. */
 final class StyleSheet {
@@ -15,14 +14,6 @@ final class StyleSheet {
 
     /** The text of several files, one after another. */
     static String of(String... names) {
-        String text = "";
-        for (String name : names) {
-            try (InputStream style = StyleSheet.class.getResourceAsStream(name)) {
-                text += new String(style.readAllBytes(), StandardCharsets.UTF_8);
-            } catch (IOException e) {
-                throw new UncheckedIOException(name + " cannot be read; build again", e);
-            }
-        }
-        return text;
+        return Stream.of(names).map(name -> Resources.text(StyleSheet.class, name)).collect(Collectors.joining());
     }
 }
