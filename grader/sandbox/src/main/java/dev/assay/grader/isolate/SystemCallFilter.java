@@ -15,9 +15,9 @@ import java.util.List;
 final class SystemCallFilter {
     /** What the calls of a JVM, its C library and its start are: compute, read what is open or may be opened, write. */
     private static final List<Syscall> FREE = List.of(
-            // Reading and writing. Which files may be opened is for Landlock or the mounts to say.
+            // Reading and writing.
             Syscall.READ, Syscall.READV, Syscall.PREAD64, Syscall.WRITE, Syscall.WRITEV, Syscall.LSEEK, Syscall.CLOSE,
-            Syscall.OPEN, Syscall.OPENAT, Syscall.GETDENTS64, Syscall.FCNTL, Syscall.FLOCK, Syscall.DUP, Syscall.DUP2,
+            Syscall.GETDENTS64, Syscall.FLOCK, Syscall.DUP, Syscall.DUP2,
             Syscall.DUP3, Syscall.FADVISE64, Syscall.POLL, Syscall.PPOLL,
             Syscall.STAT, Syscall.LSTAT, Syscall.FSTAT, Syscall.NEWFSTATAT, Syscall.STATX, Syscall.STATFS,
             Syscall.FSTATFS, Syscall.ACCESS, Syscall.FACCESSAT, Syscall.FACCESSAT2, Syscall.READLINK,
@@ -42,8 +42,21 @@ final class SystemCallFilter {
             Syscall.RENAME, Syscall.RENAMEAT, Syscall.RENAMEAT2, Syscall.MKDIR, Syscall.MKDIRAT, Syscall.RMDIR,
             Syscall.UNLINK, Syscall.UNLINKAT);
 
+    /** O_ACCMODE and O_TRUNC (asm-generic/fcntl.h). */
+    private static final int MODE_AND_TRUNCATE = 0x203;
+
+    /**
+     * Reading, writing or both, and truncating only with the last two. Landlock then decides which files may be opened.
+     * It ignores the fourth access mode, and before Linux 6.2 also truncation.
+     */
+    private static final List<Integer> CHECKED_OPENS = List.of(0, 1, 2, 0x201, 0x202);
+
     /** Calls that are free with these values of one argument only. */
     private static final List<Condition> WITH_ARGUMENT = List.of(
+            new Condition(Syscall.OPEN, 1, MODE_AND_TRUNCATE, CHECKED_OPENS),
+            new Condition(Syscall.OPENAT, 2, MODE_AND_TRUNCATE, CHECKED_OPENS),
+            // F_DUPFD to F_SETLKW, and F_DUPFD_CLOEXEC. Before Linux 6.12, F_SETOWN could signal the user's other processes.
+            new Condition(Syscall.FCNTL, 1, 0, 1, 2, 3, 4, 5, 6, 7, 1030),
             // Its own limits only: with another number, any process of the same user could be strangled.
             new Condition(Syscall.PRLIMIT64, 0, 0),
             // PR_SET_NAME, PR_GET_NAME, PR_SET_VMA (linux/prctl.h): names of threads and mappings. PR_SET_DUMPABLE.
@@ -61,8 +74,9 @@ final class SystemCallFilter {
     /** SECCOMP_FILTER_FLAG_NEW_LISTENER (linux/seccomp.h). */
     static final int NEW_LISTENER = 1 << 3;
 
-    // Opcodes of linux/bpf_common.h: load a word, jump if equal, jump if any bit is set, return.
+    // Opcodes of linux/bpf_common.h: load a word, mask it, jump if equal, jump if any bit is set, return.
     private static final int LOAD = 0x20;
+    private static final int AND = 0x54;
     private static final int IF_EQUAL = 0x15;
     private static final int IF_ANY_BIT = 0x45;
     private static final int RETURN = 0x06;
@@ -90,7 +104,12 @@ final class SystemCallFilter {
     /** One struct sock_filter: an operation, how many instructions to skip if true and if not, and its operand. */
     private record Instruction(int operation, int ifTrue, int ifFalse, int operand) {}
 
-    private record Condition(Syscall call, int argument, int... values) {}
+    /** The bits {@code mask} of a 32-bit argument, counted from 0, must have one of these values. */
+    private record Condition(Syscall call, int argument, int mask, List<Integer> values) {
+        Condition(Syscall call, int argument, Integer... values) {
+            this(call, argument, ~0, List.of(values));
+        }
+    }
 
     /**
      * The filter that knows the calls of a computing JVM. It lets processes and programs be started, for Java itself
@@ -107,7 +126,7 @@ final class SystemCallFilter {
         if (writes) {
             WRITES.forEach(call -> assembler.answer(call, ALLOW));
             // Copying a file sets the times of the open copy. Landlock would not confine the form with a path.
-            assembler.answerWithArgument(new Condition(Syscall.UTIMENSAT, 1, 0));
+            assembler.allowWithNull(Syscall.UTIMENSAT, 1);
             // Closing a busy FileChannel signals its threads. File operations end anyway, so no signal need be sent.
             assembler.answer(Syscall.TGKILL, SKIP);
         }
@@ -175,14 +194,29 @@ final class SystemCallFilter {
         }
 
         void answerWithArgument(Condition condition) {
-            int[] values = condition.values();
-            // Past the load, a test and an answer for each value, and the answer to the rest.
-            add(IF_EQUAL, 0, 2 + 2 * values.length, condition.call().numberOn(processor));
+            if (!condition.call().existsOn(processor)) {
+                return;
+            }
+            List<Integer> values = condition.values();
+            // Past the load, the mask, a test and an answer for each value, and the answer to the rest.
+            add(IF_EQUAL, 0, 3 + 2 * values.size(), condition.call().numberOn(processor));
             add(LOAD, 0, 0, ARGUMENTS + 8 * condition.argument());
+            add(AND, 0, 0, condition.mask());
             for (int value : values) {
                 add(IF_EQUAL, 0, 1, value);
                 add(RETURN, 0, 0, ALLOW);
             }
+            add(RETURN, 0, 0, NO_SUCH_CALL);
+        }
+
+        /** A pointer has 64 bits, so both halves must be zero. */
+        void allowWithNull(Syscall call, int argument) {
+            add(IF_EQUAL, 0, 6, call.numberOn(processor));
+            add(LOAD, 0, 0, ARGUMENTS + 8 * argument);
+            add(IF_EQUAL, 0, 3, 0);
+            add(LOAD, 0, 0, ARGUMENTS + 8 * argument + 4);
+            add(IF_EQUAL, 0, 1, 0);
+            add(RETURN, 0, 0, ALLOW);
             add(RETURN, 0, 0, NO_SUCH_CALL);
         }
 

@@ -6,6 +6,8 @@ import dev.assay.grader.isolate.Syscall.Processor;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -69,6 +71,47 @@ class SystemCallFilterTest {
 
     @ParameterizedTest
     @EnumSource
+    @DisplayName("does not take a path at a multiple of 4 GiB for a null pointer")
+    void wholePointer(Processor processor) {
+        SystemCallFilter filter = SystemCallFilter.ofJvm(processor, true);
+
+        assertEquals(NO_SUCH_CALL, answer(filter, processor, Syscall.UTIMENSAT.numberOn(processor), -100, 1L << 32));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @DisplayName("truncates a file only when it is opened for writing, which every version of Landlock checks")
+    void truncation(Processor processor) {
+        for (boolean writes : new boolean[] {false, true}) {
+            SystemCallFilter filter = SystemCallFilter.ofJvm(processor, writes);
+            // The access mode is in the lowest two bits. O_TRUNC is 0x200, O_CREAT 0x40 and O_CLOEXEC 0x80000.
+            Map.of(ALLOW, List.of(0, 1, 2, 0x80000, 0x241, 0x202), NO_SUCH_CALL, List.of(0x200, 0x80240, 3, 0x203))
+                    .forEach((expected, all) -> all.forEach(flags -> {
+                        assertEquals(expected, answer(filter, processor, Syscall.OPENAT.numberOn(processor), -100, 8, flags));
+                        if (Syscall.OPEN.existsOn(processor)) {
+                            assertEquals(expected, answer(filter, processor, Syscall.OPEN.numberOn(processor), 8, flags));
+                        }
+                    }));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @DisplayName("lets a descriptor be copied and locked, but not send signals")
+    void descriptors(Processor processor) {
+        int fcntl = Syscall.FCNTL.numberOn(processor);
+        for (boolean writes : new boolean[] {false, true}) {
+            SystemCallFilter filter = SystemCallFilter.ofJvm(processor, writes);
+            // F_SETFD, F_SETLK, F_DUPFD_CLOEXEC
+            List.of(2, 6, 1030).forEach(command -> assertEquals(ALLOW, answer(filter, processor, fcntl, 0, command)));
+            // F_SETOWN, F_SETSIG, F_SETOWN_EX, F_SETLEASE, F_NOTIFY
+            List.of(8, 10, 15, 1024, 1026)
+                    .forEach(command -> assertEquals(NO_SUCH_CALL, answer(filter, processor, fcntl, 0, command)));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     @DisplayName("asks the listener before processes and programs, and lets threads pass")
     void gate(Processor processor) {
         SystemCallFilter gate = SystemCallFilter.gate(processor);
@@ -93,7 +136,7 @@ class SystemCallFilterTest {
         assertEquals(KILL, answer(SystemCallFilter.ofComputingJvm(processor), other, 0));
     }
 
-    /** Interprets the four instructions that the filters are made of. */
+    /** Interprets the instructions that the filters are made of. */
     private static int answer(SystemCallFilter filter, Processor processor, int number, long... arguments) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment data = arena.allocate(64, 8);
@@ -112,6 +155,7 @@ class SystemCallFilterTest {
                     case 0x20 -> accumulator = data.get(ValueLayout.JAVA_INT, operand);
                     case 0x15 -> at += 8L * (accumulator == operand ? ifTrue : ifFalse);
                     case 0x45 -> at += 8L * ((accumulator & operand) != 0 ? ifTrue : ifFalse);
+                    case 0x54 -> accumulator &= operand;
                     case 0x06 -> {
                         return operand;
                     }
