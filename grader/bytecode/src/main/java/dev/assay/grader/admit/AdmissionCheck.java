@@ -63,6 +63,11 @@ public final class AdmissionCheck {
             return false;
         }
 
+        /** Whether the student's sources run without the allow-list too. Limits on their size still apply. */
+        default boolean allowsAll() {
+            return false;
+        }
+
         /** Rewrites the classes {@code trapped}, by internal name, which were made of {@code compiled}. */
         Admission.Admitted rewrite(
                 Compiled.Classes compiled, Map<String, byte[]> trapped, ClassFile writer, RefusalCollector findings);
@@ -207,9 +212,14 @@ public final class AdmissionCheck {
         Map<String, Traps> traps = new HashMap<>();
         Predicate<String> isTrusted = name -> rewriting.trustsGivenCode() && compiled.isGiven(name);
         ForbiddenSupertypes supertypes = new ForbiddenSupertypes(here, allowed, isTrusted);
-        models.forEach((name, model) -> traps.put(name, isTrusted.test(name)
-                ? new Traps(model)
-                : new ClassScan(model, here, allowed, replacements, LIMITS, supertypes, findings).run()));
+        models.forEach((name, model) -> {
+            if (isTrusted.test(name)) {
+                traps.put(name, new Traps(model));
+            } else {
+                ClassScan scan = new ClassScan(model, here, allowed, replacements, LIMITS, supertypes, findings);
+                traps.put(name, rewriting.allowsAll() ? scan.checkSizesOnly() : scan.run());
+            }
+        });
         if (findings.isFatal()) {
             return new Admission.Refused(findings.sorted());
         }

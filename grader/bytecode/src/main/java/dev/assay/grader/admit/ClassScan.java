@@ -95,6 +95,13 @@ final class ClassScan {
         this.traps = new Traps(model);
     }
 
+    /** Applies only the limits that bound the grader's own work, and sets no trap. */
+    Traps checkSizesOnly() {
+        model.methods().forEach(method -> method.findAttribute(Attributes.code())
+                .ifPresent(code -> checkSize(method.methodName().stringValue(), code)));
+        return traps;
+    }
+
     Traps run() {
         line = firstLine();
         inherited = supertypes.ofInstances(className).map(parent -> inheriting(className, parent))
@@ -254,11 +261,7 @@ final class ClassScan {
         attributes(method.attributes().stream());
         if (code.isPresent()) {
             attributes(code.get().attributes().stream());
-            if (code.get().codeLength() > limits.methodBytes() || code.get().maxLocals() > limits.methodVariables()) {
-                refuse(Refusal.Rule.SIZE, "%s has more than %d KB of bytecode or more than %d local variables"
-                        .formatted(
-                        name, limits.methodBytes() >> 10, limits.methodVariables()), "several smaller methods");
-            }
+            checkSize(name, code.get());
         }
         if (code.isPresent() && inherited.isPresent() && !method.flags().has(AccessFlag.STATIC)) {
             traps.replace(method, line);
@@ -267,6 +270,14 @@ final class ClassScan {
             }
         } else {
             code.ifPresent(elements -> code(method, elements));
+        }
+    }
+
+    private void checkSize(String name, CodeAttribute code) {
+        if (code.codeLength() > limits.methodBytes() || code.maxLocals() > limits.methodVariables()) {
+            refuse(Refusal.Rule.SIZE, "%s has more than %d KB of bytecode or more than %d local variables"
+                    .formatted(
+                    name, limits.methodBytes() >> 10, limits.methodVariables()), "several smaller methods");
         }
     }
 

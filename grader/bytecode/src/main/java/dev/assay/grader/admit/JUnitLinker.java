@@ -224,6 +224,11 @@ public final class JUnitLinker {
             }
 
             @Override
+            public boolean allowsAll() {
+                return setup.allowsAll();
+            }
+
+            @Override
             public boolean trustsGivenCode() {
                 return setup.has(Capability.UNMODIFIED_LIBRARIES);
             }

@@ -137,6 +137,9 @@ final class JUnitManifestJson {
         if (setup.project().allowsExit() && !setup.has(Capability.METERING)) {
             lab.get("runtime").expected("\"deterministic\" or \"threads\" in a lab with allowsExit");
         }
+        if (setup.libraryClasses().contains(JUnitSetup.ALL) && !setup.allowsAll()) {
+            lab.get("runtime").expected("\"standard\" in a lab whose libraryClasses has \"all\"");
+        }
         return setup;
     }
 

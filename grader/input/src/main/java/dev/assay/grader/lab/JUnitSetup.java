@@ -8,7 +8,8 @@ import java.util.Optional;
  *
  * @param release the project's Java release, for sources that do not compile as Java 25; 0 if there is none
  * @param supplied paths of the solution's sources that belong to the course; grading always uses the course's copy
- * @param libraryClasses what student code may use of the lab's libraries: binary names, or packages followed by ".*"
+ * @param libraryClasses what student code may use of the lab's libraries: binary names, or packages followed by ".*";
+ *     or {@link #ALL}
  */
 public record JUnitSetup(
         JUnitRuntime runtime,
@@ -19,6 +20,14 @@ public record JUnitSetup(
         ProjectSettings project) {
     /** The setup of a lab whose manifest states none. */
     public static final JUnitSetup DEFAULT = new JUnitSetup(JUnitRuntime.DETERMINISTIC, 0, List.of(), List.of());
+
+    /** The entry of {@code libraryClasses} that switches the allow-list off. It needs the standard runtime. */
+    public static final String ALL = "all";
+
+    /** What instructors are told about grading a lab that {@linkplain #allowsAll allows all classes}. */
+    public static final String ALL_NEEDS_SANDBOX = "This lab allows all classes, so --single-use-container does not"
+            + " suffice. Grade it on a machine with Landlock and a seccomp listener, or replace \"all\" in lab.json's"
+            + " libraryClasses with the classes that students need.";
 
     /** The oldest release that the compiler supports. */
     public static final int MIN_RELEASE = 8;
@@ -56,9 +65,16 @@ public record JUnitSetup(
         return !binaryName.equals("java.io.FileDescriptor");
     }
 
+    /** Whether submissions run without the allow-list, so that only the sandbox confines them. */
+    public boolean allowsAll() {
+        return libraryClasses.contains(ALL) && has(Capability.UNMODIFIED_LIBRARIES);
+    }
+
     /** Whether student code may use the library class with this internal name. */
     public boolean allows(String name) {
         String outermost = name.replace('/', '.').replaceFirst("\\$.*", "");
-        return libraryClasses.contains(outermost) || libraryClasses.contains(outermost.replaceFirst("[^.]*$", "*"));
+        return allowsAll()
+                || libraryClasses.contains(outermost)
+                || libraryClasses.contains(outermost.replaceFirst("[^.]*$", "*"));
     }
 }

@@ -149,12 +149,18 @@ final class ChildFactory implements ChildProcess.Source {
     }
 
     @Override
+    public Optional<String> whyNotFullyConfined() {
+        return sandbox.missingFor(WriteConfinement.LANDLOCK).stream()
+                .reduce((first, second) -> first + " and " + second)
+                .map("The standard runtime needs Linux with Landlock and seccomp, but this machine lacks %s."::formatted);
+    }
+
+    @Override
     public Optional<String> whyUnconfined() {
         if (confinesWriting()) {
             return Optional.empty();
         }
-        String cause = "The standard runtime needs Linux with Landlock and seccomp, but this machine lacks %s."
-                .formatted(String.join(" and ", sandbox.missingFor(WriteConfinement.LANDLOCK)));
+        String cause = whyNotFullyConfined().orElseThrow();
         List<String> missing = sandbox.missingFor(WriteConfinement.SEPARATE_USER);
         if (missing.isEmpty()) {
             return Optional.of(cause + " If this is a container that grades one submission and is then discarded, the"

@@ -73,6 +73,11 @@ interface ChildProcess extends AutoCloseable {
 
         /** Why they are not confined, in full sentences; empty if they are. */
         default Optional<String> whyUnconfined() {
+            return whyNotFullyConfined();
+        }
+
+        /** Like {@link #whyUnconfined}, but a single-use container does not count as confinement. */
+        default Optional<String> whyNotFullyConfined() {
             return Optional.of("The standard runtime has no sandbox here.");
         }
 

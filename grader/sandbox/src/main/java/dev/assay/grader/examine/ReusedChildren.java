@@ -94,6 +94,11 @@ final class ReusedChildren implements ChildProcess.Source {
     }
 
     @Override
+    public Optional<String> whyNotFullyConfined() {
+        return source.whyNotFullyConfined();
+    }
+
+    @Override
     public Optional<String> whyUnconfined() {
         return source.whyUnconfined();
     }
