@@ -1,6 +1,7 @@
 package dev.assay.grader.aot;
 
 import dev.assay.grader.io.CacheFiles;
+import dev.assay.grader.io.QuickChecksum;
 import dev.assay.grader.io.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -162,6 +163,10 @@ public final class AotCaches {
         announce.accept("building a start-up cache (once per machine): " + name);
         try {
             Path made = new CacheTraining(drafts, cache.start()).make(stem, cache.rehearsal());
+            if (!stem.endsWith(key(cache.start()))) {
+                Files.delete(made);
+                return CacheUse.none("a jar was replaced during the training run");
+            }
             Path file = CacheFiles.publish(made, folder, stem, SUFFIX, announce);
             Files.deleteIfExists(failureOf(folder, stem));
             deleteOutdated(folder, name, stem);
@@ -211,7 +216,8 @@ public final class AotCaches {
     }
 
     /**
-     * Digest of all that a cache depends on: the JDK's build and place, the options, every jar's path, size and time.
+     * Digest of all that a cache depends on: the JDK's build and place, the options, and every jar's path, size, time
+     * and contents. The JVM does not check the contents, and would run the classes of a replaced jar.
      */
     private static String key(JvmStart start) throws IOException {
         MessageDigest digest = Sha256.newDigest();
@@ -226,6 +232,9 @@ public final class AotCaches {
             BasicFileAttributes facts = Files.readAttributes(file, BasicFileAttributes.class);
             add(digest, file.toString());
             add(digest, facts.size() + " " + facts.lastModifiedTime().toInstant().getEpochSecond());
+            if (facts.isRegularFile()) {
+                add(digest, Long.toString(QuickChecksum.of(file)));
+            }
         }
         start.flags().forEach(flag -> add(digest, flag));
         add(digest, start.main());

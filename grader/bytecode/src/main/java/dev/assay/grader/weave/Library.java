@@ -34,7 +34,6 @@ import java.util.jar.JarOutputStream;
  */
 public record Library(Path jar, List<String> exports) {
     private static final String EXPORTS = "META-INF/assay/exports";
-    private static final String PACKAGE = Library.class.getPackageName().replace('.', '/') + "/";
 
     /**
      * Finds the copies, or makes them.
@@ -109,15 +108,15 @@ public record Library(Path jar, List<String> exports) {
         }
     }
 
-    /** Digest of all that the copies depend on: the JDK's build, this package and the fuel package. */
+    /** Digest of all that the copies depend on: the JDK's build, this module and the simulator. */
     private static String key(Path runtime) throws IOException {
         MessageDigest digest = Sha256.newDigest();
         Path modules = Path.of(System.getProperty("java.home"), "lib", "modules");
         String jdk = System.getProperty("java.runtime.version") + System.getProperty("java.vendor")
                 + System.getProperty("os.arch") + (Files.exists(modules) ? Files.size(modules) : 0);
         digest.update(jdk.getBytes(StandardCharsets.UTF_8));
-        JarDigest.update(digest, ownPlace(), PACKAGE);
-        JarDigest.update(digest, runtime, "dev/assay/simulator/fuel/");
+        JarDigest.update(digest, ownPlace(), "dev/assay/");
+        JarDigest.update(digest, runtime, "dev/assay/");
         return HexFormat.of().formatHex(digest.digest(), 0, 8);
     }
 

@@ -177,6 +177,39 @@ class AotCachesTest {
     }
 
     @Test
+    void isNotUsedForAReplacedJarOfTheSameSizeAndTime() throws IOException {
+        JvmStart start = new JvmStart(FLAGS, List.of(jar, labJar('8')), Echo.class.getName());
+        CacheUse first = use(start);
+        assertEquals(Files.size(labJar('8')), Files.size(labJar('9')));
+        AotCaches existing = AotCaches.postponedIn(folder.resolve("cache"), said::add);
+        assertEquals("not built yet", existing.use("echo", start, AotCachesTest::rehearse).reason());
+        labJar('8');
+        assertEquals(first, existing.use("echo", start, AotCachesTest::rehearse));
+    }
+
+    @Test
+    void isDiscardedIfAJarIsReplacedDuringTraining() throws IOException {
+        JvmStart start = new JvmStart(FLAGS, List.of(jar, labJar('8')), Echo.class.getName());
+        CacheUse made = AotCaches.in(folder.resolve("cache"), said::add).use("echo", start, process -> {
+            labJar('9');
+            rehearse(process);
+        });
+        assertEquals("a jar was replaced during the training run", made.reason());
+        assertEquals(List.of(), files());
+    }
+
+    private Path labJar(char digit) throws IOException {
+        Path draft = folder.resolve("draft.jar");
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(draft))) {
+            JarEntry entry = new JarEntry("bound");
+            entry.setTime(BUILT.toMillis());
+            out.putNextEntry(entry);
+            out.write(digit);
+        }
+        return Files.move(Files.setLastModifiedTime(draft, BUILT), folder.resolve("lab.jar"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Test
     @DisplayName("survives an archive that keeps only the seconds of file times, and holds no machine code")
     void portable() throws IOException {
         Path file = madeBefore();
