@@ -7,7 +7,7 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 
-/** Keeps a copy of the JDK from reading the machine's clocks, and from registering itself with the JDK. */
+/** Keeps a copy of the JDK from reading the machine's clocks and processor count, and from registering itself. */
 public record MachineCalls() implements CallHook {
     @Override
     public boolean replace(CodeBuilder code, InvokeInstruction call) {
@@ -21,6 +21,11 @@ public record MachineCalls() implements CallHook {
                 || (owner.equals("jdk/internal/misc/CDS") && name.equals("getRandomSeedForDumping"));
         if (clock) {
             code.lconst_1();
+            return true;
+        }
+        if (owner.equals("java/lang/Runtime") && name.equals("availableProcessors")) {
+            // A Phaser spins longer on more processors, which would change the instruction count.
+            code.pop().iconst_1();
             return true;
         }
         MethodTypeDesc called = call.typeSymbol();

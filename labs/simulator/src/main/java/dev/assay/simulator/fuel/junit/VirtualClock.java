@@ -180,7 +180,7 @@ public final class VirtualClock {
 
         @Override
         public Clock withZone(ZoneId other) {
-            return system(other);
+            return VirtualClock.system(other); // Unqualified, this would be the inherited Clock.system.
         }
 
         @Override
