@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.assay.grader.update.Change.Kind;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -70,6 +72,11 @@ public final class ProjectUpdate {
             }
             plan(path, isGivenUp.test(path)).ifPresent(changes::add);
         }
+    }
+
+    /** The files of a project that appear or change when an update replaces Assay's files. They need not exist. */
+    public static List<Path> statusFiles(Path project) {
+        return List.of(project.resolve(MARKER), project.resolve(Edition.FILE));
     }
 
     /** Before 0.7.0, a pom.xml named Assay's jars with their version. An edited one must keep working. */
@@ -197,7 +204,7 @@ public final class ProjectUpdate {
             }
         }
         write(Edition.FILE, edition.json());
-        Files.delete(file(MARKER));
+        delete(MARKER);
     }
 
     void saveCopies() throws IOException {
@@ -228,20 +235,42 @@ public final class ProjectUpdate {
 
     private void apply(Change change) throws IOException {
         if (change.kind() == Kind.REMOVED) {
-            Files.delete(file(change.path()));
+            delete(change.path());
         } else {
             write(change.path(), files.get(change.path()));
         }
     }
 
-    private void write(String path, byte[] bytes) throws IOException {
-        Files.createDirectories(file(path).getParent());
-        Files.deleteIfExists(file(DRAFT));
-        Path draft = Files.write(file(DRAFT), bytes);
-        if (edition.executable().contains(path)) {
-            var _ = draft.toFile().setExecutable(true, false);
+    private void delete(String path) throws IOException {
+        try {
+            Files.delete(file(path));
+        } catch (IOException e) {
+            throw failure(path, "removed", e);
         }
-        Files.move(draft, file(path), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private void write(String path, byte[] bytes) throws IOException {
+        try {
+            Files.createDirectories(file(path).getParent());
+            Files.deleteIfExists(file(DRAFT));
+            Path draft = Files.write(file(DRAFT), bytes);
+            if (edition.executable().contains(path)) {
+                var _ = draft.toFile().setExecutable(true, false);
+            }
+            Files.move(draft, file(path), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw failure(path, "written", e);
+        }
+    }
+
+    /** The cause's own message may name only the draft. */
+    private IOException failure(String path, String action, IOException cause) {
+        String reason = switch (cause) {
+            case AccessDeniedException _ -> "access denied";
+            case FileSystemException known when known.getReason() != null -> known.getReason();
+            default -> cause.getMessage();
+        };
+        return new IOException("%s could not be %s (%s)".formatted(file(path), action, reason), cause);
     }
 
     private Path file(String path) {

@@ -272,7 +272,9 @@ class ProjectUpdateTest {
             Path aside = folder.resolve("aside");
             boolean existed = file.toFile().renameTo(aside.toFile());
             Files.createDirectories(file.resolve("obstacle"));
-            assertThrows(IOException.class, update::replaceFiles, change.path());
+            String message = assertThrows(IOException.class, update::replaceFiles, change.path())
+                    .getMessage();
+            assertTrue(message.startsWith(file + " could not be "), message);
             assertEquals(change.isProgram(), Files.exists(project.resolve(".assay/updating")), change.path());
             assertTrue(Folders.delete(file));
             if (existed) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.io.Shell;
+import dev.assay.grader.lab.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,6 +131,19 @@ class WatchIT {
         type(ctrlD, "the input has ended");
         project.edited(MAJORITY, ALL);
         assertFalse(readUntil("13 of 19 tests passed.").contains(MENU));
+    }
+
+    @Test
+    void anUpdateEndsTheSessionEvenIfItChangesNoSource() throws Exception {
+        Path home = project.folder().resolve(".assay");
+        Path manifest = Path.of("labs/raft-election/lab.json");
+        Files.createDirectories(home.resolve(manifest).getParent());
+        Files.copy(Installation.fromSystemProperties().home().resolve(manifest), home.resolve(manifest));
+        start("exec %s");
+        readUntil(MENU);
+        Files.writeString(home.resolve("edition.json"), "{}");
+        readUntil("start check --watch again");
+        assertEquals(2, terminal.waitFor());
     }
 
     /** Runs a shell script, in which {@code %s} stands for the command. */

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {
             "0:All tests passed.",
             "1:A test failed, or was skipped because a test that it depends on failed.",
-            "2:The lab, path, step or test does not exist.",
+            "2:The lab, path, step or test does not exist, or the project was updated during --watch.",
             "3:Your code does not compile, or uses something that is not allowed.",
             "4:Internal error. This is not a problem with your code."
         },

@@ -87,9 +87,11 @@ public final class UpdateCommand extends AssayCommand {
         try {
             update.apply();
         } catch (IOException e) {
-            terminal.say(("the update is incomplete (%s). Your work is safe. Close other programs that use the project,"
-                            + " check the free space and the permissions, and run the same command again.")
-                    .formatted(e));
+            terminal.say(
+                    ("the update is incomplete: %s. Your work is safe. Another program may have the file open, such as"
+                                    + " `check --watch`, an IDE, or Assay preparing its caches after a check. Close it or let it finish, and run the"
+                                    + " same command again. If that fails too, check the permissions and the free disk space.")
+                            .formatted(e.getMessage()));
             return ExitCode.TROUBLE;
         }
         report(project, published.edition(), update);

@@ -72,8 +72,10 @@ final class WatchSession {
         this.selection = selection;
     }
 
-    /** Runs until the student quits, and returns the exit code of the last check. */
+    /** Runs until the student quits, and returns the exit code of the last check. An update ends it with code 2. */
     int run(Runnable afterFirstCheck) throws IOException, InterruptedException {
+        var subject = runs.subject();
+        UpdateWatch update = new UpdateWatch(subject.program(), subject.lab(), subject.path());
         checked = sources.look();
         attempt(this::check);
         afterFirstCheck.run();
@@ -85,8 +87,12 @@ final class WatchSession {
                 terminal.out().println("\n" + prompt());
             }
             terminal.out().flush();
-            SourceWatch.State current =
-                    sources.awaitChange(checked, () -> input.hasLine() || input.isAvailable() != hasPrompt);
+            SourceWatch.State current = sources.awaitChange(
+                    checked, () -> input.hasLine() || input.isAvailable() != hasPrompt || update.poll());
+            if (update.hasChanged()) {
+                terminal.say("the lab or Assay has been updated or removed, so start check --watch again");
+                return ExitCode.USAGE;
+            }
             List<String> changed = current.changedSince(checked);
             checked = current;
             if (changed.isEmpty()) {
