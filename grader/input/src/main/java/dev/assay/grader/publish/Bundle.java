@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -65,16 +66,22 @@ public final class Bundle {
     }
 
     /**
-     * Adds all files below a folder, but for what begins with a dot, as file managers leave it.
+     * Adds all files below a folder, but for what begins with a dot, as file managers leave it. None is marked as
+     * executable, because some file systems report that of every file.
      *
      * @param prefix where they go: empty, or a path that ends with a slash
      * @throws UncheckedIOException if one cannot be read
      */
     public Bundle addAll(String prefix, Path folder) {
+        return addAll(prefix, folder, _ -> false);
+    }
+
+    /** Like {@link #addAll(String, Path)}, but marks the files that pass the test as executable. */
+    public Bundle addAll(String prefix, Path folder, Predicate<Path> isProgram) {
         try (Stream<Path> walk = Files.walk(folder)) {
             for (Path file : (Iterable<Path>) walk.filter(Bundle::isPublished)::iterator) {
                 String path = folder.relativize(file).toString().replace('\\', '/');
-                add(prefix + path, new Item(Files.readAllBytes(file), Files.isExecutable(file)));
+                add(prefix + path, new Item(Files.readAllBytes(file), isProgram.test(file)));
             }
             return this;
         } catch (IOException e) {

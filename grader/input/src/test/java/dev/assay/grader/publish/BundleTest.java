@@ -2,6 +2,7 @@ package dev.assay.grader.publish;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -60,7 +61,8 @@ class BundleTest {
         bundle.writeFolder(folder.resolve("out"));
         Bundle again = new Bundle().addAll("x/", folder.resolve("out"));
         assertEquals("[x/a, x/b/text]", again.items().keySet().toString());
-        assertTrue(again.items().get("x/a").isExecutable());
+        assertFalse(again.items().get("x/a").isExecutable(), "an edition must not depend on the file system");
+        assertTrue(new Bundle().addAll("", folder.resolve("out"), Files::isExecutable).items().get("a").isExecutable());
     }
 
     @Test

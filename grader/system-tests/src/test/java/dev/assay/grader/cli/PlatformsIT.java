@@ -65,7 +65,7 @@ class PlatformsIT {
     void prairieLearnGetsAShareOfOneAndNoVerdictCostsNoAttempt() throws Exception {
         publish("prairielearn", folder.resolve("course"));
         Path grade = folder.resolve("grade");
-        new Bundle().addAll("serverFilesCourse/", folder.resolve("course/serverFilesCourse"))
+        new Bundle().addAll("serverFilesCourse/", folder.resolve("course/serverFilesCourse"), Files::isExecutable)
                 .addAll("tests/", folder.resolve("course/questions/assay-" + LAB + "/tests"))
                 .add("data/data.json", "{}")
                 .writeFolder(grade);

@@ -79,7 +79,7 @@ public final class JavaRuntime {
         try {
             Path image = scratch.resolve("jdk");
             link(image, scratch.resolve("jlink.log"), isForJUnitLab ? FOR_JUNIT_LABS : List.of());
-            bundle.addAll(prefix, image);
+            bundle.addAll(prefix, image, Files::isExecutable);
         } finally {
             try (Stream<Path> files = Files.walk(scratch)) {
                 files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
