@@ -1,6 +1,7 @@
 package dev.assay.grader.handout;
 
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Lab;
@@ -49,7 +50,7 @@ public final class StepLists {
         this.stepTypes = new StepTypes(checkout, assayCheckout, labId);
         this.lab = LabManifest.read(checkout.resolve("labs").resolve(labId).resolve(Lab.MANIFEST));
         try {
-            this.methods = SourceMethod.in(new Intake()
+            this.methods = SourceMethod.in(new Intake(IntakeLimits.LARGEST)
                     .read(checkout.resolve("skeletons").resolve(labId).toString())
                     .files());
         } catch (Rejected e) {

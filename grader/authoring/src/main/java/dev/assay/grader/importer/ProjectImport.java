@@ -32,7 +32,6 @@ import dev.assay.grader.importer.trial.PlainResults;
 import dev.assay.grader.importer.trial.ProjectCopy;
 import dev.assay.grader.importer.trial.ReferenceRun;
 import dev.assay.grader.importer.trial.RuntimeChoice;
-import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.junit.TestMethod;
@@ -48,9 +47,7 @@ import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Test;
 import dev.assay.grader.pack.JUnitBuild;
 import dev.assay.grader.pack.JUnitSources;
-import dev.assay.grader.pack.JUnitSources.Source;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -193,7 +190,6 @@ public final class ProjectImport {
         progress.accept("compiling the project");
         JUnitSources sources = new CompilableSources(program, compiler, notes)
                 .of(all, release, skipsFailing, found.cases().map(CaseTests::program));
-        requireSubmittable(sources.reference());
         JUnitBuild build = build(sources, release);
         ofCompiler.forEach(notes::addCause);
         if (skipsFailing && !ofProcessors.isEmpty()) {
@@ -476,21 +472,5 @@ public final class ProjectImport {
         throw new InvalidLab(List.of(
                 "The lab has hidden tests, and these new ones would become public: %s. Repeat the --hidden option, or add --public."
                         .formatted(Notes.list(exposed))));
-    }
-
-    private void requireSubmittable(List<Source> solution) {
-        IntakeLimits limits = IntakeLimits.STANDARD;
-        long bytes = solution.stream()
-                .mapToLong(source -> source.text().getBytes(StandardCharsets.UTF_8).length)
-                .sum();
-        if (solution.size() > limits.sources() || bytes > limits.totalBytes()) {
-            throw tooLarge("a solution of %d files and %d KB, but a submission may have %d files and %d KB"
-                    .formatted(solution.size(), bytes >> 10, limits.sources(), limits.totalBytes() >> 10));
-        }
-    }
-
-    private InvalidLab tooLarge(String what) {
-        return new InvalidLab(List.of("%s has %s. Import a part of it, for example with --tests \"sorting/**\""
-                .formatted(description.named(), what)));
     }
 }

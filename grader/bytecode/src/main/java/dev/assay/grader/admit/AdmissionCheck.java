@@ -20,6 +20,7 @@ import java.lang.classfile.constantpool.StringEntry;
 import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.constant.ConstantDescs;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Decides which compiled submissions of one lab may run, and rewrites them so that their work is counted. The same
@@ -44,7 +46,6 @@ public final class AdmissionCheck {
     private final AllowList allowed;
     private final Replacements replacements;
     private final Rewriting rewriting;
-    private static final ClassLimits LIMITS = ClassLimits.STANDARD;
 
     /** What differs between the kinds of labs: how classes whose forbidden places are trapped become runnable. */
     interface Rewriting {
@@ -56,6 +57,11 @@ public final class AdmissionCheck {
         /** The library classes that these classes may use, by internal name. */
         default Map<String, byte[]> library(Compiled.Classes compiled) {
             return Map.of();
+        }
+
+        /** The factor by which the lab multiplies the limits on size. */
+        default int sizeFactor() {
+            return 1;
         }
 
         /** Whether the course's own sources run without the allow-list. */
@@ -158,7 +164,7 @@ public final class AdmissionCheck {
      */
     public Admission admit(Compiled.Classes compiled) {
         try {
-            return WorkLimit.STANDARD.run("admission", () -> examinedOrMalformed(compiled));
+            return WorkLimit.STANDARD.times(rewriting.sizeFactor()).run("admission", () -> examinedOrMalformed(compiled));
         } catch (WorkLimit.Exceeded e) {
             return tooLarge("checking the compiled classes takes too much " + e.getMessage(),
                     "less code, with smaller methods and fewer lambdas");
@@ -203,8 +209,9 @@ public final class AdmissionCheck {
         // These limits come first, because they bound the work of everything that follows.
         SortedMap<String, ClassModel> written = new TreeMap<>(models);
         written.keySet().removeIf(compiled::isGiven);
-        measure(compiled, written, findings);
-        Inheritance.examine(shapes, LIMITS, findings);
+        ClassLimits limits = ClassLimits.STANDARD.times(rewriting.sizeFactor());
+        measure(compiled, written, limits, findings);
+        Inheritance.examine(shapes, limits, findings);
         if (findings.isFatal()) {
             return new Admission.Refused(findings.sorted());
         }
@@ -216,7 +223,7 @@ public final class AdmissionCheck {
             if (isTrusted.test(name)) {
                 traps.put(name, new Traps(model));
             } else {
-                ClassScan scan = new ClassScan(model, here, allowed, replacements, LIMITS, supertypes, findings);
+                ClassScan scan = new ClassScan(model, here, allowed, replacements, limits, supertypes, findings);
                 traps.put(name, rewriting.allowsAll() ? scan.checkSizesOnly() : scan.run());
             }
         });
@@ -237,47 +244,53 @@ public final class AdmissionCheck {
         return renamed;
     }
 
-    static void measure(Compiled.Classes compiled, Map<String, ClassModel> models, RefusalCollector findings) {
+    static void measure(Compiled.Classes compiled, Map<String, ClassModel> models, ClassLimits limits, RefusalCollector findings) {
         long bytes = models.keySet().stream().mapToLong(name -> compiled.bytes().get(name).length).sum();
-        if (models.size() > LIMITS.classes() || bytes > LIMITS.bytes()) {
+        if (models.size() > limits.classes() || bytes > limits.bytes()) {
             findings.add("", 0, Refusal.Rule.SIZE,
                     "the submission compiles to more than %d classes or %d KB".formatted(
-                            LIMITS.classes(), LIMITS.bytes() >> 10),
+                            limits.classes(), limits.bytes() >> 10),
                     "less code");
         }
-        long frameWork = models.values().stream()
-                .flatMap(model -> model.methods().stream())
-                .flatMap(method -> method.findAttribute(Attributes.code()).stream())
-                .mapToLong(AdmissionCheck::frameWork)
-                .sum();
-        if (frameWork > LIMITS.frameWork()) {
+        long frameWork = code(models.values()).mapToLong(code -> frameWork(code, limits)).sum();
+        if (frameWork > limits.frameWork()) {
             findings.add("", 0, Refusal.Rule.SIZE,
                     "the submission has too many variables and nested try blocks within single methods",
                     "several smaller methods");
         }
-        long text = 0;
-        for (ClassModel model : models.values()) {
-            for (PoolEntry constant : model.constantPool()) {
-                text += constant instanceof StringEntry string ? string.utf8().length() : 0;
-            }
-        }
-        if (text > LIMITS.stringBytes()) {
+        if (stringBytes(models.values()) > limits.stringBytes()) {
             findings.add("", 0, Refusal.Rule.SIZE,
-                    "the submission has more than %d KB of string constants".formatted(LIMITS.stringBytes() >> 10),
+                    "the submission has more than %d KB of string constants".formatted(limits.stringBytes() >> 10),
                     "fewer or shorter strings");
         }
+    }
+
+    static Stream<CodeAttribute> code(Collection<ClassModel> models) {
+        return models.stream()
+                .flatMap(model -> model.methods().stream())
+                .flatMap(method -> method.findAttribute(Attributes.code()).stream());
+    }
+
+    static long stringBytes(Collection<ClassModel> models) {
+        long bytes = 0;
+        for (ClassModel model : models) {
+            for (PoolEntry constant : model.constantPool()) {
+                bytes += constant instanceof StringEntry string ? string.utf8().length() : 0;
+            }
+        }
+        return bytes;
     }
 
     /**
      * Estimates the worst case of computing a method's stack maps, which the JDK does without a way to interrupt it: one
      * pass for each variable, in which each instruction merges all variables into each handler that covers it.
      */
-    private static long frameWork(CodeAttribute code) {
+    private static long frameWork(CodeAttribute code, ClassLimits limits) {
         long covered = code.codeLength();
         for (ExceptionCatch handler : code.exceptionHandlers()) {
             covered += Math.abs(code.labelToBci(handler.tryEnd()) - code.labelToBci(handler.tryStart()));
         }
-        long variables = Math.clamp(code.maxLocals(), MIN_VARIABLES, ClassLimits.STANDARD.methodVariables());
+        long variables = Math.clamp(code.maxLocals(), MIN_VARIABLES, limits.methodVariables());
         return covered * variables * variables;
     }
 }

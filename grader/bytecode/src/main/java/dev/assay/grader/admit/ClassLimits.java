@@ -14,4 +14,10 @@ package dev.assay.grader.admit;
 record ClassLimits(
         int classes, int bytes, int methodBytes, int methodVariables, int stringBytes, int supertypes, long frameWork) {
     static final ClassLimits STANDARD = new ClassLimits(300, 1 << 20, 16 << 10, 256, 256 << 10, 1_000, 5_000_000_000L);
+
+    /** The limits of a large lab. */
+    ClassLimits times(int factor) {
+        return new ClassLimits(factor * classes, factor * bytes, factor * methodBytes, factor * methodVariables,
+                factor * stringBytes, supertypes, factor * frameWork);
+    }
 }

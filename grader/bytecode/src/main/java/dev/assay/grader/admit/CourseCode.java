@@ -36,14 +36,21 @@ final class CourseCode {
     private final Map<String, byte[]> library;
     private final List<String> studentClasses;
     private final Map<String, String> givenSources;
+    private final int sizeFactor;
     private final TestLibraries bundled;
 
     CourseCode(Lab lab, TestLibraries bundled) {
         this.setup = lab.manifest().setup();
         this.library = TestJar.read(lab.librariesJar()).classes();
         this.studentClasses = lab.manifest().junit().orElseThrow().classes();
-        this.givenSources = TestJar.read(lab.contractJar()).sources();
+        TestJar contract = TestJar.read(lab.contractJar());
+        this.givenSources = contract.sources();
+        this.sizeFactor = contract.sizeFactor();
         this.bundled = bundled;
+    }
+
+    int sizeFactor() {
+        return sizeFactor;
     }
 
     boolean has(String name) {
@@ -93,7 +100,6 @@ final class CourseCode {
     /** An import lists the packages of a library by itself. Such an entry must not open the JDK's package of that name. */
     private boolean allowsOfJdk(String name) {
         return setup.allows(name)
-                && JUnitSetup.canAllow(ClassNameForms.binary(name))
                 && Hierarchy.jdkBytes(name) != null
                 && library.keySet().stream().map(Relocation::packageOf).noneMatch(Relocation.packageOf(name)::equals);
     }

@@ -229,6 +229,11 @@ public final class JUnitLinker {
             }
 
             @Override
+            public int sizeFactor() {
+                return course.sizeFactor();
+            }
+
+            @Override
             public boolean trustsGivenCode() {
                 return setup.has(Capability.UNMODIFIED_LIBRARIES);
             }

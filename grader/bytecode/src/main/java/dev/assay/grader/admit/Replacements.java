@@ -66,7 +66,7 @@ final class Replacements {
         String obsolete = switch (runtime) {
             case DETERMINISTIC -> "";
             case THREADS -> "java\\.(lang\\.Thread(?!Group#toString|#(.*Stack|enumerate|.*Loader))|util\\.concurrent(?!.*Updater)).*";
-            case STANDARD -> "java\\.(lang\\.Thread(?!#(getAll|enumerate|.*Loader))|util\\.concurrent(?!.*Updater)|nio|io\\.(?!Console|FileDescriptor)).*";
+            case STANDARD -> "java\\.(lang\\.Thread(?!#(getAll|enumerate|.*Loader))|util\\.concurrent(?!.*Updater)|nio|io\\.(?!Console)).*";
         };
         table.exact.keySet().removeIf(name -> name.matches(obsolete));
         table.prefixes.keySet().removeIf(name -> name.matches(obsolete));

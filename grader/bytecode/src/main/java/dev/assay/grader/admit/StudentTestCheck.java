@@ -150,7 +150,7 @@ public final class StudentTestCheck {
             refuseTakenName(name, program.containsKey(name), findings);
             shapes.put(name, ClassOutline.of(model));
         });
-        AdmissionCheck.measure(tests, models, findings);
+        AdmissionCheck.measure(tests, models, ClassLimits.STANDARD, findings);
         Inheritance.examine(shapes, ClassLimits.STANDARD, findings);
         if (findings.isFatal()) {
             return refused(findings.sorted());

@@ -47,6 +47,9 @@ final class CompilerMain {
     /** Far beyond what is admitted, and far below what a frame can hold: nested finally blocks double each time. */
     private static final int MOST_CLASS_BYTES = 4 << 20;
 
+    /** A large JUnit lab admits up to 8 MB, besides the course's own 4 MB. */
+    private static final int MAX_JUNIT_CLASS_BYTES = 12 << 20;
+
     private static final int MOST_DIAGNOSTICS = 100;
 
     private static final String BASE_MODULE_ONLY = "--limit-modules=java.base";
@@ -258,9 +261,10 @@ final class CompilerMain {
                 if (found.isEmpty() && hasNoErrors(said)) {
                     task.generate();
                     classes = files.classes();
-                    if (classes.stream().mapToLong(one -> one.bytes().length).sum() > MOST_CLASS_BYTES) {
+                    int maxBytes = order.isOfJUnitLab() ? MAX_JUNIT_CLASS_BYTES : MOST_CLASS_BYTES;
+                    if (classes.stream().mapToLong(one -> one.bytes().length).sum() > maxBytes) {
                         found.add(Diagnostic.error("", "these sources compile to more than %d MB of classes "
-                                        .formatted(MOST_CLASS_BYTES >> 20)
+                                        .formatted(maxBytes >> 20)
                                 + "(COMPILE_RESOURCE); simplify nested try and finally blocks"));
                     }
                 }

@@ -47,6 +47,11 @@ public record WorkLimit(Duration processorTime, long allocatedBytes) {
         }
     }
 
+    /** The limit for code that may be {@code factor} times as large. */
+    public WorkLimit times(int factor) {
+        return new WorkLimit(processorTime.multipliedBy(factor), factor * allocatedBytes);
+    }
+
     /**
      * Does the work and waits for its result.
      *

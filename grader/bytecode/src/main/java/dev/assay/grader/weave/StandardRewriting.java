@@ -59,11 +59,7 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
             Map.entry("java/lang/System.console/0", Relocation.ENVIRONMENT + "FixedAnswers"),
             Map.entry("java/lang/IO.readln/0", JUnitRuntime.PACKAGE + "StudentSystem"),
             Map.entry("java/lang/IO.readln/1", JUnitRuntime.PACKAGE + "StudentSystem"),
-            // Under Maven, the system class loader has the project's classes and resources. Here the test's own loader
-            // has them.
-            Map.entry("java/lang/ClassLoader.getSystemClassLoader/0", JUnitRuntime.PACKAGE + "TestReflection"),
-            Map.entry("java/lang/ClassLoader.getSystemResource/1", JUnitRuntime.PACKAGE + "TestReflection"),
-            Map.entry("java/lang/ClassLoader.getSystemResourceAsStream/1", JUnitRuntime.PACKAGE + "TestReflection"));
+            Map.entry("java/nio/file/Files.setLastModifiedTime/2", JUnitRuntime.PACKAGE + "FileTimes"));
 
     private static final Set<String> SUBSTITUTED_NAMES = SUBSTITUTES.keySet().stream()
             .map(key -> key.substring(key.indexOf('.') + 1, key.lastIndexOf('/')))

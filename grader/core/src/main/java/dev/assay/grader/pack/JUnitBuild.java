@@ -1,5 +1,6 @@
 package dev.assay.grader.pack;
 
+import dev.assay.grader.admit.SizeFactor;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.intake.Diagnostic;
@@ -79,6 +80,8 @@ public record JUnitBuild(
             throw new InvalidLab(List.of("the skeleton would contain the whole reference solution; write starter code"
                     + " that lacks the students' part, or enclose that part in // BEGIN SOLUTION and // END SOLUTION"));
         }
+        int sizeFactor =
+                SizeFactor.of(sources.reference().stream().map(Source::text).toList(), reference.values());
         TestLibraries bundled = new TestLibraries(installation);
         List<Path> classPath = Stream.concat(bundled.classPath().stream(), sources.libraries().stream())
                 .toList();
@@ -114,17 +117,17 @@ public record JUnitBuild(
             withoutCases.keySet().removeIf(path -> path.startsWith(JUnitSources.CASES));
             requireSmall(withoutCases, MAX_RESOURCE_BYTES);
             requireSmall(all.resources(), MAX_CASE_BYTES);
-            TestJar contract = new TestJar(
-                    new TreeMap<>(),
-                    byPath(sources.given()),
-                    new TreeMap<>(Map.of(
-                            TestLibraries.LIST,
-                            list.getBytes(StandardCharsets.UTF_8),
-                            SkeletonStubs.STARTER,
-                            starterStubs(sources, forSolution, reference, compiler)
-                                    .getBytes(StandardCharsets.UTF_8),
-                            TestJar.NEEDED,
-                            needed.getBytes(StandardCharsets.UTF_8))));
+            SortedMap<String, byte[]> facts = new TreeMap<>(Map.of(
+                    TestLibraries.LIST,
+                    list.getBytes(StandardCharsets.UTF_8),
+                    SkeletonStubs.STARTER,
+                    starterStubs(sources, forSolution, reference, compiler).getBytes(StandardCharsets.UTF_8),
+                    TestJar.NEEDED,
+                    needed.getBytes(StandardCharsets.UTF_8)));
+            if (sizeFactor > 1) {
+                facts.put(TestJar.SIZE_FACTOR, String.valueOf(sizeFactor).getBytes(StandardCharsets.UTF_8));
+            }
+            TestJar contract = new TestJar(new TreeMap<>(), byPath(sources.given()), facts);
             return new JUnitBuild(contract, open, hidden, List.copyOf(whole), merged, reference);
         }
     }

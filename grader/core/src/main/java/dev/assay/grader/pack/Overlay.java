@@ -1,6 +1,7 @@
 package dev.assay.grader.pack;
 
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
@@ -96,7 +97,7 @@ public record Overlay(
         }
         try {
             SubmittedSources reference =
-                    new Intake().read(checkout.resolve(solutions).resolve("reference").toString());
+                    new Intake(IntakeLimits.LARGEST).read(checkout.resolve(solutions).resolve("reference").toString());
             return read(entry, place, Kind.FLAWED, reference);
         } catch (Rejected rejected) {
             throw new Invalid(solutions + "/reference", rejected.getMessage());

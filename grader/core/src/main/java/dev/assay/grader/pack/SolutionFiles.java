@@ -1,6 +1,7 @@
 package dev.assay.grader.pack;
 
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SourceOutline;
@@ -53,7 +54,7 @@ final class SolutionFiles {
         String place = "solutions/" + labId;
         try {
             LabManifest lab = LabManifest.readHead(folder.resolve(Lab.MANIFEST));
-            SubmittedSources reference = new Intake()
+            SubmittedSources reference = new Intake(IntakeLimits.LARGEST)
                     .forLab(lab)
                     .read(project.resolve(place + "/reference").toString());
             SolutionFiles files = new SolutionFiles(lab);

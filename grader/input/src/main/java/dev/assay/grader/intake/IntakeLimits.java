@@ -1,5 +1,6 @@
 package dev.assay.grader.intake;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
@@ -29,9 +30,26 @@ public record IntakeLimits(
         long unpackedBytes,
         Duration gitTime) {
 
-    /** What holds everywhere but in tests. */
+    /** The limits of a lab of ordinary size. */
     public static final IntakeLimits STANDARD = new IntakeLimits(
             2_000, 200_000, 300, 256 << 10, 1 << 20, 24, 300, 1 << 30, 512 << 20, Duration.ofSeconds(60));
+
+    /** A large lab multiplies the limits on sources and classes by at most this. */
+    public static final int MAX_FACTOR = 8;
+
+    /** For reading an instructor's solutions, from which a lab's limits derive. */
+    public static final IntakeLimits LARGEST = STANDARD.scaled(MAX_FACTOR, 0, 0);
+
+    /** These limits with {@code factor} times the room for sources, plus room for the files that the course supplies. */
+    public IntakeLimits scaled(int factor, int suppliedFiles, int suppliedBytes) {
+        return new IntakeLimits(factor * entries, listed, factor * sources + suppliedFiles, factor * sourceBytes,
+                factor * totalBytes + suppliedBytes, depth, pathChars, archiveBytes, unpackedBytes, gitTime);
+    }
+
+    /** The size of a source whose lines end with LF, once a student has saved it as UTF-8 with CRLF. */
+    public static int sizeBytes(String text) {
+        return text.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8).length;
+    }
 
     /** Folders that are nested deeper than this are skipped: {@link #depth} above a source root, and as many below. */
     int searchDepth() {

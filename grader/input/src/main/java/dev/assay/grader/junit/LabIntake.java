@@ -1,6 +1,7 @@
 package dev.assay.grader.junit;
 
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.intake.LabClasses;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.lab.Capability;
@@ -35,12 +36,18 @@ public final class LabIntake {
                 .collect(Collectors.toSet());
         Set<String> tested = new HashSet<>();
         NavigableSet<String> all = new TreeSet<>();
+        IntakeLimits limits = IntakeLimits.STANDARD;
         if (manifest.has(Capability.CONTRACT)) {
             all.addAll(skeleton.keySet());
             all.add(manifest.entry());
         } else {
             all.addAll(manifest.junit().orElseThrow().classes());
-            byte[] needed = TestJar.read(lab.contractJar()).resources().getOrDefault(TestJar.NEEDED, new byte[0]);
+            TestJar contract = TestJar.read(lab.contractJar());
+            int givenBytes = contract.sources().values().stream()
+                    .mapToInt(IntakeLimits::sizeBytes)
+                    .sum();
+            limits = limits.scaled(contract.sizeFactor(), contract.sources().size(), givenBytes);
+            byte[] needed = contract.resources().getOrDefault(TestJar.NEEDED, new byte[0]);
             new String(needed, StandardCharsets.UTF_8).lines().forEach(tested::add);
         }
         // A class that neither the tests nor the skeleton have is a private helper of the reference solution.
@@ -53,7 +60,7 @@ public final class LabIntake {
                                     && LabClasses.hasDeclaration(
                                             skeleton.get(type).text(), name))));
         }
-        return new Intake()
+        return new Intake(limits)
                 .forLab(manifest, tested)
                 .expecting(new LabClasses(all, assigned.isEmpty() ? all : assigned, skeleton));
     }

@@ -35,6 +35,9 @@ public record TestJar(
     /** The resource of a contract jar that lists the solution's classes which the tests name. */
     public static final String NEEDED = "needed.txt";
 
+    /** The resource of a contract jar that has its {@link #sizeFactor}, unless that is 1. */
+    public static final String SIZE_FACTOR = "size-factor.txt";
+
     private static final String CLASS = ".class";
     private static final String SOURCES = "ASSAY-INF/sources/";
     private static final String RESOURCES = "ASSAY-INF/resources/";
@@ -98,6 +101,12 @@ public record TestJar(
         SortedMap<String, V> both = new TreeMap<>(second);
         both.putAll(first);
         return both;
+    }
+
+    /** For a contract jar, the factor by which its lab multiplies the limits on a submission's size. */
+    public int sizeFactor() {
+        byte[] digits = resources.get(SIZE_FACTOR);
+        return digits == null ? 1 : Integer.parseInt(new String(digits, StandardCharsets.UTF_8));
     }
 
     /** The sources, for the compiler. */

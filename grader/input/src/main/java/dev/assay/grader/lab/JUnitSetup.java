@@ -60,11 +60,6 @@ public record JUnitSetup(
                 && (capability != Capability.CONSOLE_PROGRAM || project.allowsExit());
     }
 
-    /** Whether a lab can allow this JDK class. With {@code FileDescriptor}, honest printing would corrupt the results. */
-    public static boolean canAllow(String binaryName) {
-        return !binaryName.equals("java.io.FileDescriptor");
-    }
-
     /** Whether submissions run without the allow-list, so that only the sandbox confines them. */
     public boolean allowsAll() {
         return libraryClasses.contains(ALL) && has(Capability.UNMODIFIED_LIBRARIES);

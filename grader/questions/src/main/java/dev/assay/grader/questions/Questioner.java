@@ -9,6 +9,7 @@ import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
@@ -81,7 +82,7 @@ public final class Questioner implements AutoCloseable {
                 .filter(Files::isDirectory);
         try {
             return folder.isPresent()
-                    ? new Intake().read(folder.get().toString()).files()
+                    ? new Intake(IntakeLimits.LARGEST).read(folder.get().toString()).files()
                     : List.of();
         } catch (Rejected e) {
             throw new IllegalStateException("the skeleton of %s cannot be read".formatted(labId), e);

@@ -1,7 +1,6 @@
 package dev.assay.grader.report;
 
 import dev.assay.grader.lab.Capability;
-import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.Refusal;
 import dev.assay.grader.score.Scorecard.TestScore;
@@ -52,7 +51,6 @@ public final class ForbiddenUses {
         List<String> classes = uses.stream()
                 .flatMap(use -> REFUSED_CLASS.matcher(use.message()).results())
                 .map(match -> match.group(1))
-                .filter(JUnitSetup::canAllow)
                 .filter(name ->
                         ClassLoader.getPlatformClassLoader().getResource(name.replace('.', '/') + ".class") != null)
                 .distinct()

@@ -185,6 +185,29 @@ class StandardRuntimeIT {
         }
     }
 
+    @Test
+    void generatedCodeFindsTheSubmissionAndDescriptorsAreOutput() throws Exception {
+        importNotes("""
+                //// src/test/java/LoaderTest.java
+                class LoaderTest {
+                    @org.junit.jupiter.api.Test void loads() throws Exception { assert new ClassLoader() {}.loadClass("Notes") == Notes.class; }
+                    @org.junit.jupiter.api.Test void loadsAgain() throws Exception { loads(); }
+                    @org.junit.jupiter.api.Test void logs() throws Exception {
+                        new java.io.FileOutputStream(java.io.FileDescriptor.out).write(("twice: " + new Notes().twice(7)).getBytes());
+                        assert new Notes().twice(7).equals(14L);
+                    }
+                }
+                """);
+        Path notes = folder.resolve("project/src/main/java/Notes.java");
+        Files.writeString(notes, Files.readString(notes).replace("2L", "3L"));
+
+        assertEquals(Set.of("logs"), failures(grade()).keySet());
+        String report = new Program(folder)
+                .run("check", "notes", "project", "--labs", "pack")
+                .out();
+        assertTrue(report.contains("twice: 21"), report);
+    }
+
     private String importNotes(String more) throws Exception {
         JUnitProject.write(folder.resolve("project"), JUnitProject.files(PROJECT + more));
         Program.Result result = new Program(folder)

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 public final class LibraryAccess {
     private static final Pattern REFLECTION = Pattern.compile(
             "java/lang/reflect/(Field|Method|Constructor|AccessibleObject|Proxy)"
-                    + "|java/io/(FileDescriptor|Object(In|Out)putStream)|java/net/URLClassLoader|java/beans/(XML|Expr|Statement).*|sun/.*|javax/script/.*");
+                    + "|java/io/Object(In|Out)putStream|java/net/URLClassLoader|java/beans/(XML|Expr|Statement).*|sun/.*|javax/script/.*");
 
     /** These only compare their arguments. The other test libraries use reflection for their callers. */
     private static final Pattern ASSERTIONS = Pattern.compile(

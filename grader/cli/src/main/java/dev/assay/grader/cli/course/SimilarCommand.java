@@ -9,6 +9,7 @@ import dev.assay.grader.course.similarity.JPlag;
 import dev.assay.grader.course.similarity.KnownWork;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.intake.Wording;
@@ -135,7 +136,7 @@ public final class SimilarCommand extends LabCommand {
         }
         for (Path term : earlier) {
             List<KnownWork> found =
-                    Files.isDirectory(term) ? KnownWork.earlier(term, new Intake().forLab(lab), skipped) : List.of();
+                    Files.isDirectory(term) ? KnownWork.earlier(term, new Intake(IntakeLimits.LARGEST).forLab(lab), skipped) : List.of();
             if (found.isEmpty()) {
                 throw usage("--earlier: no submissions found in %s; give a folder with one folder or archive for each"
                         .formatted(term));

@@ -1,6 +1,7 @@
 package dev.assay.grader.course.similarity;
 
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.pack.Overlay;
@@ -32,7 +33,7 @@ public record KnownWork(String name, boolean isSolution, SubmittedSources source
             return found;
         }
         try {
-            SubmittedSources reference = new Intake().read(place.toString());
+            SubmittedSources reference = new Intake(IntakeLimits.LARGEST).read(place.toString());
             found.add(new KnownWork("the reference solution", true, reference));
             List<String> problems = new ArrayList<>();
             for (Overlay one : Overlay.all(folder, folder.toString(), Overlay.Kind.UNUSUAL, reference, problems)) {

@@ -1,6 +1,7 @@
 package dev.assay.exam.child.comparison;
 
 import dev.assay.exam.child.ChildMain;
+import dev.assay.exam.child.io.StandardDescriptors;
 import dev.assay.exam.child.junit.JUnitListener;
 import dev.assay.exam.child.junit.PrivateFolder;
 import dev.assay.exam.child.junit.TestRun;
@@ -54,8 +55,7 @@ public final class PlainRun implements TestExecutionListener {
     private static final Duration TICK = Duration.ofMillis(500);
     private static final Duration MAX_IDLE = Duration.ofSeconds(20);
 
-    private final DataOutputStream out =
-            new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
+    private final DataOutputStream out;
     private final Set<PlainEvent> filesOfThisTest = new HashSet<>();
 
     /** A suite of JUnit 4 would run these methods again. */
@@ -64,7 +64,9 @@ public final class PlainRun implements TestExecutionListener {
     private TestPlan plan;
     private volatile boolean hasMovedOn;
 
-    private PlainRun() {}
+    private PlainRun(FileDescriptor grader) {
+        out = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(grader)));
+    }
 
     /** Serves one {@link PlainOrder}. Takes no arguments. */
     public static void main(String[] arguments) throws Exception {
@@ -76,12 +78,14 @@ public final class PlainRun implements TestExecutionListener {
                 .toList();
         extendClassPath(root);
         order.properties().forEach(System::setProperty);
-        PrintStream errors = System.err;
+        StandardDescriptors real = StandardDescriptors.claim();
+        PrintStream errors = new PrintStream(new FileOutputStream(real.err()), true, StandardCharsets.UTF_8);
+        Thread.currentThread().setUncaughtExceptionHandler((_, thrown) -> errors.println(thrown));
         System.setIn(InputStream.nullInputStream());
         System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
         System.setErr(System.out);
         Measurements.use(Measurements.Mode.TRY);
-        PlainRun run = new PlainRun();
+        PlainRun run = new PlainRun(real.out());
         FileObserver.start(root, run::sendOnce);
         run.watch(
                 Thread.ofPlatform()
@@ -184,6 +188,7 @@ public final class PlainRun implements TestExecutionListener {
                 errors.println("the test waited for " + MAX_IDLE.toSeconds() + " seconds");
                 return;
             }
+            StandardDescriptors.trim();
             send(Kind.WORKING, "");
         }
     }

@@ -13,7 +13,14 @@ public final class TestOutputs {
 
     /** What the current run has printed so far. */
     public static TestOutput current() {
+        StandardDescriptors.collect();
         return of(PrintLog.current());
+    }
+
+    /** Sets whether output is ignored from now on, because it belongs to another test or comes after the verdict. */
+    public static void setPaused(boolean paused) {
+        StandardDescriptors.collect();
+        PrintLog.setPaused(paused);
     }
 
     public static TestOutput of(TextTail.Snapshot printed) {

@@ -1,6 +1,7 @@
 package dev.assay.exam.child.junit;
 
 import dev.assay.exam.Verdict;
+import dev.assay.exam.child.io.TestOutputs;
 import dev.assay.exam.child.verdict.ReachedStubs;
 import dev.assay.exam.efficiency.Measurements;
 import dev.assay.exam.protocol.ExaminationOrder;
@@ -9,7 +10,6 @@ import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.StubLog;
 import dev.assay.simulator.fuel.junit.RunningTest;
-import dev.assay.simulator.text.PrintLog;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.platform.engine.TestExecutionResult;
@@ -90,7 +90,7 @@ public final class JUnitListener implements TestExecutionListener {
         Fuel.restore(0);
         if (runsWithClass && !isDecided && running == null && method(node).isPresent()) {
             running = node;
-            PrintLog.setPaused(!method(node).orElseThrow().equals(wanted));
+            TestOutputs.setPaused(!method(node).orElseThrow().equals(wanted));
             // As in JUnit, the timeout of an earlier test does not fail this one.
             TimeLimits.restart(method(node).orElseThrow().equals(wanted) ? timeoutFactor : 0, hasThreads, extraFuel);
         }
@@ -117,7 +117,7 @@ public final class JUnitListener implements TestExecutionListener {
         }
         if (node.equals(running)) {
             running = null;
-            PrintLog.setPaused(true);
+            TestOutputs.setPaused(true);
             if (!isOtherTest && (--unfinished == 0 || Fuel.tripped())) {
                 decide(this::atEnd, "");
             } else if (!isDecided) {
@@ -172,7 +172,7 @@ public final class JUnitListener implements TestExecutionListener {
             return;
         }
         isDecided = true;
-        PrintLog.setPaused(true);
+        TestOutputs.setPaused(true);
         onDecided.run();
         fuelSpent = Fuel.spent();
         // The error that stopped the test may have been caught, so those who threw it are asked first.

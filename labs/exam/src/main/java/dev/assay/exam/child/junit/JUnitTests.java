@@ -249,14 +249,14 @@ public final class JUnitTests {
 
     /** Lets the collector free what the test's static fields hold, which may be the whole heap. */
     private static void releaseClasses() {
-        Thread.currentThread().setContextClassLoader(JUnitTests.class.getClassLoader());
+        DefaultLoaders.set(JUnitTests.class.getClassLoader());
         RunningTest.end();
         Measurements.use(Measurements.Mode.SKIP);
     }
 
     private void launch(ExaminationOrder.Test test, JUnitListener listener, JUnitLoader loader)
             throws ReflectiveOperationException, IOException {
-        Thread.currentThread().setContextClassLoader(loader);
+        DefaultLoaders.set(loader);
         listener.refill();
         RunningTest.begin(loader, order.submission().keySet());
         boolean isReference = order.submission().containsKey(ExaminationOrder.IS_REFERENCE);

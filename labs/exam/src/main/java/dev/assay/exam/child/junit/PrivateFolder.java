@@ -1,5 +1,6 @@
 package dev.assay.exam.child.junit;
 
+import dev.assay.exam.child.io.StandardDescriptors;
 import dev.assay.exam.child.verdict.LabMismatch;
 import dev.assay.exam.protocol.ExaminationOrder;
 import java.io.File;
@@ -84,7 +85,11 @@ public final class PrivateFolder {
     }
 
     private boolean isUnchanged(Path path) throws IOException {
-        byte[] bytes = files.get(path);
+        if (path.equals(root.resolve(StandardDescriptors.FILE))) {
+            return Files.isRegularFile(path) && Files.size(path) == 0;
+        }
+        // Without a sandbox, a test can make a file read-only.
+        byte[] bytes = Files.isWritable(path) ? files.get(path) : null;
         return Files.isDirectory(path)
                 ? folders.contains(path)
                 : bytes != null && Files.size(path) == bytes.length && Arrays.equals(bytes, Files.readAllBytes(path));

@@ -1,6 +1,7 @@
 package dev.assay.exam.child.junit;
 
 import dev.assay.exam.child.io.Channel;
+import dev.assay.exam.child.io.StandardDescriptors;
 import dev.assay.exam.child.io.TestOutputs;
 import dev.assay.exam.child.verdict.ReachedStubs;
 import dev.assay.exam.protocol.ExaminationOrder;
@@ -63,6 +64,7 @@ public final class StandardTests {
                 return;
             }
             hasRunHidden = test.isHidden();
+            StandardDescriptors.collect();
             PrintLog.beginTest();
             channel.send(new Started(test.id()));
             Finished finished = run(junit, test).printing(TestOutputs.current());
@@ -72,6 +74,7 @@ public final class StandardTests {
             }
             if (finished.status() == Finished.Status.TROUBLE
                     || !hasSpareDescriptors(SPARE_DESCRIPTORS)
+                    || !StandardDescriptors.areOpen()
                     || hasOtherThreads()) {
                 return;
             }

@@ -2,6 +2,7 @@ package dev.assay.exam.child.junit;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.assay.exam.child.io.Channel;
+import dev.assay.exam.child.io.StandardDescriptors;
 import dev.assay.exam.child.io.TestOutputs;
 import dev.assay.exam.child.verdict.FaultAttribution;
 import dev.assay.exam.protocol.ChildFailed;
@@ -81,6 +82,7 @@ final class TestWatchdog implements AutoCloseable {
                 waitedNanos += (isComputing ? INTERVAL.toNanos() / 20 : INTERVAL.toNanos()) / extension;
                 CpuStopwatch.waited(isComputing ? 0 : INTERVAL.toNanos());
                 Optional<Duration> exceeded = TimeLimits.exceeded();
+                StandardDescriptors.trim();
                 disk.sample();
                 if (folder.isFull()) {
                     stop(full(testId));
