@@ -258,13 +258,15 @@ for /f "usebackq tokens=2 delims==" %%L in ("%~1\release") do if /i "%%~L" == "O
 exit /b 0
 rem BEGIN CHECKOUT
 
-rem Succeeds if the stamp in %1 exists and no source is newer.
+rem Succeeds if the stamp in %1 exists and no source is newer. Deletes a start-up cache that is older than that build.
 :is_current
 set "ASSAY_STAMP=%ASSAY_STAGE%\%~1"
 if not exist "%ASSAY_STAMP%" exit /b 1
 powershell -NoProfile -NonInteractive -Command ^
     "$built = Get-Item -LiteralPath $env:ASSAY_STAMP -ErrorAction SilentlyContinue;" ^
     "if (-not $built) { exit 1 };" ^
+    "Get-ChildItem -LiteralPath $env:ASSAY_CACHE_DIR -Filter 'grader-*.aot' -ErrorAction Ignore |" ^
+    "    Where-Object { $_.LastWriteTimeUtc -lt $built.LastWriteTimeUtc } | Remove-Item -Force -ErrorAction Ignore;" ^
     "$folders = 'labs', 'grader', 'solutions' | ForEach-Object { Join-Path $env:ASSAY_ROOT $_ };" ^
     "$sources = Get-ChildItem -LiteralPath $folders -Recurse -File;" ^
     "$sources = @($sources) + (Get-Item -LiteralPath ($env:ASSAY_ROOT + '\pom.xml'));" ^
