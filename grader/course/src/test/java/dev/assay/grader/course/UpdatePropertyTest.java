@@ -85,7 +85,7 @@ class UpdatePropertyTest {
         staffWorkSideBySide(seed);
     }
 
-    /** An update without an edit changes no grade, and another upload never lowers the best attempt's. */
+    /** An update with no edit, an older lab or stray files changes no grade, and another upload never lowers the best attempt's. */
     @Property(tries = 4, seed = "53", shrinking = ShrinkingMode.OFF)
     void staffWorkSideBySide(@ForAll long seed) throws Exception {
         Path folder = Files.createTempDirectory("term");
@@ -99,6 +99,7 @@ class UpdatePropertyTest {
             if (!isBest) {
                 assertEquals(first, term.grades(), term::toString);
             }
+            boolean hasOlderLab = term.replaceLab();
             for (int round = 0; round < ROUNDS; round++) {
                 Map<String, Integer> before = term.grades();
                 boolean isUpload = random.nextBoolean();
@@ -114,6 +115,10 @@ class UpdatePropertyTest {
                 String exported = term.exported();
                 if (random.nextInt(3) == 0) {
                     term.updateInCopy();
+                } else if (random.nextInt(3) == 0) {
+                    term.addStrayFiles();
+                } else if (hasOlderLab && random.nextBoolean()) {
+                    term.updateWithOlderLab();
                 } else {
                     term.update();
                 }

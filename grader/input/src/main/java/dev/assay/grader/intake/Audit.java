@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ final class Audit {
     private static final int MAX_ITEMS = 10;
     private static final int MAX_DOUBT_CHARS = 600;
     private static final Pattern DERIVED = Pattern.compile("\\._.*|.*\\.(class(\\..*)?|sw[op])");
+    private static final Pattern CLASS_FILE = Pattern.compile("([^$.]++).*\\.class");
     private static final Pattern LAYOUT = Pattern.compile("&#?\\w++;|\\W");
 
     private final LabClasses lab;
@@ -45,6 +47,14 @@ final class Audit {
         copies = new Copies(lab, taken, others);
         taken.forEach(source -> check(source, "does not declare that class"));
         others.forEach(source -> check(source, "was left out"));
+        // Compiling a doubtful source in its folder does not add a second doubt.
+        Set<String> compiled = doubts.keySet().stream()
+                .flatMap(file -> file.outline().types().stream())
+                .collect(Collectors.toSet());
+        doubts.keySet().removeIf(file -> {
+            Matcher name = CLASS_FILE.matcher(file.entry().name());
+            return name.matches() && compiled.contains(name.group(1));
+        });
         taken.forEach(copies::addUnusedClasses);
         others.forEach(copies::addDisplacedStarter);
     }
@@ -176,11 +186,15 @@ final class Audit {
         reasons.replaceAll(reason -> PrintableText.line(reason, MAX_DOUBT_CHARS));
         Stream<String> absent =
                 lab.assigned().stream().filter(type -> copies.graded(type).isEmpty());
+        SortedMap<String, byte[]> leftOut = contents.apply(List.copyOf(kept));
+        List<SubmittedFile> unkept =
+                kept.stream().filter(file -> !leftOut.containsKey(file.shown())).toList();
         return new IntakeReport(
                 reasons.stream().limit(MAX_ITEMS).toList(),
                 absent.filter(type -> !traced.contains(type)).toList(),
                 notes(sources.notes()),
-                contents.apply(List.copyOf(kept)),
+                leftOut,
+                SubmittedFile.all(unkept).map(SubmittedFile::checksum).sorted().collect(Collectors.joining(" ")),
                 upload,
                 tried,
                 taken.stream().allMatch(one -> lab.isSkeleton(one) || one.stem().endsWith("-info")));

@@ -125,7 +125,7 @@ public final class Intake {
 
     private static Received unread(Rejected why, SortedMap<String, byte[]> kept, String digest) {
         List<String> doubts = List.of(why.getMessage());
-        return new Received(Optional.empty(), new IntakeReport(doubts, List.of(), List.of(), kept, digest, List.of(), false));
+        return new Received(Optional.empty(), new IntakeReport(doubts, List.of(), List.of(), kept, "", digest, List.of(), false));
     }
 
     /** The account of sources whose upload is no longer at hand. */

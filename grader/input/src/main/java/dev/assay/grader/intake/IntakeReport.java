@@ -10,6 +10,7 @@ import java.util.SortedMap;
  * @param unwritten the assigned classes of which the submission has no trace
  * @param notes which files were renamed or left out
  * @param leftOut the ungraded files that the doubts and copies concern, by path; at most {@link #MAX_KEPT_BYTES}
+ * @param unkept identifies the bytes of the files that {@code leftOut} has no room for; empty if there are none
  * @param upload identifies the names and bytes of the student's files, in 64 hexadecimal digits; empty for git
  * @param copies other versions of the work, at most {@link #MAX_COPIES}
  * @param isStarter whether every graded source has the skeleton's code
@@ -19,6 +20,7 @@ public record IntakeReport(
         List<String> unwritten,
         List<String> notes,
         SortedMap<String, byte[]> leftOut,
+        String unkept,
         String upload,
         List<Copy> copies,
         boolean isStarter) {

@@ -10,6 +10,7 @@ import dev.assay.grader.course.grading.Dispute;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
+import dev.assay.grader.course.update.LabVersions;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -73,9 +74,13 @@ final class ClassDisputeCommand extends LabCommand {
         if (lab.manifest().test(testId).isEmpty()) {
             throw usage("%s has no test \"%s\"; score.json lists the lab's tests".formatted(labId, testId));
         }
-        try (Gradebook grades = store.openExisting();
+        try (Gradebook grades = store.asStored().openExisting();
                 Grader grader = grader(program, terminal::say)) {
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
+            LabVersions versions = new LabVersions(grades, labId);
+            if (versions.isOlder(lab, grader)) {
+                store.say(versions.advice("lab"));
+            }
             String id = store.person(grades, student, labId).id();
             List<Attempt> attempts = MarksOption.counted(store, grades, labId, id)
                     .map(List::of)

@@ -42,7 +42,7 @@ final class ClassExplainCommand extends LabCommand {
 
     @Override
     public Integer call() throws IOException {
-        try (Gradebook grades = store.openGraded()) {
+        try (Gradebook grades = store.asPreview().openGraded()) {
             Person person = store.person(grades, student, labId);
             Term term = marks.term(store, grades);
             if (!labId.isEmpty()) {

@@ -17,6 +17,7 @@ import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.read.ClassListFile;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.read.submissions.UploadFinder;
+import dev.assay.grader.course.update.EndedDecisions;
 import dev.assay.grader.course.update.ForbiddenCalls;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
@@ -143,8 +144,9 @@ final class ClassGradeCommand extends LabCommand {
                     .formatted(labId, String.join(", ", file.labs().keySet()), file.file()));
         });
         ProgressLine line = new ProgressLine(terminal, execution.isVerbose);
-        try (Gradebook grades = store.open();
+        try (Gradebook grades = store.forGrading().open();
                 Grader grader = graderForClass(program, line::announce)) {
+            store.refuseOlderLab(grades, assignment, grader);
             ClassGrading grading = new ClassGrading(assignment, grader, grades.store());
             Imports imports = new Imports(
                     grades, labId, grader.intake(lab), uploads -> grading.receive(uploads, atOnce));
@@ -157,6 +159,7 @@ final class ClassGradeCommand extends LabCommand {
                 Imports.Added added = imports.add(finder, store.name(submissions), zone(grades));
                 List<Result> results = execution.grade(grading, added.work(), atOnce, isAnew, line);
                 effect.print();
+                new EndedDecisions(grades, labId).since(before).forEach(store::say);
                 new RunWarnings(labId, grades.ledger())
                         .of(before, results, added.changes())
                         .forEach(store::say);

@@ -42,7 +42,7 @@ final class ClassHistoryCommand extends LabCommand {
 
     @Override
     public Integer call() throws IOException {
-        try (Gradebook grades = store.openExisting()) {
+        try (Gradebook grades = store.asStored().openExisting()) {
             ZoneId zone = store.zone(grades).orElse(ZoneOffset.UTC);
             lines(grades).stream()
                     .sorted(Comparator.comparing(line -> line.time().orElse(Instant.MIN)))

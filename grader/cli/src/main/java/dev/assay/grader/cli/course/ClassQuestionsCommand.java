@@ -101,7 +101,7 @@ final class ClassQuestionsCommand extends LabCommand {
         Installation program = program();
         Lab lab = store.assignment(labId, program, course).lab();
         ProgressLine line = new ProgressLine(terminal, false);
-        try (Gradebook grades = store.openExisting();
+        try (Gradebook grades = store.asStored().openExisting();
                 Questioner questioner = new Questioner(program, lab, line::announce)) {
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             List<Mark> asked = chosen(grades, marks.of(store, grades, labId));

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
         exitCodeList = {
             "0:No score changed.",
             "1:At least one score changed.",
-            "2:The lab or grade database does not exist.",
+            "2:The lab or grade database does not exist, or the lab is an older version.",
             "4:Some submissions could not be regraded, and keep their old scores. Run the command again."
         },
         footer = "  assay class regrade --lab raft-election")
@@ -58,14 +58,20 @@ final class ClassRegradeCommand extends LabCommand {
     @Option(names = "--verbose", description = "Print each submission on standard error as it is regraded.")
     private boolean verbose;
 
+    @Option(names = "--revert", description = "Go back to a version of the lab that an earlier regrade has replaced.")
+    private boolean reverts;
+
     @Override
     public Integer call() throws IOException {
         Installation program = program();
         Assignment assignment = store.assignment(labId, program, course);
         Lab lab = assignment.lab();
         ProgressLine line = new ProgressLine(terminal, verbose);
-        try (Gradebook grades = store.openExisting();
+        try (Gradebook grades = store.forGrading().openExisting();
                 Grader grader = new Grader(program, line::announce)) {
+            if (!reverts) {
+                store.refuseOlderLab(grades, assignment, grader);
+            }
             GradingSettings settings = GradingSettings.of(lab);
             if (!lab.manifest().has(Capability.METERING)) {
                 store.say(labId + " uses the standard runtime, so a changed result may be due to chance");

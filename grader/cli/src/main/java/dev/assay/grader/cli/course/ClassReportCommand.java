@@ -63,7 +63,7 @@ final class ClassReportCommand extends LabCommand {
 
     @Override
     public Integer call() throws IOException {
-        try (Gradebook grades = store.openExisting()) {
+        try (Gradebook grades = store.asPreview().openExisting()) {
             String page = labId != null
                     ? labPage(grades)
                     : CoursePage.html(

@@ -58,7 +58,7 @@ final class ClassStatusCommand extends LabCommand {
 
     @Override
     public Integer call() throws IOException {
-        try (Gradebook grades = store.openExisting()) {
+        try (Gradebook grades = store.asPreview().openExisting()) {
             Term term = marks.term(store, grades);
             ZoneId zone = store.zone(grades).orElse(ZoneOffset.UTC);
             if (labId != null) {

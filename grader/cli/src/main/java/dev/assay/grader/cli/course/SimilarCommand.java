@@ -93,7 +93,7 @@ public final class SimilarCommand extends LabCommand {
                     .formatted(jar));
         }
         Path skeleton = program.checkout(lab.id()).resolve("skeletons").resolve(lab.id()).resolve(hasTests ? "src" : "src/main/java");
-        try (Gradebook grades = store.openExisting()) {
+        try (Gradebook grades = store.asStored().openExisting()) {
             TreeMap<String, SubmittedSources> compared = new TreeMap<>();
             for (Attempt attempt : ComparedAttempts.of(grades.ledger(), labId, MarksOption.termAsLastUsed(store, grades).marks(labId))) {
                 grades.store().submission(attempt.graded().digest())

@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.Grader;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.support.PossiblePath;
@@ -16,6 +17,7 @@ import dev.assay.grader.course.store.StoreCheck;
 import dev.assay.grader.course.store.StoreException;
 import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.update.LabVersions;
 import dev.assay.grader.course.workflow.CourseDatabase;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.io.UserPath;
@@ -29,6 +31,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -67,6 +70,41 @@ final class StoreOption implements LabPacks.OfCourse {
     private String place;
 
     private CourseFile course;
+    private Use use = Use.IMPORT;
+
+    /** What opening the store does with the changes in the course's files. */
+    private enum Use { IMPORT, GRADE, PREVIEW, IGNORE }
+
+    /** Ends the attempt to preview a course without copying its database. */
+    private static final class FilesChanged extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    /** For a command that loads the lab, and so finds out itself whether it is an older one. */
+    StoreOption forGrading() {
+        use = Use.GRADE;
+        return this;
+    }
+
+    /** For a report on final grades: changed files are applied to a temporary copy of the store. */
+    StoreOption asPreview() {
+        use = Use.PREVIEW;
+        return this;
+    }
+
+    /** For a report on what is stored: changed files are not read. */
+    StoreOption asStored() {
+        use = Use.IGNORE;
+        return this;
+    }
+
+    /** Ends the command if grading with this lab would undo a regrade. */
+    void refuseOlderLab(Gradebook store, Assignment assignment, Grader grader) {
+        LabVersions versions = new LabVersions(store, assignment.name());
+        if (versions.isOlder(assignment.lab(), grader)) {
+            throw usage(versions.advice("lab"));
+        }
+    }
 
     /**
      * The course file; empty if there is none.
@@ -221,12 +259,17 @@ final class StoreOption implements LabPacks.OfCourse {
         boolean isReady = false;
         try {
             if (course().isPresent()) {
-                CourseFolder folder = new CourseFolder(course, store, this::say);
-                List<GradeEffect> effect = new ArrayList<>();
-                folder.recordStatements(() -> effect.add(new GradeEffect(this, store)));
+                // The first course file replaces nothing, so any command may record it.
+                if (use == Use.IMPORT || use == Use.GRADE || store.store().position().isEmpty()) {
+                    readFiles(store, this::say);
+                }
                 new CourseDatabase(course, where, this::say).remember(store.store());
-                folder.checkIsCurrent(LabPacks.places(spec));
-                effect.forEach(GradeEffect::printChanges);
+                if (use == Use.PREVIEW && !hasReadFiles(store)) {
+                    store.close();
+                    store = Gradebook.copyOf(where);
+                    say("this is a preview with this folder's files; nothing is stored until you run `assay class update`");
+                    readFiles(store, message -> say(message.replaceFirst("^imported ", "read ")));
+                }
             } else if (store.ledger().course().isPresent()) {
                 say("there is no course file here, so the course's settings are those that the grade database last"
                         + " recorded; pass --course to apply newer edits");
@@ -240,6 +283,34 @@ final class StoreOption implements LabPacks.OfCourse {
             if (!isReady) {
                 store.close();
             }
+        }
+    }
+
+    private void readFiles(Gradebook store, Consumer<String> say) throws IOException, UnusableDataException {
+        CourseFolder folder = new CourseFolder(course, store, say);
+        List<GradeEffect> effect = new ArrayList<>();
+        folder.recordStatements(() -> effect.add(new GradeEffect(this, store)));
+        List<String> older = folder.checkIsCurrent(LabPacks.places(spec));
+        if (use != Use.GRADE) {
+            older.forEach(labId -> say.accept(new LabVersions(store, labId).advice("lab")));
+        }
+        effect.forEach(GradeEffect::printChanges);
+    }
+
+    /** Whether reading the course's files would leave the store as it is. */
+    private boolean hasReadFiles(Gradebook store) throws IOException, UnusableDataException {
+        store.store().beforeWrite(() -> {
+            throw new FilesChanged();
+        });
+        try {
+            List<String> messages = new ArrayList<>();
+            readFiles(store, messages::add);
+            messages.forEach(this::say);
+            return true;
+        } catch (FilesChanged changed) {
+            return false;
+        } finally {
+            store.store().beforeWrite(() -> {});
         }
     }
 

@@ -2,6 +2,8 @@ package dev.assay.grader.course.model;
 
 import com.google.gson.Gson;
 import dev.assay.grader.intake.IntakeReport;
+import dev.assay.grader.io.Sha256;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -53,6 +55,10 @@ public record Receipt(
         boolean isFullyGraded = submission.wasRead()
                 && report.doubts().isEmpty()
                 && report.copies().isEmpty();
+        List<Copy> copies = report.copies().stream()
+                .map(copy -> new Copy(copy.place(), copy.sources().digest(), copy.isOnlyWork()))
+                .toList();
+        String ungraded = digestOf(leftOut + report.unkept(), copies);
         return new Receipt(
                 submission.digest(),
                 timeOf(submission),
@@ -60,11 +66,19 @@ public record Receipt(
                 report.unwritten(),
                 report.notes(),
                 leftOut,
-                UploadIdentity.of(submission, report.upload(), isFullyGraded, leftOut),
-                report.copies().stream()
-                        .map(copy -> new Copy(copy.place(), copy.sources().digest(), copy.isOnlyWork()))
-                        .toList(),
+                UploadIdentity.of(submission, report.upload(), isFullyGraded, leftOut, ungraded),
+                copies,
                 report.isStarter());
+    }
+
+    /** Identifies the upload's spare copies and doubtful files. */
+    public String ungradedDigest() {
+        return identity.ungraded().isEmpty() ? digestOf(leftOut, copies) : identity.ungraded();
+    }
+
+    private static String digestOf(String doubtfulFiles, List<Copy> copies) {
+        String all = doubtfulFiles + copies.stream().map(Copy::sources).sorted().toList();
+        return Sha256.hex(all.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Reads a fact of the kind {@link Fact.Kind#RECEIPT}. */

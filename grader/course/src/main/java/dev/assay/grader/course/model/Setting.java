@@ -18,6 +18,9 @@ public record Setting(String labId, String name) {
     /** The lab's digest at the last command that could grade. */
     public static final String LAB_DIGEST = "lab digest";
 
+    /** Precedes the key of a lab whose scores a regrade has replaced. The value is the time in milliseconds since 1970, or 0 if unknown. */
+    public static final String REPLACED_LAB = "replaced lab ";
+
     /** Set while the lab has goals, so that its submissions are read with the students' tests. */
     public static final String TAKES_TESTS = "takes tests";
 

@@ -2,6 +2,7 @@ package dev.assay.grader.course.store;
 
 import com.google.gson.Gson;
 import dev.assay.grader.course.model.GradeKey;
+import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Similarity;
 import dev.assay.grader.course.model.Snapshot;
 import dev.assay.grader.course.model.StoredGrade;
@@ -53,6 +54,11 @@ public final class ClassStore implements AutoCloseable {
     /** How far the history goes; empty if it has not recorded a course file. */
     public Optional<StorePosition> position() {
         return StorePosition.of(database);
+    }
+
+    /** Sets what runs before each write. It can prevent the write by throwing an exception. */
+    public void beforeWrite(Runnable action) {
+        database.beforeWrite(action);
     }
 
     /** Sets what runs when this store closes after a write, while it can still be read. */
@@ -166,6 +172,15 @@ public final class ClassStore implements AutoCloseable {
     /** Notes which grade counts from now on for a submission of a student, whenever it was handed in. */
     public void recount(String labId, String studentId, GradeKey key, byte[] scoreJson) {
         GradeInputs identity = key.identity();
+        List<GradeInputs> earlier = database.query(
+                "select distinct lab_digest, grader, jdk from handin where lab = ? and student = ? and submission = ?",
+                ClassStore::inputs, labId, studentId, key.submission());
+        for (GradeInputs old : earlier) {
+            if (!old.hasSameLabAs(identity)) {
+                history.record(labId, Setting.REPLACED_LAB + identity.labKey(), "");
+                history.record(labId, Setting.REPLACED_LAB + old.labKey(), Long.toString(System.currentTimeMillis()));
+            }
+        }
         database.update(
                 """
                 update handin set lab_digest = ?, grader = ?, jdk = ?, score_digest = ?

@@ -4,6 +4,7 @@ import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.UnreadTests;
+import dev.assay.grader.score.GradeInputs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -91,6 +92,14 @@ public final class History {
                 .query("select value from setting where lab = ? and name = ?", row -> row.getString(1), labId, name)
                 .stream()
                 .findFirst();
+    }
+
+    /** The versions of a lab whose scores a regrade has replaced. They name no grader and no JDK. */
+    public List<GradeInputs> replacedLabs(String labId) {
+        return database.query(
+                "select name from setting where lab = ? and value <> '' and name like '" + Setting.REPLACED_LAB + "%'",
+                row -> GradeInputs.ofKey(row.getString(1).substring(Setting.REPLACED_LAB.length()), "", ""),
+                labId);
     }
 
     /** Whether a lab's submissions are read with the students' tests. */

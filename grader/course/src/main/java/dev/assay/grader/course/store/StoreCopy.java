@@ -51,7 +51,7 @@ public final class StoreCopy {
                 copy.commit();
             }
         } catch (SQLException e) {
-            throw new StoreException("cannot copy the grade database for a dry run: " + e.getMessage(), e);
+            throw new StoreException("cannot make a temporary copy of the grade database: " + e.getMessage(), e);
         }
     }
 

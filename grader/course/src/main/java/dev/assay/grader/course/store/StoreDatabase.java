@@ -36,8 +36,8 @@ import org.sqlite.SQLiteJDBCLoader;
  * tables to the version of this Assay, and runs statements, which both understand.
  */
 final class StoreDatabase implements AutoCloseable {
-    /** Rises with every change of store.sql: who has an older Assay must not overlook what a newer one has written. */
-    static final int VERSION = 8;
+    /** Rises whenever store.sql or the meaning of a stored value changes, so that earlier programs refuse the database. */
+    static final int VERSION = 9;
     private static final String SQLITE = "jdbc:sqlite:";
     private static final String POSTGRES = "jdbc:postgresql:";
     private static final int PATIENCE_MILLIS = 30_000;
@@ -53,6 +53,7 @@ final class StoreDatabase implements AutoCloseable {
     private final HikariDataSource connections;
     private final Optional<Path> file;
     private final AtomicLong writes = new AtomicLong();
+    private volatile Runnable beforeWrite = () -> {};
 
     private StoreDatabase(String place, HikariDataSource connections, Optional<Path> file) {
         this.file = file;
@@ -325,6 +326,7 @@ final class StoreDatabase implements AutoCloseable {
 
     /** Runs a statement that changes something. It may run twice, so it must not matter if it does. */
     void update(String sql, Object... values) {
+        beforeWrite.run();
         use(() -> {
             try (Connection connection = connections.getConnection();
                     PreparedStatement statement = prepared(connection, sql, values)) {
@@ -359,6 +361,7 @@ final class StoreDatabase implements AutoCloseable {
 
     /** Runs all statements or none. */
     void transaction(List<Batch> batches) {
+        beforeWrite.run();
         use(() -> {
             Connection connection = connections.getConnection();
             try {
@@ -420,6 +423,10 @@ final class StoreDatabase implements AutoCloseable {
     private static boolean isDuplicateKey(Throwable failure) {
         return failure instanceof SQLException sql
                 && (sql.getErrorCode() == SQLiteErrorCode.SQLITE_CONSTRAINT.code || "23505".equals(sql.getSQLState()));
+    }
+
+    void beforeWrite(Runnable action) {
+        beforeWrite = action;
     }
 
     long nextNumber(String table) {

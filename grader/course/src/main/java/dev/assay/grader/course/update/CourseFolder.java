@@ -168,12 +168,17 @@ public final class CourseFolder {
      * Records a problem for each lab that {@code class update} has work to do for.
      *
      * @param packs where to look for a lab, before the folder that it was last graded from
+     * @return the assignments of which this folder has an {@linkplain LabVersions older lab}
      */
-    public void checkIsCurrent(List<Path> packs) throws IOException {
+    public List<String> checkIsCurrent(List<Path> packs) throws IOException {
+        List<String> older = new ArrayList<>();
         for (String labId : course.labs().keySet()) {
             submissions(labId).check();
-            settingFiles(labId).check(packs);
+            if (settingFiles(labId).check(packs)) {
+                older.add(labId);
+            }
         }
+        return older;
     }
 
     private void recordLists(String labId, Source.Role role, List<Path> files)

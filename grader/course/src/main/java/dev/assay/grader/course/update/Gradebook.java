@@ -1,5 +1,6 @@
 package dev.assay.grader.course.update;
 
+import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Correction;
@@ -10,18 +11,35 @@ import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.store.History;
+import dev.assay.grader.course.store.StoreCopy;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /** A grade database in terms of people. It connects the store with the calculation, and is what commands open. */
 public final class Gradebook implements AutoCloseable {
     private final ClassStore store;
+    private final TemporaryFolder temporary;
     private Ledger ledger;
     private long writesOfLedger = -1;
 
     /** Closing the gradebook closes the store. */
     public Gradebook(ClassStore store) {
+        this(store, new TemporaryFolder());
+    }
+
+    private Gradebook(ClassStore store, TemporaryFolder temporary) {
         this.store = store;
+        this.temporary = temporary;
+    }
+
+    /** Opens a {@linkplain StoreCopy copy} of a grade database, which is deleted when it is closed. */
+    public static Gradebook copyOf(String place) throws IOException {
+        TemporaryFolder temporary = new TemporaryFolder();
+        Path copy = temporary.folder().resolve("class.db");
+        StoreCopy.write(place, copy);
+        return new Gradebook(ClassStore.open(copy.toString()), temporary);
     }
 
     /** The records, by account. */
@@ -120,6 +138,8 @@ public final class Gradebook implements AutoCloseable {
 
     @Override
     public void close() {
-        store.close();
+        try (temporary) {
+            store.close();
+        }
     }
 }

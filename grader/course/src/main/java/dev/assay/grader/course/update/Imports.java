@@ -61,12 +61,12 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
     }
 
     /** Stores the sources of uploads, and returns a result for each, in the same order. */
-    List<Result> receive(UploadFinder finder) {
+    List<Result> receive(UploadFinder finder, String name) {
         finder.repositoryPrefix().ifPresent(prefix -> book.history().record(labId, PREFIX_SETTING, prefix));
         KnownUploads known = book.ledger().knownUploads(labId);
         List<Result> received = receiver.apply(finder.uploads()).stream()
                 .map(one -> one.receipt()
-                        .map(fresh -> one.withReceipt(known.recognize(one.submission(), fresh)))
+                        .map(fresh -> one.withReceipt(known.recognize(one.submission(), fresh, name)))
                         .orElse(one))
                 .toList();
         book.history()
@@ -101,7 +101,7 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
 
     /** Stores a source that the command line names, without grading it. */
     public Added add(UploadFinder finder, String name, Optional<ZoneId> zone) {
-        List<Result> own = receive(finder);
+        List<Result> own = receive(finder, name);
         List<Submission> rows = own.stream()
                 .filter(one -> one.status() != Status.MISSING)
                 .map(Result::submission)

@@ -261,7 +261,7 @@ public final class LabSubmissions {
             throws IOException, UnusableDataException {
         try (UploadFinder finder = imports.find(place, course.zone(), sheet, lab.repositoryPrefix(), MAX_COMMITS)) {
             finder.remarksExceptProblems().forEach(remark -> say.accept(labId + ": " + remark));
-            List<Result> all = imports.receive(finder);
+            List<Result> all = imports.receive(finder, folder.name(place));
             SkippedStudents notes = new SkippedStudents();
             for (Result one : all) {
                 if (one.status() == Status.TROUBLE) {

@@ -25,6 +25,7 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
     private static final String LAB_FOLDER = "lab folder";
     private static final String LAB_FILES = "the lab's files";
     private static final String OVERRIDES_FILE = "overrides file";
+    private static final String BUILT_FROM = "lab built from ";
     private static final String STEPS = "steps";
     private static final Pattern HIDDEN = Pattern.compile("(?i)/(?:\\.|(?:thumbs\\.db|desktop\\.ini)$)");
 
@@ -32,8 +33,9 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
      * Records a problem if the lab, the overrides or the key have changed.
      *
      * @param packs where to look for the lab, before the folder that it was last graded from
+     * @return whether the lab is an older one, which is not recorded as a change
      */
-    void check(List<Path> packs) throws IOException {
+    boolean check(List<Path> packs) throws IOException {
         Optional<Path> recorded = book.history()
                 .setting(labId, LAB_FOLDER)
                 .filter(path -> !path.isEmpty() && course.labs().get(labId).namesSubmissions())
@@ -65,6 +67,15 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
                 changed.remove(LAB_FILES);
             }
         }
+        LabVersions versions = new LabVersions(book, labId);
+        boolean isOlder = changed.contains(LAB_FILES)
+                && book.history()
+                        .setting(labId, builtFrom(sources.orElseThrow()))
+                        .filter(versions::isOlder)
+                        .isPresent();
+        if (isOlder) {
+            changed.remove(LAB_FILES);
+        }
         // The lab was graded before the course file listed it, or by a release that did not record the file.
         if (book.history().setting(labId, OVERRIDES_FILE).isEmpty()
                 && course.labs().get(labId).overrides().isPresent()
@@ -72,6 +83,7 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
             changed.add(OVERRIDES_FILE);
         }
         folder.recordProblem(labId, ProblemType.OTHER_SETTINGS, String.join(", ", changed));
+        return isOlder;
     }
 
     /**
@@ -94,6 +106,17 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
         book.history().record(labId, STEPS, steps());
         folder.recordProblem(labId, ProblemType.OTHER_SETTINGS, "");
         folder.recordProblem(labId, ProblemType.LAB_NOT_FOUND, "");
+    }
+
+    /** Records which lab these sources give, so that commands that load no lab can recognize an older one. */
+    public void recordBuild(Optional<Path> sources, String labDigest) throws IOException {
+        if (sources.isPresent()) {
+            book.history().record(labId, builtFrom(sources.get()), labDigest);
+        }
+    }
+
+    private static String builtFrom(Path sources) throws IOException {
+        return BUILT_FROM + sourceDigest(sources, Form.CURRENT);
     }
 
     /** The field that is missing for a setting that came from an option or the environment; empty if none is. */

@@ -7,6 +7,7 @@ import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.SkeletonVersions;
 import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.github.GitHub;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.github.PostQueue;
@@ -21,10 +22,13 @@ import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.store.StoreCopy;
 import dev.assay.grader.course.store.StoreLock;
 import dev.assay.grader.course.update.CourseFolder;
+import dev.assay.grader.course.update.EndedDecisions;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
+import dev.assay.grader.course.update.LabVersions;
 import dev.assay.grader.course.update.RepairFolder;
+import dev.assay.grader.course.update.SettingFiles;
 import dev.assay.grader.course.update.UpdateReport;
 import dev.assay.grader.course.write.SkippedStudents;
 import dev.assay.grader.course.write.SolutionMatches;
@@ -154,10 +158,14 @@ public record ClassUpdate(
             }
             UpdateReport report = new UpdateReport(grades, program.labFolders().ids());
             folder.recordStatements(() -> {});
+            Map<String, String> older = olderLabs(folder, grades);
+            List<Assignment> assignments = request.assignments().stream()
+                    .filter(one -> !older.containsKey(one.name()))
+                    .toList();
             boolean isComplete = true;
             boolean isValid = true;
             Map<String, RepairFolder> repairs = new TreeMap<>();
-            for (Assignment assignment : request.assignments()) {
+            for (Assignment assignment : assignments) {
                 isComplete &= grade(assignment, folder, grades);
                 String labId = assignment.name();
                 Intake intake = grader.intake(assignment.lab());
@@ -175,7 +183,7 @@ public record ClassUpdate(
                 report.noteUntested(labId, intake);
             }
             // Last, so that a limit on writing cannot keep a lab from being read.
-            isComplete &= post(report, grades);
+            isComplete &= post(assignments, report, grades);
             Term found = report.term();
             for (String id : request.accepted()) {
                 isValid &= accept(id, found, grades);
@@ -185,7 +193,7 @@ public record ClassUpdate(
                     + (request.isDryRun() ? " would change; nothing was stored" : " changed"));
             FeedbackFolder feedback = new FeedbackFolder(request.course(), grades, say);
             for (String id : term.labs()) {
-                for (Assignment assignment : request.assignments()) {
+                for (Assignment assignment : assignments) {
                     if (!request.isDryRun() && assignment.name().equals(id)) {
                         isValid &= feedback.update(id, assignment.lab().manifest(), term.releasedMarks(id));
                     }
@@ -195,14 +203,19 @@ public record ClassUpdate(
                 feedback.removeStale(term);
             }
             report.printNotes(note -> print.accept("note: " + note));
-            for (Assignment assignment : request.assignments()) {
+            for (Assignment assignment : assignments) {
                 report.printForbiddenCalls(assignment.name(), note -> print.accept("note: " + note));
                 SolutionDigests.find(program, assignment.lab().manifest().id())
                         .map(solutions -> new SolutionMatches(solutions, term.marks(assignment.name()), grades.store()))
                         .ifPresent(
                                 matches -> matches.printNote(assignment.name(), note -> print.accept("note: " + note)));
             }
-            Outcome ofGrades = printProblems(term) ? Outcome.BLOCKED : Outcome.UP_TO_DATE;
+            older.forEach((labId, advice) -> {
+                print.accept("problem: " + advice);
+                print.accept("  The submissions, repairs and feedback of %s were not updated.".formatted(labId));
+            });
+            Outcome ofGrades =
+                    printProblems(term, older.keySet()) || !older.isEmpty() ? Outcome.BLOCKED : Outcome.UP_TO_DATE;
             for (String labId : request.isDryRun() ? Set.<String>of() : repairs.keySet()) {
                 isValid &= repairs.get(labId)
                         .offer(
@@ -217,6 +230,23 @@ public record ClassUpdate(
                     ? Outcome.INCOMPLETE
                     : isValid && !folder.hasInvalidFile() ? ofGrades : Outcome.INVALID_INPUT;
         }
+    }
+
+    /** The assignments that this folder must not grade, each with the reason. */
+    private Map<String, String> olderLabs(CourseFolder folder, Gradebook grades) throws IOException {
+        Map<String, String> older = new TreeMap<>();
+        for (Assignment assignment : request.assignments()) {
+            Lab lab = assignment.lab();
+            LabVersions versions = new LabVersions(grades, assignment.name());
+            if (versions.isOlder(lab, grader)) {
+                older.put(assignment.name(), versions.advice("lab"));
+                folder.settingFiles(assignment.name())
+                        .recordBuild(sources(program, lab), grader.identity(lab).labDigest());
+            } else if (versions.hasOlderOverrides(lab, grader, request.course())) {
+                older.put(assignment.name(), versions.advice("overrides file"));
+            }
+        }
+        return older;
     }
 
     /** Returns whether every push was fetched and every submission has a result. */
@@ -241,6 +271,7 @@ public record ClassUpdate(
                 labId,
                 grader.intake(lab),
                 uploads -> described(labId, grading.receive(uploads, request.threads())));
+        Ledger before = grades.ledger();
         boolean isRead = folder.submissions(labId).read(imports);
         LabRepositories repositories = request.repositories().get(labId);
         boolean isFetched = repositories == null
@@ -252,7 +283,9 @@ public record ClassUpdate(
                                 one -> grading.receive(one, 1),
                                 say)
                         .collect();
-        return grade(labId, grading, imports.needingScore()) && isRead && isFetched;
+        boolean isGraded = grade(labId, grading, imports.needingScore());
+        new EndedDecisions(grades, labId).since(before).forEach(note -> print.accept("note: " + note));
+        return isGraded && isRead && isFetched;
     }
 
     private boolean grade(String labId, ClassGrading grading, List<Result> work) throws InterruptedException {
@@ -325,14 +358,20 @@ public record ClassUpdate(
         String digest = grader.identity(lab).labDigest();
         GradingSettings.recordSkeleton(grades, labId, lab.skeletonDigest());
         GradingSettings.recordVersion(grades, labId, digest, lab::digestWithoutHints);
+        new LabVersions(grades, labId).record(lab, grader);
         GradingSettings.of(lab).record(grades, labId, digest);
         if (course.flatMap(file -> file.lab(labId)).isPresent()) {
-            Optional<Path> pack = program.packOf(lab.manifest().id()).flatMap(LabPack::sources);
-            new CourseFolder(course.get(), grades, say)
-                    .settingFiles(labId)
-                    .record(pack.map(
-                            root -> root.resolve("labs").resolve(lab.manifest().id())));
+            SettingFiles files = new CourseFolder(course.get(), grades, say).settingFiles(labId);
+            files.recordBuild(sources(program, lab), digest);
+            files.record(sources(program, lab));
         }
+    }
+
+    private static Optional<Path> sources(Installation program, Lab lab) {
+        String id = lab.manifest().id();
+        return program.packOf(id)
+                .flatMap(LabPack::sources)
+                .map(root -> root.resolve("labs").resolve(id));
     }
 
     /** Returns the uploads, after saying what is unusual about them if the update is verbose. */
@@ -351,12 +390,12 @@ public record ClassUpdate(
     }
 
     /** Returns false if a request failed. */
-    private boolean post(UpdateReport report, Gradebook grades) {
+    private boolean post(List<Assignment> assignments, UpdateReport report, Gradebook grades) {
         if (request.repositories().isEmpty() || request.postsNothing() || request.isDryRun()) {
             return true;
         }
         PostQueue queue = new PostQueue(request.github(), say);
-        for (Assignment assignment : request.assignments()) {
+        for (Assignment assignment : assignments) {
             LabRepositories repositories = request.repositories().get(assignment.name());
             if (repositories != null) {
                 new ResultPoster(
@@ -395,10 +434,11 @@ public record ClassUpdate(
         return isAcceptable;
     }
 
-    /** Returns whether a problem blocks a grade. */
-    private boolean printProblems(Term term) {
-        List<Problem> blocking =
-                term.problems().stream().filter(Problem::isBlocking).toList();
+    /** Returns whether a problem blocks a grade. The problems of a skipped lab cannot be fixed from this folder. */
+    private boolean printProblems(Term term, Set<String> skipped) {
+        List<Problem> blocking = term.problems().stream()
+                .filter(one -> one.isBlocking() && !skipped.contains(one.labId()))
+                .toList();
         for (Problem problem : blocking) {
             print.accept("problem: " + problem.lines().getFirst());
             problem.lines().stream().skip(1).forEach(print);
@@ -409,6 +449,7 @@ public record ClassUpdate(
                             term.marks().stream().filter(term::isWithheld).count(), "grade")));
             String indirect = term.marks().stream()
                     .filter(term::isWithheld)
+                    .filter(mark -> !skipped.contains(mark.labId()))
                     .filter(mark -> blocking.stream()
                             .noneMatch(problem ->
                                     problem.labId().isEmpty() || problem.labId().equals(mark.labId())))

@@ -232,6 +232,18 @@ create table if not exists left_out (
     files bytea not null,
     primary key (account, digest));
 
+-- Version 9 records the labs that a regrade has replaced; see LabVersions. Before that, only their scores show them.
+insert into setting
+select distinct h.lab, 'replaced lab ' || g.lab_digest, '0' from handin h join grade g on g.submission = h.submission
+where (select max(version) from assay_store) < 9
+    and (g.submission, g.lab_digest) not in (select submission, lab_digest from handin)
+on conflict do nothing;
+
+insert into setting
+select f.lab, 'lab built from ' || f.value, d.value from setting f join setting d on d.lab = f.lab
+where f.name = 'the lab''s files' and d.name = 'lab digest'
+on conflict do nothing;
+
 -- One row for each committed append, so that a retry adds nothing twice.
 create table if not exists append_token (
     token text primary key,

@@ -10,6 +10,8 @@ import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.update.Gradebook;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -113,12 +115,61 @@ public final class SharedTerm {
         CalcCourse original = staff.getLast();
         CalcCourse copy = new CalcCourse(original.folder.resolveSibling("copy" + events.size()));
         copy.database = original.database;
+        copy.pointsPerClass = original.pointsPerClass;
         try (Stream<Path> files = Files.walk(original.folder)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 copy.write(original.folder.relativize(file).toString(), Files.readAllBytes(file));
             }
         }
         update(copy);
+    }
+
+    /** The staff regrade with a new version of the lab. Returns whether any score was there to replace. */
+    public boolean replaceLab() throws Exception {
+        staff.forEach(course -> course.pointsPerClass--);
+        update();
+        try (Gradebook book = staff.getFirst().open()) {
+            return book.ledger().attempts("kv").stream()
+                    .anyMatch(one -> one.graded().wasRead());
+        }
+    }
+
+    /** One member of staff asks for a regrade while their folder has the previous version of the lab. */
+    public void updateWithOlderLab() throws Exception {
+        CalcCourse course = any(staff);
+        course.pointsPerClass++;
+        update(course);
+        course.pointsPerClass--;
+        assertTrue(course.output.toString().contains("older version of the lab"), this::toString);
+        assertFalse(course.output.toString().contains("--regrade"), this::toString);
+    }
+
+    /** One member of staff adds a file to each readable upload in the latest download. That must add no attempt. */
+    public void addStrayFiles() throws Exception {
+        CalcCourse course = any(staff);
+        Path zip = course.folder.resolve("edited.zip");
+        for (Map.Entry<String, Upload> entry : latest.entrySet()) {
+            Upload old = entry.getValue();
+            if (old.name().endsWith(".zip")) {
+                Files.write(zip, HexFormat.of().parseHex(old.hex()));
+                try (FileSystem inside = FileSystems.newFileSystem(zip)) {
+                    Files.writeString(
+                            inside.getPath(any(List.of("comments.txt", "calc.iml", "Calc.class"))),
+                            "Seen " + events.size());
+                }
+                entry.setValue(new Upload(
+                        old.name(), old.code(), old.isLate(), HexFormat.of().formatHex(Files.readAllBytes(zip))));
+            }
+        }
+        int before = countAttempts();
+        download(course);
+        assertEquals(before, countAttempts(), this::toString);
+    }
+
+    private int countAttempts() {
+        try (Gradebook book = staff.getFirst().open()) {
+            return book.ledger().attempts("kv").size();
+        }
     }
 
     /** A student with one upload submits other code, and then the first bytes again. Only the first folder reads them. */

@@ -1,6 +1,7 @@
 package dev.assay.grader.course.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.ProblemType;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -164,6 +166,73 @@ class UploadIdentityTest {
         correctTo70();
         download("ben_502_955_hw.zip", project("A report."));
         assertGrade("70", 2);
+    }
+
+    private void withdraw() {
+        Attempt last = attempts().getLast();
+        course.decide(new Decision.Withdraw(last.reference("kv", last.stored().account())));
+    }
+
+    private void submitFolder(String stats) throws Exception {
+        course.configure("'attempts': 'last', 'labs': {'kv': {'submissions': 'in'}}");
+        course.submit("in/ben", stats);
+        course.update();
+    }
+
+    @Test
+    void aResubmissionThatAddsOnlyAPdfIsAnAttemptIfThePlatformSaysSo() throws Exception {
+        byte[] code = CalcCourse.STATS.getBytes(StandardCharsets.UTF_8);
+        byte[] withPdf = UploadAccidentsTest.zip(Map.of("Stats.java", code, "design.pdf", new byte[] {'%', 0}));
+        download(ON_TIME + "hw.zip", project(""));
+        withdraw();
+
+        download(ON_TIME + "hw.zip", project("A marker's comment."));
+        assertGrade("-", 0);
+        download("ben_502_955_hw.zip", withPdf);
+        assertGrade("50", 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Stats.java", "old/Stats.java"})
+    void onlyAChangedSourceEndsAWithdrawal(String source) throws Exception {
+        submitFolder(CalcCourse.STATS);
+        withdraw();
+        course.write("in/ben/design.pdf", new byte[] {'%', 0});
+        course.update();
+        assertGrade("-", 0);
+
+        course.write("in/ben/" + source, CalcCourse.STATS.replace("1", "2 - 1"));
+        course.update();
+        assertGrade("100", 1);
+        assertTrue(
+                course.output.toString().contains("withdrawal, because " + source + " changed"),
+                course.output::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "out/other/"})
+    void compilingAClassInTheWrongPackageKeepsItsRepair(String output) throws Exception {
+        submitFolder(CalcCourse.STATS.replace("calc", "other"));
+        Folders.delete(folder.resolve("repairs/kv/ben/code"));
+        course.submit("repairs/kv/ben/code", CalcCourse.STATS);
+        course.update();
+
+        course.write("in/ben/" + output + "Stats.class", HexFormat.of().parseHex("cafebabe00000045"));
+        course.update();
+        assertGrade("100", 1);
+    }
+
+    @Test
+    void aDoubtfulFileCountsEvenIfItIsTooLargeToKeep() throws Exception {
+        course.write("in/ben/work.rar", rarTooLargeToKeep("a"));
+        submitFolder(CalcCourse.STATS);
+        course.write("in/ben/comments.txt", "Seen.");
+        course.update();
+        assertGrade("100", 1);
+
+        course.write("in/ben/work.rar", rarTooLargeToKeep("b"));
+        course.update();
+        assertGrade("100", 2);
     }
 
     private void correctTo70() {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Recognizes an upload that has been read before, so that it remains the same attempt and keeps the decisions about it,
@@ -21,7 +22,7 @@ public final class KnownUploads {
     private final ClassList classList;
     private final Map<String, List<Delivery>> byOwner;
 
-    private record Known(Submission row, Optional<Receipt> receipt) {
+    private record Known(Submission row, long run, Optional<Receipt> receipt) {
         UploadIdentity identity() {
             return receipt.map(Receipt::identity).orElse(UploadIdentity.UNKNOWN);
         }
@@ -42,12 +43,14 @@ public final class KnownUploads {
     /**
      * The receipt to store for an upload that has just been read. The submission must be stored under that receipt's
      * digest, because an unreadable upload keeps the digest of its first reading.
+     *
+     * @param source the name of the download or roster that has it
      */
-    public Receipt recognize(Submission row, Receipt fresh) {
+    public Receipt recognize(Submission row, Receipt fresh, String source) {
         // The latest first, except that the platform's upload number takes precedence.
         List<Known> earlier = byOwner.getOrDefault(owner(row), List.of()).stream()
                 .filter(one -> hasSameSources(one.submission(), row))
-                .map(one -> new Known(one.submission(), receipts.of(one)))
+                .map(one -> new Known(one.submission(), one.run().number(), receipts.of(one)))
                 .sorted(Comparator.comparing(one -> one.row().sequence() != row.sequence()))
                 .toList();
         String hash = fresh.identity().hash();
@@ -65,8 +68,36 @@ public final class KnownUploads {
                 .or(() -> earlier.stream()
                         .filter(one -> hasNoHash(one, earlier) && seemsUnchanged(one, row, fresh))
                         .findFirst())
+                .or(() -> earlier.stream()
+                        .filter(one -> hasSameWork(one, row, fresh) && isSameOccasion(one, row, source))
+                        .min(Comparator.comparing(one -> !one.row().origin().equals(row.origin()))))
                 .map(known -> continued(known, row, fresh))
                 .orElse(fresh);
+    }
+
+    /** Whether two uploads with the same sources differ only in files that cannot affect the grade. */
+    private static boolean hasSameWork(Known known, Submission row, Receipt fresh) {
+        return row.wasRead()
+                && known.receipt().map(Receipt::ungradedDigest).equals(Optional.of(fresh.ungradedDigest()));
+    }
+
+    /** Whether nothing shows that the student has submitted again: no number, no time, and no upload in between. */
+    private boolean isSameOccasion(Known known, Submission row, String source) {
+        Submission old = known.row();
+        if (old.sequence() != row.sequence() || row.isOtherUploadThan(old)) {
+            return false;
+        }
+        if (old.submittedAt().isPresent() && row.submittedAt().isPresent()) {
+            return old.submittedAt().equals(row.submittedAt());
+        }
+        List<Delivery> all = byOwner.get(owner(row));
+        Stream<Delivery> ofSource =
+                all.stream().filter(one -> one.run().source().name().equals(source));
+        return row.sequence() > 0 || known.run() == lastRun(all.stream()) || known.run() == lastRun(ofSource);
+    }
+
+    private static long lastRun(Stream<Delivery> deliveries) {
+        return deliveries.mapToLong(one -> one.run().number()).max().orElse(-1);
     }
 
     private static boolean hasSameSources(Submission old, Submission row) {
@@ -122,6 +153,6 @@ public final class KnownUploads {
         Receipt findings = first.work().isEmpty() ? known.receipt().orElse(fresh) : fresh;
         return findings.reissued(
                 row.withDigest(known.row().digest()),
-                new UploadIdentity(fresh.identity().hash(), key, first.work()));
+                new UploadIdentity(fresh.identity().hash(), key, first.work(), fresh.ungradedDigest()));
     }
 }

@@ -1,0 +1,79 @@
+package dev.assay.grader.course.update;
+
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.io.Sha256;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Explains why a decision about a student's latest attempt does not apply to the upload that has followed it. */
+public record EndedDecisions(Gradebook book, String labId) {
+    private static final int MAX_NAMES_CHARS = 200;
+
+    /** A sentence for each such upload that has been graded since {@code before}. */
+    public List<String> since(Ledger before) {
+        List<String> sentences = new ArrayList<>();
+        before.submissions(labId).forEach((student, earlier) -> {
+            for (Attempt next : book.ledger().submissions(labId).getOrDefault(student, List.of())) {
+                if (next.receipt().isEmpty() || earlier.stream().anyMatch(one -> isSame(one, next))) {
+                    continue;
+                }
+                List<String> ended = decisions(earlier.getLast());
+                ended.removeAll(decisions(next));
+                if (!ended.isEmpty()) {
+                    sentences.add("%s: %s has a new attempt without the earlier %s, because %s"
+                            .formatted(
+                                    labId,
+                                    next.student().label(),
+                                    String.join(" and ", ended),
+                                    cause(earlier.getLast(), next)));
+                }
+            }
+        });
+        return sentences;
+    }
+
+    private static boolean isSame(Attempt one, Attempt other) {
+        return one.digest().equals(other.digest()) && one.upload().equals(other.upload());
+    }
+
+    private static List<String> decisions(Attempt attempt) {
+        List<String> names = new ArrayList<>();
+        attempt.withdrawal().ifPresent(_ -> names.add("withdrawal"));
+        attempt.retiming().ifPresent(_ -> names.add("change of time"));
+        attempt.repair().ifPresent(_ -> names.add("repair"));
+        if (!attempt.corrections().isEmpty()) {
+            names.add("correction");
+        }
+        return names;
+    }
+
+    private String cause(Attempt old, Attempt next) {
+        Map<String, String> before = files(old);
+        Map<String, String> after = files(next);
+        String changed = Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .filter(name -> !Objects.equals(before.get(name), after.get(name)))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return changed.isEmpty()
+                ? PrintableText.line(next.origin(), MAX_NAMES_CHARS) + " is another upload"
+                : PrintableText.line(changed, MAX_NAMES_CHARS) + " changed";
+    }
+
+    /** The digests of the graded sources, spare copies and doubtful files, by name. */
+    private Map<String, String> files(Attempt attempt) {
+        Map<String, String> files = new HashMap<>();
+        book.store().leftOutFiles().of(attempt).forEach((name, bytes) -> files.put(name, Sha256.hex(bytes)));
+        book.store()
+                .submission(attempt.digest())
+                .ifPresent(sources -> sources.files().forEach(file -> files.put(file.path(), file.digest())));
+        return files;
+    }
+}
