@@ -21,6 +21,7 @@ import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.report.RunReport;
 import dev.assay.grader.score.Scorer;
+import dev.assay.grader.score.SensitiveUses;
 import dev.assay.grader.score.UnwrittenCode;
 import dev.assay.grader.stub.StubMarks;
 import dev.assay.grader.studenttests.StudentTestRuns;
@@ -139,7 +140,9 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
         Outcomes judged = goals.addedTo(examined.review().judged(examined.outcomes()));
         Scorer scorer = new Scorer(plan.tests().request().lab().manifest(), resources.identity(lab), SEED_FACTOR);
         return new Graded.Verdict(
-                scorer.graded(sources, warnings, plan.trapped(), plan.unwritten(), judged, goals.results()),
+                scorer.graded(sources, warnings, plan.trapped(), plan.unwritten(), judged, goals.results())
+                        .withSensitiveUses(
+                                request instanceof Check ? List.of() : SensitiveUses.of(lab, program.compiled())),
                 lab.manifest().measuresCoverage() ? covered : sources.files(),
                 scorer.traces(examined.outcomes()),
                 report(Optional.of(sources), Optional.of(examined.outcomes())));

@@ -1,6 +1,7 @@
 package dev.assay.grader.admit;
 
 import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.lab.JUnitSetup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,7 +84,21 @@ public final class AllowedPage {
                 + "\n" + exclusions(further, Replacements.of(JUnitRuntime.STANDARD));
     }
 
-    /** The page for one JUnit lab. A topic of a later allow-list replaces the earlier topic of the same title. */
+    /** The page for one JUnit lab. */
+    public static String markdown(JUnitSetup setup) {
+        return !setup.allowsAll() ? markdown(setup.runtime()) : """
+                # What you may use in a JUnit lab
+                Write ordinary Java. This lab allows all classes of the JDK and of the libraries that it supplies.
+
+                Your code is graded in a sandbox, where it cannot use the network, open windows, start programs, create links, change
+                permissions, or open files outside its own folder. Do not use native code or `Unsafe`. A test fails if it reaches
+                `System.exit`. Each test gets about 10 seconds of CPU time, 512 MB of memory and a folder of 256 MB.
+
+                Staff can see where your code uses reflection, class loaders, native code or file descriptors.
+                """;
+    }
+
+    /** The page for a runtime's allow-list. A topic of a later allow-list replaces the earlier topic of the same title. */
     public static String markdown(JUnitRuntime runtime) {
         List<AllowList> lists = new ArrayList<>(List.of(AllowList.forContractLabs(), AllowList.forJUnitLabs()));
         lists.addAll(switch (runtime) {

@@ -12,8 +12,10 @@ import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.pack.JUnitSources.Source;
+import dev.assay.grader.score.SensitiveUses;
 import dev.assay.grader.stub.SkeletonStubs;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -147,14 +149,13 @@ public record JUnitBuild(
     }
 
     /** Writes the jars into the folder of a built lab, and returns their names. */
-    public Set<String> write(Path folder) throws IOException {
-        Map<String, SortedMap<String, byte[]>> jars = new TreeMap<>(Map.of(
-                "contract.jar",
-                contract.entries(),
-                "public.jar",
-                publicTests.entries(),
-                "hidden.jar",
-                hiddenTests.entries()));
+    public Set<String> write(Path folder, JUnitSetup setup) throws IOException {
+        SortedMap<String, byte[]> hidden = hiddenTests.entries();
+        if (setup.allowsAll()) {
+            hidden.put(Lab.SOLUTION_USES, SensitiveUses.listOf(reference.values()));
+        }
+        Map<String, SortedMap<String, byte[]>> jars = new TreeMap<>(
+                Map.of("contract.jar", contract.entries(), "public.jar", publicTests.entries(), "hidden.jar", hidden));
         if (!libraries.isEmpty()) {
             jars.put(Lab.LIBRARIES, libraries);
         }

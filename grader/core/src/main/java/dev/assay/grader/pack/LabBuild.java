@@ -145,7 +145,7 @@ final class LabBuild {
                             .formatted(id)));
         }
         CodeRuleBuild.addedTo(build, lab, all, program, compiler)
-                .write(output)
+                .write(output, lab.setup())
                 .forEach(jar -> completed.put(jar, JUnitSettings.KIND));
         if (!lab.bugs().isEmpty()) {
             SolutionVersions versions = new VersionsBuild(project, lab, all, program, compiler).run(build.reference());

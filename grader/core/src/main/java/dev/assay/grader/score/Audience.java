@@ -7,6 +7,7 @@ import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.TraceFile;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -32,7 +33,7 @@ public enum Audience {
         if (this == INSTRUCTOR) {
             return whole;
         }
-        return whole.withTests(whole.tests().stream()
+        return whole.withSensitiveUses(List.of()).withTests(whole.tests().stream()
                 .filter(test -> !(test.isStretchGoal() && !test.isGoal() && lab.gradesOnlyStudentTests()))
                 .map(test -> forStudent(test, lab))
                 .toList());

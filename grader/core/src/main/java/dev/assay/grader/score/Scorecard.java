@@ -32,6 +32,7 @@ import java.util.OptionalInt;
  *     has stopped at one
  * @param steps the progress in each step that has a test here, in the order of work; empty for a lab without steps
  * @param missedLines the lines that coverage goals measure and the student's tests miss, sorted by place
+ * @param sensitiveUses what staff should review, sorted by place; empty in a scorecard for students
  * @param isSelection whether a check ran only some of the tests; not stored in score.json
  */
 public record Scorecard(
@@ -48,6 +49,7 @@ public record Scorecard(
         List<UnwrittenMethod> unwritten,
         List<StepProgress> steps,
         List<MissedLine> missedLines,
+        List<SensitiveUse> sensitiveUses,
         boolean isSelection) {
 
     /** The rule of the entries that are goals for the student's tests. */
@@ -68,6 +70,7 @@ public record Scorecard(
         unwritten = List.copyOf(unwritten);
         steps = List.copyOf(steps);
         missedLines = List.copyOf(missedLines);
+        sensitiveUses = List.copyOf(sensitiveUses);
     }
 
     /** A scorecard of all tests. */
@@ -75,7 +78,7 @@ public record Scorecard(
             LabName lab, Grader grader, SubmissionName submission, Status status, int score, int max,
             List<PartScore> parts, List<TestScore> tests, List<Diagnostic> diagnostics, List<Refusal> refusals,
             List<UnwrittenMethod> unwritten, List<StepProgress> steps, List<MissedLine> missedLines) {
-        this(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, unwritten, steps, missedLines, false);
+        this(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, unwritten, steps, missedLines, List.of(), false);
     }
 
     /** A scorecard without missed lines. */
@@ -90,7 +93,14 @@ public record Scorecard(
     public Scorecard withTests(List<TestScore> others) {
         return new Scorecard(
                 lab, grader, submission, status, score, max, parts, others, diagnostics, refusals,
-                others.stream().anyMatch(TestScore::notStarted) ? unwritten : List.of(), steps, missedLines, isSelection);
+                others.stream().anyMatch(TestScore::notStarted) ? unwritten : List.of(), steps, missedLines, sensitiveUses, isSelection);
+    }
+
+    /** The same scorecard with other uses for staff to review. */
+    public Scorecard withSensitiveUses(List<SensitiveUse> uses) {
+        return new Scorecard(
+                lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, unwritten, steps, missedLines,
+                uses, isSelection);
     }
 
     /**
@@ -111,7 +121,8 @@ public record Scorecard(
         }
         return new Scorecard(
                 new LabName(lab.id(), title, lab.version(), lab.digest(), lab.overrides(), lab.runtime(), lab.skeletonDigest()), grader, submission,
-                status, Points.scaled(score, points), points, newParts, newTests, diagnostics, refusals, unwritten, steps, missedLines);
+                status, Points.scaled(score, points), points, newParts, newTests, diagnostics, refusals, unwritten, steps, missedLines,
+                sensitiveUses, false);
     }
 
     /**
@@ -126,7 +137,8 @@ public record Scorecard(
         List<StepProgress> counted = steps.stream()
                 .map(step -> step.withUnselected(leftOut.stream().filter(whole.guidance().step(step.id()).orElseThrow()::has).count()))
                 .toList();
-        return new Scorecard(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, unwritten, counted, missedLines, !leftOut.isEmpty());
+        return new Scorecard(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, unwritten, counted, missedLines,
+                sensitiveUses, !leftOut.isEmpty());
     }
 
     private static int rescaled(int score, int max, int newMax) {

@@ -42,6 +42,9 @@ public record Lab(
     /** The file name of {@link #versionsJar}. */
     public static final String VERSIONS = "versions.jar";
 
+    /** In a lab that allows all classes, the entry of the hidden jar that lists the solution's reflection and the like. */
+    public static final String SOLUTION_USES = "ASSAY-INF/solution-uses.txt";
+
     /** The file name of {@link #librariesJar}. */
     public static final String LIBRARIES = "libraries.jar";
 
@@ -182,7 +185,8 @@ public record Lab(
         }
         // A pack whose folder src/hidden was removed builds an empty jar.
         try (ZipFile hidden = new ZipFile(hiddenJar().toFile()); ZipFile open = new ZipFile(publicJar().toFile())) {
-            return hidden.size() == 0 && manifest.tests().stream().anyMatch(test -> test.isHidden()
+            boolean isEmpty = hidden.stream().allMatch(entry -> entry.getName().equals(SOLUTION_USES));
+            return isEmpty && manifest.tests().stream().anyMatch(test -> test.isHidden()
                     && open.getEntry(test.type().split("/", 2)[0].replace('.', '/') + ".class") == null);
         } catch (IOException e) {
             throw new InvalidLab(List.of("%s: a jar of the lab cannot be read (%s); rebuild the lab".formatted(

@@ -2,6 +2,7 @@ package dev.assay.grader.report;
 
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
+import dev.assay.grader.score.SensitiveUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +75,11 @@ record Finding(
                 one.file(),
                 Math.max(0, one.line()),
                 0);
+    }
+
+    static Finding of(SensitiveUse use) {
+        return new Finding(
+                Level.WARNING, "sensitive-use", SensitiveUse.TITLE, Sentences.line(use.text()), Optional.empty(), use.file(), use.line(), 0);
     }
 
     private static Finding of(NotStarted work) {

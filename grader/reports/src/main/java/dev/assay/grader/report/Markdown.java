@@ -4,6 +4,7 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.score.SensitiveUse;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class Markdown {
             findings("Not allowed: tests that reach these places fail",
                     Finding.of(card).subList(warnings, warnings + ForbiddenUses.reached(card).size()));
             ForbiddenUses.summary(card, false).ifPresent(summary -> line("\n" + summary));
+            findings(SensitiveUse.TITLE, card.sensitiveUses().stream().map(Finding::of).toList());
         }
         identity();
     }

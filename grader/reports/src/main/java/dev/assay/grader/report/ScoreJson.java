@@ -61,6 +61,13 @@ public final class ScoreJson {
                     .putTexts("tests", step.tests())
                     .put("unwritten", step.unwritten(), ScoreJson::method));
         }
+        if (!card.sensitiveUses().isEmpty()) {
+            json.put("sensitiveUses", card.sensitiveUses(), use -> new Json()
+                    .put("file", bounded(use.file()))
+                    .put("line", use.line())
+                    .put("kind", use.kind())
+                    .put("member", bounded(use.member())));
+        }
         if (!card.missedLines().isEmpty()) {
             json.put("missedLines", card.missedLines(), line -> new Json()
                     .put("file", bounded(line.file()))

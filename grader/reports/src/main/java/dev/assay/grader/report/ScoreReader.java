@@ -8,6 +8,7 @@ import dev.assay.grader.io.JsonValue;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.score.SensitiveUse;
 import dev.assay.grader.score.StepProgress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -54,7 +55,13 @@ final class ScoreReader {
                         text(one, "instead"))),
                 json.get("unwritten").ifPresent().map(all -> all.list(ScoreReader::method)).orElse(List.of()),
                 json.get("steps").ifPresent().map(all -> all.list(ScoreReader::step)).orElse(List.of()),
-                json.get("missedLines").ifPresent().map(all -> all.list(ScoreReader::missedLine)).orElse(List.of()));
+                json.get("missedLines").ifPresent().map(all -> all.list(ScoreReader::missedLine)).orElse(List.of()),
+                json.get("sensitiveUses").ifPresent().map(all -> all.list(ScoreReader::sensitiveUse)).orElse(List.of()),
+                false);
+    }
+
+    private static SensitiveUse sensitiveUse(JsonValue use) {
+        return new SensitiveUse(text(use, "file"), number(use, "line"), text(use, "kind"), text(use, "member"));
     }
 
     private static Scorecard.MissedLine missedLine(JsonValue line) {

@@ -12,6 +12,7 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.score.SensitiveUse;
 import dev.assay.grader.trace.TraceFile;
 import java.util.List;
 import java.util.Map;
@@ -187,6 +188,7 @@ public final class TerminalCard {
             terminal.stretchGoals();
             terminal.diagnostics();
             terminal.trapped(ofCheck);
+            terminal.sensitiveUses();
             terminal.next();
         }
         return terminal.page.text();
@@ -371,6 +373,18 @@ public final class TerminalCard {
             SourceLine.write(one, sources, page);
         });
         more(card.diagnostics().size());
+    }
+
+    private void sensitiveUses() {
+        if (card.sensitiveUses().isEmpty()) {
+            return;
+        }
+        page.line("");
+        page.line(page.paint(Colour.YELLOW, SensitiveUse.TITLE));
+        card.sensitiveUses().stream().limit(MOST_DIAGNOSTICS)
+                .flatMap(use -> Cells.wrap(place(use.file(), use.line(), 0) + " " + safe(use.text()), width - INDENT).stream())
+                .forEach(text -> page.line(" ".repeat(INDENT) + text));
+        more(card.sensitiveUses().size());
     }
 
     private void trapped(Optional<Detail> ofCheck) {

@@ -93,7 +93,7 @@ public final class Candidate {
         }
         lab = new Lab(tests.updated(withSetup(start, setup), sources.testedClasses()), scratch.resolve(runtime.word()));
         // The test process may run as another user, and reads the libraries. No other user may read the tests.
-        var jars = build.write(lab.folder());
+        var jars = build.write(lab.folder(), lab.manifest().setup());
         if (scratch.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             for (String name : jars) {
                 Files.setPosixFilePermissions(

@@ -6,6 +6,7 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.platform.GradescopePackage;
@@ -123,6 +124,9 @@ final class GradescopeCommand extends LabCommand {
         }
         for (String name : labs.keySet()) {
             Lab lab = announced(labs.get(name));
+            if (lab.manifest().setup().allowsAll()) {
+                terminal.say("warning: %s: %s".formatted(name, JUnitSetup.ALL_NEEDS_SANDBOX));
+            }
             Path zip = out.resolve("gradescope-%s.zip".formatted(name));
             try {
                 Bundle bundle = new GradescopePackage(program, java, isSingleUseContainer)

@@ -3,7 +3,7 @@ package dev.assay.grader.cli.student;
 import dev.assay.grader.admit.AllowedPage;
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.update.Edition;
 import dev.assay.grader.update.StudentProject;
@@ -32,12 +32,12 @@ public final class AllowedCommand extends AssayCommand {
     public Integer call() {
         terminal.out().print(junit
                 ? AllowedPage.markdownForJUnitLabs()
-                : runtimeOfOnlyLab().map(AllowedPage::markdown).orElseGet(AllowedPage::markdown));
+                : setupOfOnlyLab().map(AllowedPage::markdown).orElseGet(AllowedPage::markdown));
         return ExitCode.HOLDS;
     }
 
     /** Present in the student project of a JUnit lab. */
-    private Optional<JUnitRuntime> runtimeOfOnlyLab() {
+    private Optional<JUnitSetup> setupOfOnlyLab() {
         LabFolders labs = StudentProject.around(".")
                 .map(project -> new LabFolders(List.of(project.resolve(Edition.HOME).resolve("labs"))))
                 .orElseGet(() -> installation.get().labFolders());
@@ -45,7 +45,7 @@ public final class AllowedCommand extends AssayCommand {
                 ? Optional.empty()
                 : labs.validLabs().stream()
                         .flatMap(lab -> lab.manifest().junit().stream())
-                        .map(settings -> settings.setup().runtime())
+                        .map(settings -> settings.setup())
                         .findFirst();
     }
 }

@@ -224,7 +224,7 @@ public final class StudentPackage {
         }
         bundle.add(WRITING_TESTS, Resources.text(StudentPackage.class, "junit-writing-tests.md.template").replace("@worth@", hasGoals ? GOALS + " Tests that you add to a supplied file count too." : NO_GOALS));
         Map<String, String> guides = pages(JUNIT_GUIDES, bundle);
-        guides.put(JUNIT_ALLOWED, AllowedPage.markdown(lab.manifest().setup().runtime()));
+        guides.put(JUNIT_ALLOWED, AllowedPage.markdown(lab.manifest().setup()));
         addLinked(bundle, guides);
         tests.jar().resources().forEach((path, bytes) -> {
             String place = ("src/test/resources/" + path).replaceFirst(".*" + ExaminationOrder.WORKING_FILE, "");

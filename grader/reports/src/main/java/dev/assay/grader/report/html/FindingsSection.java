@@ -2,6 +2,7 @@ package dev.assay.grader.report.html;
 
 import dev.assay.grader.report.ForbiddenUses;
 import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.score.SensitiveUse;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,6 +33,14 @@ final class FindingsSection {
                         .text(" ")
                         .add(Element.of("bdi").lines(one.message())));
         return one.file().isEmpty() ? finding : finding.add(excerpt.of(one.file(), one.line(), one.column()));
+    }
+
+    /** The uses for staff to review, if there are any. */
+    Optional<Element> sensitiveUses() {
+        List<Element> shown = card.sensitiveUses().stream().limit(MOST)
+                .map(use -> diagnostic(new Scorecard.Diagnostic(use.file(), use.line(), 0, "warning", use.text())))
+                .toList();
+        return section("sensitive", SensitiveUse.TITLE, shown, card.sensitiveUses().size());
     }
 
     /** Refusals, if there are any. */

@@ -97,6 +97,7 @@ public final class HtmlReport {
             goals.missedLines().ifPresent(main::add);
             findings.refusals().ifPresent(main::add);
             findings.unreached(false).ifPresent(main::add);
+            findings.sensitiveUses().ifPresent(main::add);
             findings.diagnostics().ifPresent(main::add);
             main.add(tests.all());
             tests.passedCounts().ifPresent(main::add);
