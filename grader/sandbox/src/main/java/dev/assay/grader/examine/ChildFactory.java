@@ -103,7 +103,9 @@ final class ChildFactory implements ChildProcess.Source {
     /** Extends the command line of the deterministic runtime, so that both use the same start-up cache. */
     private JvmStart standard(Lab lab) throws IOException {
         JvmStart usual = start(lab);
-        return new JvmStart(standardFlags(usual.flags(), TestLibraries.neededBy(lab, installation)),
+        List<String> flags = standardFlags(usual.flags(), TestLibraries.neededBy(lab, installation));
+        flags.addAll(NativeAccess.denials(lab));
+        return new JvmStart(flags,
                 Stream.concat(usual.classPath().stream(), Stream.of(lab.librariesJar()).filter(Files::exists)).toList(), MAIN);
     }
 

@@ -35,6 +35,7 @@ public final class ChildMain {
 
     /** Serves orders. Takes no arguments. */
     public static void main(String[] arguments) {
+        NativeAccessDenial.applyIfRequested();
         Channel channel = Channel.claim();
         // JUnit and jqwik log, and what they say would stand among the student's own prints, with a date.
         Logger.getLogger("").setLevel(Level.OFF);
