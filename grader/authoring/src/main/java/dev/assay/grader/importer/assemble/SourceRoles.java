@@ -1,5 +1,6 @@
 package dev.assay.grader.importer.assemble;
 
+import dev.assay.grader.importer.description.CaseOptions;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Surefire;
@@ -31,6 +32,12 @@ public final class SourceRoles {
     private final EarlierImport earlier;
     private final Notes notes;
 
+    // The roles so far. Each rule that sources() applies refines them.
+    private List<JavaFile> solution = List.of();
+    private List<JavaFile> starter = List.of();
+    private List<JavaFile> testCode = List.of();
+    private List<JavaFile> tests = List.of();
+
     /** What an instructor should know about the decisions is added to {@code notes}. */
     public SourceRoles(
             ProjectDescription description,
@@ -51,102 +58,159 @@ public final class SourceRoles {
      * @throws InvalidLab if the project has no tests or no solution, or the options do not fit it
      */
     public JUnitSources sources() throws IOException {
-        Optional<Path> solutionFolder = description.one(Field.SOLUTION);
-        List<Path> apart = Stream.of(solutionFolder, description.one(Field.STARTER))
+        List<JavaFile> own = withFurtherSourceSets(projectSources());
+        Optional<List<JavaFile>> namedSolution = programIn(description.one(Field.SOLUTION));
+        List<JavaFile> shared = usedSharedFiles(concat(own, namedSolution.orElse(List.of())));
+        separateTests(own, shared);
+        namedSolution.ifPresent(this::takeNamedSolution);
+        starter = programIn(description.one(Field.STARTER)).orElse(starter);
+        List<JavaFile> sharedCode = assignSharedFiles(shared);
+        addSuppliedStarterFiles();
+        List<JavaFile> helpers = JavaFile.usedBy(tests, JavaFile.without(testCode, tests));
+        if (description.all(Field.TESTS).isEmpty()) {
+            noteUnusedTestCode(helpers);
+        } else if (description.one(Field.CASES).isEmpty()) {
+            keepOnlyTestedCode(helpers);
+        }
+        requireSolution();
+        requireDistinct(concat(solution, concat(tests, helpers)));
+        List<JavaFile> supplied = supplied(sharedCode);
+        List<Source> skeleton = skeleton(supplied);
+        noteTestsInSolution();
+        Split split = split(helpers);
+        return new JUnitSources(
+                JavaFile.sources(solution), skeleton, split.open(), split.hidden(), project.jars(), setup(supplied));
+    }
+
+    private List<JavaFile> projectSources() throws IOException {
+        List<Path> apart = Stream.of(description.one(Field.SOLUTION), description.one(Field.STARTER))
                 .flatMap(Optional::stream)
                 .filter(folder -> !project.root().startsWith(folder))
                 .toList();
         // The other sources of a contest package are wrong solutions and validators, not starter code.
-        boolean isContest = description.one(Field.CASES).isPresent()
-                && solutionFolder
-                        .filter(folder -> folder.endsWith("submissions/accepted")
-                                || (!description.all(Field.VALIDATOR_FLAGS).isEmpty()
-                                        && description
-                                                .one(Field.CASES)
-                                                .orElseThrow()
-                                                .folder()
-                                                .startsWith(project.root().resolve("data"))))
-                        .isPresent();
-        List<JavaFile> all = isContest ? List.of() : project.sources(apart);
-        List<JavaFile> further = notDeclaredIn(all, project.otherSourceSets());
-        List<JavaFile> fixtures = JavaFile.usedBy(all, further);
-        all = concat(all, fixtures);
-        further = JavaFile.without(further, fixtures);
+        return isContestPackage() ? List.of() : project.sources(apart);
+    }
+
+    private boolean isContestPackage() {
+        Optional<Path> cases = description.one(Field.CASES).map(CaseOptions::folder);
+        Optional<Path> folder = description.one(Field.SOLUTION);
+        if (cases.isEmpty() || folder.isEmpty()) {
+            return false;
+        }
+        boolean hasValidator = !description.all(Field.VALIDATOR_FLAGS).isEmpty();
+        return folder.get().endsWith("submissions/accepted")
+                || (hasValidator && cases.get().startsWith(project.root().resolve("data")));
+    }
+
+    /** Further source sets give their fixtures, and their tests only if these are asked for or there are no others. */
+    private List<JavaFile> withFurtherSourceSets(List<JavaFile> usual) throws IOException {
+        List<JavaFile> further = notDeclaredIn(usual, project.otherSourceSets());
+        List<JavaFile> all = concat(usual, JavaFile.usedBy(usual, further));
+        further = JavaFile.without(further, all);
         if (!description.all(Field.TESTS).isEmpty() || all.stream().noneMatch(JavaFile::declaresTests)) {
             all = concat(all, further);
         } else if (!further.isEmpty()) {
             notes.add("Warning: these tests are outside src/test/java. They are imported only if --tests selects them: "
                     + Notes.places(further));
         }
-        List<JavaFile> users = solutionFolder.isPresent() ? concat(all, project.programIn(solutionFolder.get())) : all;
-        List<JavaFile> shared = JavaFile.usedBy(users, notDeclaredIn(users, project.shared()));
-        List<JavaFile> forTesting = forTesting(concat(all, shared));
-        List<JavaFile> main = JavaFile.without(all, forTesting);
-        List<JavaFile> tests = JavaFile.without(selectedTests(forTesting), shared);
-        List<JavaFile> solution = main;
-        List<JavaFile> starter = List.of();
-        if (solutionFolder.isPresent()) {
-            List<JavaFile> own = project.programIn(solutionFolder.get());
-            List<JavaFile> others = notDeclaredIn(own, main);
-            List<JavaFile> needed = JavaFile.usedBy(own, others);
-            if (!tests.isEmpty() && tests.stream().noneMatch(project::isInTestFolder)) {
-                // Without a folder for tests, a class that only the tests use is their helper, not starter code.
-                forTesting = concat(forTesting, JavaFile.without(others, needed));
-                starter = JavaFile.without(main, forTesting);
-            } else {
-                needed = JavaFile.usedBy(concat(own, concat(tests, JavaFile.usedBy(tests, forTesting))), others);
-                starter = main;
-            }
-            solution = concat(own, needed);
-            if (description.one(Field.CASES).isPresent()
-                    && solution.stream().allMatch(file -> file.mainClasses().isEmpty())) {
-                // The main class is part of the starter code.
-                List<JavaFile> rest = JavaFile.without(others, needed);
-                solution = concat(solution, rest);
-                starter = concat(JavaFile.without(starter, rest), rest);
-                forTesting = JavaFile.without(forTesting, rest);
-            }
+        return all;
+    }
+
+    private Optional<List<JavaFile>> programIn(Optional<Path> folder) throws IOException {
+        return folder.isPresent() ? Optional.of(project.programIn(folder.get())) : Optional.empty();
+    }
+
+    private List<JavaFile> usedSharedFiles(List<JavaFile> users) throws IOException {
+        return JavaFile.usedBy(users, notDeclaredIn(users, project.shared()));
+    }
+
+    private void separateTests(List<JavaFile> own, List<JavaFile> shared) {
+        testCode = forTesting(concat(own, shared));
+        tests = JavaFile.without(selectedTests(testCode), shared);
+        solution = JavaFile.without(own, testCode);
+        starter = List.of();
+    }
+
+    /** The project's own code becomes the starter code, and adds to the solution what that needs and lacks. */
+    private void takeNamedSolution(List<JavaFile> own) {
+        List<JavaFile> main = solution;
+        List<JavaFile> others = notDeclaredIn(own, main);
+        List<JavaFile> needed = JavaFile.usedBy(own, others);
+        if (!tests.isEmpty() && tests.stream().noneMatch(project::isInTestFolder)) {
+            // Without a folder for tests, a class that only the tests use is their helper, not starter code.
+            testCode = concat(testCode, JavaFile.without(others, needed));
+            starter = JavaFile.without(main, testCode);
+        } else {
+            needed = JavaFile.usedBy(concat(own, concat(tests, JavaFile.usedBy(tests, testCode))), others);
+            starter = main;
         }
-        if (description.one(Field.STARTER).isPresent()) {
-            starter = project.programIn(description.one(Field.STARTER).get());
+        solution = concat(own, needed);
+        takeMainClassFromStarter(JavaFile.without(others, needed));
+    }
+
+    /** Cases need a main class. If the solution has none, it is among the remaining files. */
+    private void takeMainClassFromStarter(List<JavaFile> rest) {
+        if (description.one(Field.CASES).isPresent()
+                && solution.stream().allMatch(file -> file.mainClasses().isEmpty())) {
+            solution = concat(solution, rest);
+            starter = concat(JavaFile.without(starter, rest), rest);
+            testCode = JavaFile.without(testCode, rest);
         }
+    }
+
+    /** Returns the files of other modules that the solution uses, and that join it. The others serve the tests. */
+    private List<JavaFile> assignSharedFiles(List<JavaFile> shared) {
         List<JavaFile> sharedCode = JavaFile.usedBy(solution, shared);
         solution = concat(solution, sharedCode);
-        forTesting = concat(JavaFile.without(forTesting, shared), JavaFile.without(shared, sharedCode));
-        Globs suppliedGlobs = new Globs("--supplied", description.all(Field.SUPPLIED));
-        suppliedGlobs.requireEachToSelect(concat(solution, starter), List.of());
+        testCode = concat(JavaFile.without(testCode, shared), JavaFile.without(shared, sharedCode));
+        return sharedCode;
+    }
+
+    private Globs suppliedGlobs() {
+        return new Globs("--supplied", description.all(Field.SUPPLIED));
+    }
+
+    private void addSuppliedStarterFiles() {
+        suppliedGlobs().requireEachToSelect(concat(solution, starter), List.of());
         solution = concat(
                 solution,
                 notDeclaredIn(solution, starter).stream()
-                        .filter(suppliedGlobs::select)
+                        .filter(suppliedGlobs()::select)
                         .toList());
-        List<JavaFile> helpers = JavaFile.usedBy(tests, JavaFile.without(forTesting, tests));
-        if (description.all(Field.TESTS).isEmpty()) {
-            List<JavaFile> unused = JavaFile.without(forTesting, concat(tests, helpers));
-            List<JavaFile> unselected =
-                    unused.stream().filter(JavaFile::declaresTests).toList();
-            if (!unselected.isEmpty()) {
-                notes.add(
-                        "Left out, because the build would not run them (\"selection\" in the project description). To import them, name all tests with --tests: "
-                                + Notes.places(unselected));
-            }
-            unused = JavaFile.without(unused, unselected);
-            if (!unused.isEmpty()) {
-                notes.add("Left out, because no test uses them: " + Notes.places(unused));
-            }
-        } else if (description.one(Field.CASES).isEmpty()) {
-            List<JavaFile> used = JavaFile.usedBy(concat(tests, helpers), solution);
-            starter = notDeclaredIn(JavaFile.without(solution, used), starter);
-            solution = used;
+    }
+
+    private void noteUnusedTestCode(List<JavaFile> helpers) {
+        List<JavaFile> unused = JavaFile.without(testCode, concat(tests, helpers));
+        List<JavaFile> unselected =
+                unused.stream().filter(JavaFile::declaresTests).toList();
+        if (!unselected.isEmpty()) {
+            notes.add(
+                    "Left out, because the build would not run them (\"selection\" in the project description). To import them, name all tests with --tests: "
+                            + Notes.places(unselected));
         }
+        unused = JavaFile.without(unused, unselected);
+        if (!unused.isEmpty()) {
+            notes.add("Left out, because no test uses them: " + Notes.places(unused));
+        }
+    }
+
+    private void keepOnlyTestedCode(List<JavaFile> helpers) {
+        List<JavaFile> used = JavaFile.usedBy(concat(tests, helpers), solution);
+        starter = notDeclaredIn(JavaFile.without(solution, used), starter);
+        solution = used;
+    }
+
+    private void requireSolution() {
         if (solution.isEmpty()) {
             throw new InvalidLab(List.of(
                     "%s has tests, but no solution; name its folder with --solution".formatted(description.named())));
         }
-        requireDistinct(concat(solution, concat(tests, helpers)));
+    }
+
+    private List<JavaFile> supplied(List<JavaFile> sharedCode) {
         List<JavaFile> supplied = solution.stream()
                 .filter(file -> sharedCode.contains(file)
-                        || suppliedGlobs.select(file)
+                        || suppliedGlobs().select(file)
                         || earlier.supplied().contains(file.source().path()))
                 .toList();
         for (JavaFile file : supplied) {
@@ -155,12 +219,20 @@ public final class SourceRoles {
                         .formatted(file.source().place())));
             }
         }
+        return supplied;
+    }
+
+    private List<Source> skeleton(List<JavaFile> supplied) {
         List<Source> skeleton =
                 new ArrayList<>(starter(JavaFile.without(solution, supplied), notDeclaredIn(supplied, starter)));
         if (!supplied.isEmpty()) {
             notes.add("Students get these files whole, and grading uses the course's copy: " + Notes.places(supplied));
             skeleton.addAll(skeleton.isEmpty() ? List.of() : JavaFile.sources(supplied));
         }
+        return skeleton;
+    }
+
+    private void noteTestsInSolution() {
         List<JavaFile> selfTesting = solution.stream()
                 .filter(file -> file.usesTestLibrary() && file.declaresTests())
                 .toList();
@@ -168,25 +240,14 @@ public final class SourceRoles {
             notes.add("The tests inside these files of the solution get no points, because students could change them: "
                     + Notes.places(selfTesting));
         }
-        Split split = split(tests, helpers);
-        return new JUnitSources(
-                JavaFile.sources(solution),
-                skeleton,
-                split.open(),
-                split.hidden(),
-                project.jars(),
-                new JUnitSetup(
-                                JUnitSetup.DEFAULT.runtime(),
-                                0,
-                                supplied.stream()
-                                        .map(file -> file.source().path())
-                                        .toList(),
-                                List.of())
-                        .with(new ProjectSettings(
-                                new TreeMap<>(),
-                                List.of(),
-                                solution.stream().anyMatch(JavaFile::usesTestLibrary),
-                                List.of())));
+    }
+
+    private JUnitSetup setup(List<JavaFile> supplied) {
+        List<String> paths =
+                JavaFile.sources(supplied).stream().map(Source::path).toList();
+        boolean usesTestLibraries = solution.stream().anyMatch(JavaFile::usesTestLibrary);
+        return new JUnitSetup(JUnitSetup.DEFAULT.runtime(), 0, paths, List.of())
+                .with(new ProjectSettings(new TreeMap<>(), List.of(), usesTestLibraries, List.of()));
     }
 
     private record Split(JUnitSources.Tests open, JUnitSources.Tests hidden) {}
@@ -283,7 +344,7 @@ public final class SourceRoles {
         return Stubs.of(reference);
     }
 
-    private Split split(List<JavaFile> tests, List<JavaFile> helpers) {
+    private Split split(List<JavaFile> helpers) {
         Globs globs = new Globs("--hidden", description.all(Field.HIDDEN));
         List<JavaFile> all = concat(tests, helpers);
         // This finds most typing errors at once. Which of the other files the lab has is known only later.
