@@ -24,6 +24,7 @@ import dev.assay.grader.importer.files.ProjectFiles;
 import dev.assay.grader.importer.review.FailedTests;
 import dev.assay.grader.importer.review.ImportReview;
 import dev.assay.grader.importer.review.KnownLimits;
+import dev.assay.grader.importer.review.OutOfScope;
 import dev.assay.grader.importer.trial.Candidate;
 import dev.assay.grader.importer.trial.Comparison;
 import dev.assay.grader.importer.trial.JdkAccess;
@@ -32,6 +33,7 @@ import dev.assay.grader.importer.trial.PlainResults;
 import dev.assay.grader.importer.trial.ProjectCopy;
 import dev.assay.grader.importer.trial.ReferenceRun;
 import dev.assay.grader.importer.trial.RuntimeChoice;
+import dev.assay.grader.importer.trial.TestProgress;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.junit.TestMethod;
@@ -67,6 +69,7 @@ public final class ProjectImport {
     private final Examiner examiner;
     private final ProjectDescription description;
     private final Consumer<String> progress;
+    private final Consumer<String> failures;
     private final Notes notes = new Notes();
 
     /** The project's own sources in their roles, the selection of its tests, and its cases. */
@@ -82,16 +85,19 @@ public final class ProjectImport {
      *
      * @param written for each place in the pack, a line that says what is in it
      * @param notes what the instructor should know or review
+     * @param run what the reference solution did
      */
-    public record Result(List<String> written, List<String> notes) {}
+    public record Result(List<String> written, List<String> notes, ReferenceRun run) {}
 
-    /** Prepares one import, which tells {@code progress} what it is doing. */
+    /** Prepares one import, which tells {@code progress} what it is doing, and {@code failures} which tests stop it. */
     public ProjectImport(
             Installation program,
             Compiler compiler,
             Examiner examiner,
             ProjectDescription description,
-            Consumer<String> progress) {
+            Consumer<String> progress,
+            Consumer<String> failures) {
+        this.failures = failures;
         this.progress = progress;
         this.program = program;
         this.compiler = compiler;
@@ -136,15 +142,40 @@ public final class ProjectImport {
         ProjectFiles project = new ProjectFiles(description);
         EarlierImport earlier = EarlierImport.in(pack, start);
         Found found = find(project, start, earlier);
+        checkScope(found, project, start);
         Built built = compile(found, project, start, scratch);
         Observed observed = observe(found, built, project, earlier);
-        RuntimeChoice.Tried tried = tryRuntimes(found.cases(), built.build(), observed, start, scratch);
-        LabManifest manifest = manifest(tried, found.cases(), start);
+        RuntimeChoice.Choice choice = tryRuntimes(found.cases(), built.build(), observed, start, scratch);
+        RuntimeChoice.Tried tried = choice.best();
+        LabManifest manifest = manifest(choice, found.cases(), start);
         Candidate lab = tried.candidate();
+        progress.accept("writing the lab");
         List<String> written = new LabWriter(pack, notes).write(manifest, lab.sources, lab.tests, project);
         String handout = "handouts/%s.md".formatted(manifest.id());
         new ImportReview(tried, notes).write(Map.of(handout, JUnitSources.text(pack.resolve(handout), handout)));
-        return new Result(written, notes.ofSuccess());
+        return new Result(written, notes.ofSuccess(), tried.run().orElseThrow());
+    }
+
+    /**
+     * Throws {@link InvalidLab} if the sources alone rule out an import. The description need not be complete, so this
+     * can precede the download of parent poms.
+     */
+    public void checkScope(Path pack, LabManifest start) throws IOException {
+        ProjectFiles project = new ProjectFiles(description);
+        Found found;
+        try {
+            found = find(project, start, EarlierImport.in(pack, start));
+        } catch (InvalidLab undecided) {
+            // A parent pom may name the missing folders. If it does not, the import reports the same problem.
+            return;
+        }
+        checkScope(found, project, start);
+    }
+
+    private void checkScope(Found found, ProjectFiles project, LabManifest start) throws IOException {
+        if (start.tests().isEmpty() && !description.is(Field.SKIP_FAILING)) {
+            OutOfScope.check(found.sources(), project);
+        }
     }
 
     private Found find(ProjectFiles project, LabManifest start, EarlierImport earlier) throws IOException {
@@ -236,7 +267,7 @@ public final class ProjectImport {
         return new Observed(sources, plain, leftOut);
     }
 
-    private RuntimeChoice.Tried tryRuntimes(
+    private RuntimeChoice.Choice tryRuntimes(
             Optional<CaseTests> cases, JUnitBuild build, Observed observed, LabManifest start, Path scratch)
             throws IOException {
         JUnitSources sources = observed.sources();
@@ -263,18 +294,23 @@ public final class ProjectImport {
         return choice.choose(runtimes, sources, observed.plain(), start.with(old.skipping(skipped)), scratch);
     }
 
-    private LabManifest manifest(RuntimeChoice.Tried tried, Optional<CaseTests> cases, LabManifest start)
+    private LabManifest manifest(RuntimeChoice.Choice choice, Optional<CaseTests> cases, LabManifest start)
             throws IOException {
+        RuntimeChoice.Tried tried = choice.best();
         Candidate lab = tried.candidate();
         lab.access.report(notes);
         TestList.requireClosedTestsKept(start, lab.lab.manifest());
-        ReferenceRun run = tried.run().orElseThrow(() -> new InvalidLab(List.of(Notes.lines(lab.obstacles))));
+        if (tried.run().isEmpty()) {
+            allowing(tried).ifPresent(notes::addCause);
+            throw new InvalidLab(List.of(Notes.lines(lab.obstacles)));
+        }
+        ReferenceRun run = tried.run().get();
         JUnitSettings measured = run.manifest().junit().orElseThrow();
         LabManifest weighted = lab.tests.updated(start.with(measured), measured.classes(), run.cases());
-        List<String> skipped = Stream.concat(
-                        measured.skipped().stream(),
-                        new FailedTests(tried, run).skipped(description.is(Field.SKIP_FAILING), notes).stream())
-                .toList();
+        List<String> failing = new FailedTests(tried, run)
+                .skipped(description.is(Field.SKIP_FAILING), notes, failures, () -> allowing(choice.last()));
+        List<String> skipped =
+                Stream.concat(measured.skipped().stream(), failing.stream()).toList();
         LabManifest manifest = lab.tests.updated(weighted.with(measured.skipping(skipped)), measured.classes());
         if (lab.sources.isAllSupplied() && manifest.goals().isEmpty()) {
             manifest = lab.tests.updated(forTestingCourse(manifest), measured.classes());
@@ -287,6 +323,15 @@ public final class ProjectImport {
         }
         requireHiddenTestsKept(start, manifest);
         return manifest;
+    }
+
+    private Optional<String> allowing(RuntimeChoice.Tried tried) {
+        if (tried.stoppedByAllowList().isEmpty()) {
+            return Optional.empty();
+        }
+        progress.accept("looking for the JDK classes that the solution needs");
+        TestProgress watcher = new TestProgress("without the allow-list", progress);
+        return new JdkAccess(tried, program, compiler).advice(request -> examiner.examine(request, watcher));
     }
 
     /** Every submission passes the instructor's tests if the whole program is supplied, so a goal gets their points. */

@@ -24,9 +24,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -171,6 +174,27 @@ public final class AdmissionCheck {
         } catch (ExecutionException e) {
             throw new Failure(e.getCause());
         }
+    }
+
+    /**
+     * Tells what would be forbidden in a program if further JDK classes were allowed, given by their top-level names.
+     * It rewrites nothing and has no work limit, so use it only for a lab's own solution.
+     */
+    public Function<Set<String>, List<Refusal>> refusalsAllowing(Compiled.Classes compiled) {
+        Map<String, ClassModel> models = new TreeMap<>();
+        Map<String, ClassOutline> shapes = new HashMap<>();
+        compiled.bytes().forEach((name, bytes) -> models.put(name, ClassFile.of().parse(bytes)));
+        models.forEach((name, model) -> shapes.put(name, ClassOutline.of(model)));
+        VisibleClasses here = world.withLibrary(rewriting.library(compiled)).with(shapes);
+        BiFunction<ClassModel, Set<String>, List<Refusal>> scan = (model, further) -> {
+            AllowList wider = allowed.andClasses(name -> further.contains(name.split("\\$", -1)[0]));
+            RefusalCollector findings = new RefusalCollector(compiled.sources());
+            ForbiddenSupertypes supertypes = new ForbiddenSupertypes(here, wider, compiled::isGiven);
+            new ClassScan(model, here, wider, replacements, ClassLimits.STANDARD, supertypes, findings).run();
+            return findings.all();
+        };
+        models.entrySet().removeIf(one -> compiled.isGiven(one.getKey()) || scan.apply(one.getValue(), Set.of()).isEmpty());
+        return further -> models.values().stream().flatMap(model -> scan.apply(model, further).stream()).toList();
     }
 
     private static Admission tooLarge(String message, String instead) {

@@ -75,6 +75,11 @@ final class RefusalCollector {
         return unlistedTypes;
     }
 
+    /** Every refusal, in the order in which they were found. */
+    List<Refusal> all() {
+        return List.copyOf(refusals.values());
+    }
+
     /** By place; of one place by what is said. If there are very many, the last one says how many more there are. */
     List<Refusal> sorted() {
         List<Refusal> sorted = new ArrayList<>(refusals.values());

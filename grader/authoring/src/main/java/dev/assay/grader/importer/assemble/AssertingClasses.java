@@ -24,24 +24,31 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** Finds the classes of a solution through which tests make their assertions. A student could empty such a class. */
 public final class AssertingClasses {
-    private static final String ASSERTION =
-            "(junit|org/(junit|assertj|hamcrest|opentest4j)|com/google/common/truth)/.*(Assert|Truth|TestCase).*|org/mockito/Mockito#verify.*";
+    private static final Predicate<String> ASSERTION = Pattern.compile(
+            "(junit|org/(junit|assertj|hamcrest|opentest4j)|com/google/common/truth)/.*(Assert|Truth|TestCase).*|org/mockito/Mockito#verify.*").asMatchPredicate();
     private static final String ERROR = "java/lang/AssertionError#<init>";
-    private static final String EXPECTATION = "(junit|org)/.*#(.*(Throw|Exception).*|assertThatCode|expect|fail)";
+    private static final Predicate<String> EXPECTATION = Pattern.compile( "(junit|org)/.*#(.*(Throw|Exception).*|assertThatCode|expect|fail)").asMatchPredicate();
 
     /** Calls into libraries that change nothing which a test could see. */
-    private static final String QUERY =
+    private static final Predicate<String> QUERY = Pattern.compile(
             "java/lang/(String.*|Math|Object|Integer|Long|Double|Float|Boolean|Character|.*(Exception|Error))#.*"
-                    + "|.*#(equals|deepEquals|toString|size|get|contains.*|isEmpty|compare.*|requireNonNull|makeConcat.*)";
+                    + "|.*#(equals|deepEquals|toString|size|get|contains.*|isEmpty|compare.*|requireNonNull|makeConcat.*)").asMatchPredicate();
 
     private final Map<String, ClassModel> classes = new HashMap<>();
     private final Map<String, List<String>> calls = new HashMap<>();
     private final Map<String, Boolean> checks = new HashMap<>();
+
+    // Many tests make the same calls, each of which may reach most of a large program.
+    private final Map<String, Boolean> effects = new HashMap<>();
+    private final Map<String, Set<String>> closures = new HashMap<>();
+    private final Map<String, List<MethodModel>> overloads = new HashMap<>();
+    private final Map<String, List<List<Instruction>>> storedLambdas = new HashMap<>();
 
     private AssertingClasses() {}
 
@@ -71,17 +78,18 @@ public final class AssertingClasses {
                     continue;
                 }
                 Set<String> own = all.reached(name + "#" + test.methodName(), isOfTests);
-                boolean asserts = own.stream().anyMatch(call -> call.matches(ASSERTION) || call.equals(ERROR));
+                boolean asserts = own.stream().anyMatch(call -> ASSERTION.test(call) || call.equals(ERROR));
                 boolean expects = annotations.stream().anyMatch(one -> one.contains("expected"));
                 List<String> used = own.stream().filter(isOfTests.negate()).toList();
+                boolean looksAtExceptions = expects || own.stream().anyMatch(EXPECTATION);
                 for (String call : used) {
-                    if (expects || all.returnsValue(call) || own.stream().anyMatch(one -> one.matches(EXPECTATION))) {
+                    if (looksAtExceptions || all.returnsValue(call)) {
                         isHelper.put(topLevel(call), false);
-                    } else if (asserts && all.hasEffects(call)) {
+                    } else if (asserts && all.effects.computeIfAbsent(call, all::hasEffects)) {
                         isHelper.put(topLevel(call), false);
                         observed.add(call);
-                    } else if (all.judgesAnotherClass(call, used)) {
-                        isHelper.putIfAbsent(topLevel(call), true);
+                    } else if (!isHelper.containsKey(topLevel(call)) && all.judgesAnotherClass(call, used)) {
+                        isHelper.put(topLevel(call), true);
                     }
                     if (all.isMatcher(call) && used.stream().anyMatch(all::returnsValue)) {
                         found.add(topLevel(call));
@@ -98,7 +106,7 @@ public final class AssertingClasses {
         // An `assert` statement does not make a helper of a method whose effects another test checks.
         checking.stream()
                 .filter(call -> !observed.contains(call)
-                        || all.reached(call, _ -> true).stream().anyMatch(one -> one.matches(ASSERTION)))
+                        || all.reached(call).stream().anyMatch(ASSERTION))
                 .forEach(call -> found.add(topLevel(call)));
         isHelper.keySet().stream().filter(isHelper::get).forEach(found::add);
         return found;
@@ -106,8 +114,8 @@ public final class AssertingClasses {
 
     /** Whether a method may change a field or an array, or call a library method that does. */
     private boolean hasEffects(String call) {
-        Set<String> reached = reached(call, _ -> true);
-        return reached.stream().anyMatch(one -> !classes.containsKey(owner(one)) && !one.matches(QUERY))
+        Set<String> reached = reached(call);
+        return reached.stream().anyMatch(one -> !classes.containsKey(owner(one)) && !QUERY.test(one))
                 || code(reached.stream().flatMap(this::methods))
                         .anyMatch(one -> one instanceof ArrayStoreInstruction
                                 || one.opcode() == Opcode.PUTFIELD
@@ -130,7 +138,7 @@ public final class AssertingClasses {
 
     /** Whether a method without state can throw, and is used beside the result of a class that it does not call. */
     private boolean judgesAnotherClass(String call, List<String> used) {
-        Set<String> reached = reached(call, _ -> true);
+        Set<String> reached = reached(call);
         List<String> known = reached.stream().map(AssertingClasses::topLevel).toList();
         return !call.endsWith("#<init>")
                 && code(methods(call))
@@ -146,13 +154,17 @@ public final class AssertingClasses {
                         && method.methodTypeSymbol().returnType().equals(ConstantDescs.CD_void)
                         && !method.methodName().equalsString("main"))
                 .toList();
-        Set<String> reached = classes.containsKey(owner(call)) ? reached(call, _ -> true) : Set.of();
-        return reached.stream().anyMatch(one -> one.matches(ASSERTION))
+        Set<String> reached = classes.containsKey(owner(call)) ? reached(call) : Set.of();
+        return reached.stream().anyMatch(ASSERTION)
                 ? !procedures.isEmpty() || !testAsserts
                 : reached.contains(ERROR)
                         && !testAsserts
                         && procedures.stream()
                                 .anyMatch(method -> method.methodTypeSymbol().parameterCount() > 0);
+    }
+
+    private Set<String> reached(String start) {
+        return closures.computeIfAbsent(start, _ -> reached(start, _ -> true));
     }
 
     /** A method, as {@code class#name}, and what it calls, directly or through the methods that are followed. */
@@ -184,14 +196,16 @@ public final class AssertingClasses {
                         .map(target -> declared(target.owner().asInternalName(), "#" + target.name()));
             case FieldInstruction field
             when classes.containsKey(field.owner().asInternalName()) ->
-                code(classes.get(field.owner().asInternalName()).methods().stream())
-                        .gather(Gatherers.windowSliding(2))
-                        .filter(pair -> pair.getLast() instanceof FieldInstruction put
-                                && put.name().equals(field.name())
-                                && pair.getFirst() instanceof InvokeDynamicInstruction)
+storedLambdas.computeIfAbsent(field.owner().asInternalName(), this::lambdasWithNextInstruction).stream()
+ .filter(pair -> pair.getLast() instanceof FieldInstruction put && put.name().equals(field.name()))
                         .flatMap(pair -> targets(pair.getFirst()));
             default -> Stream.empty();
         };
+    }
+
+    private List<List<Instruction>> lambdasWithNextInstruction(String type) {
+        return code(classes.get(type).methods().stream()).gather(Gatherers.windowSliding(2))
+                .filter(pair -> pair.getFirst() instanceof InvokeDynamicInstruction).toList();
     }
 
     private static Stream<Instruction> code(Stream<MethodModel> methods) {
@@ -200,7 +214,7 @@ public final class AssertingClasses {
     }
 
     private static String topLevel(String call) {
-        return owner(call).replaceFirst("\\$.*", "").replace('/', '.');
+        return owner(call).split("\\$", -1)[0].replace('/', '.');
     }
 
     private String declared(String type, String method) {
@@ -211,11 +225,15 @@ public final class AssertingClasses {
 
     /** All overloads, and the lambdas in them. */
     private Stream<MethodModel> methods(String call) {
+        return overloads.computeIfAbsent(call, this::findMethods).stream();
+    }
+
+    private List<MethodModel> findMethods(String call) {
         String name = call.substring(call.indexOf('#') + 1);
         return Stream.ofNullable(classes.get(owner(call)))
                 .flatMap(type -> type.methods().stream())
                 .filter(method -> method.methodName().equalsString(name)
-                        || method.methodName().stringValue().startsWith("lambda$" + name + "$"));
+                        || method.methodName().stringValue().startsWith("lambda$" + name + "$")).toList();
     }
 
     private static String owner(String call) {

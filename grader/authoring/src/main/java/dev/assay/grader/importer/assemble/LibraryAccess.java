@@ -11,9 +11,13 @@ import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,8 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What student code may use of a lab's libraries. A library acts for its caller, so students get a whole package only if
- * nothing in it leads to reflection. Otherwise they get the classes that the solution uses. If one of these lets its
+ * What student code may use of a lab's libraries. A library acts for its caller, so students get each package of a declared library in which
+ * nothing leads to reflection. Of the other packages, they get the classes that the solution uses. If one of these lets its
  * caller choose what to reflect on, that limit would protect nothing, and they get the whole library.
  */
 public final class LibraryAccess {
@@ -45,8 +49,12 @@ public final class LibraryAccess {
     private final Function<String, byte[]> library;
 
     /** The classes of the main code's jars, by file name, without the jars that build on a test library. */
-    private final Map<String, List<String>> jars = new TreeMap<>();
+    private final Map<String, Set<String>> jars = new TreeMap<>();
 
+    /** The library classes that use reflection, directly or through others. */
+    private final Set<String> leadingToReflection = new HashSet<>();
+
+    private final Map<String, ClassModel> models = new HashMap<>();
     private final Set<String> declared = new TreeSet<>();
     private final Set<String> whole = new TreeSet<>();
     private final Set<String> allowed = new TreeSet<>();
@@ -70,9 +78,19 @@ public final class LibraryAccess {
     public LibraryAccess(JUnitBuild build, List<String> mainLibraries, Optional<JUnitSetup> earlier, Demand demand)
             throws IOException {
         library = name -> build.libraries().get(name + ".class");
+        if (demand.jdkClasses().contains(JUnitSetup.ALL)
+                || earlier.filter(JUnitSetup::allowsAll).isPresent()) {
+            earlier.ifPresent(old -> allowed.addAll(old.libraryClasses()));
+            allowed.addAll(demand.jdkClasses());
+            return;
+        }
+        findReflection(build);
+        List<String> ofSolution = named(build.reference().values())
+                .filter(name -> library.apply(name) != null)
+                .toList();
         List<String> mentioned =
                 named(tested(build)).filter(name -> library.apply(name) != null).toList();
-        Set<String> reached = ClassReferences.closure(mentioned, library).keySet();
+        Set<String> reached = ClassReferences.closure(ofSolution, library).keySet();
         Set<String> idle = new TreeSet<>();
         for (Path jar : build.usedLibraries()) {
             String file = jar.getFileName().toString();
@@ -85,16 +103,16 @@ public final class LibraryAccess {
             if ((mainLibraries.contains(file) || !Collections.disjoint(reached, classes))
                     && named(classes.stream().map(library).toList())
                             .noneMatch(TestLibraries.FRAMEWORK_CLASS.asMatchPredicate())) {
-                jars.put(file, classes);
+                jars.put(file, new TreeSet<>(classes));
             }
         }
         declared.addAll(mainLibraries);
-        jarsWith(mentioned).forEach(declared::add);
+        jarsWith(ofSolution).forEach(declared::add);
         // A library that no test runs is not worth the risk of its reflection.
         List<String> used = mentioned.stream()
                 .filter(name -> !idle.contains(name)
                         || earlier.filter(old -> old.allows(name)).isPresent()
-                        || !leadsToReflection(List.of(name)))
+                        || !leadingToReflection.contains(name))
                 .toList();
         allowed.addAll(demand.jdkClasses());
         List<String> ofTests = Capability.UNMODIFIED_LIBRARIES.isOf(Optional.of(demand.runtime()))
@@ -102,7 +120,7 @@ public final class LibraryAccess {
                 : List.of();
         Stream.concat(
                         ofTests.stream().filter(ASSERTIONS.asMatchPredicate().negate()),
-                        used.stream().filter(name -> leadsToReflection(List.of(name))))
+                        used.stream().filter(leadingToReflection::contains))
                 .forEach(name -> reflective.add(shown(name)));
         if (earlier.isPresent()) {
             allowed.addAll(earlier.get().libraryClasses());
@@ -114,15 +132,35 @@ public final class LibraryAccess {
         ofTests.forEach(name -> allowed.add(shown(name)));
         findWholeLibraries(used);
         packages(whole).forEach(allowed::add);
-        used.stream().collect(Collectors.groupingBy(LibraryAccess::packageOf)).forEach((all, names) -> {
-            String folder = all.replace('.', '/').replace("*", "");
-            List<String> classes = build.libraries().keySet().stream()
-                    .filter(path -> path.startsWith(folder))
-                    .map(path -> path.replace(".class", ""))
-                    .toList();
-            boolean isOpen = allowed.contains(all) || !leadsToReflection(classes);
-            names.forEach(name -> allowed.add(isOpen ? all : shown(name)));
+        Set<String> closed =
+                leadingToReflection.stream().map(LibraryAccess::packageOf).collect(Collectors.toSet());
+        List<String> offered = jars.keySet().stream()
+                .filter(jar -> packages(List.of(jar)).noneMatch(closed::contains)
+                        || !Collections.disjoint(jars.get(jar), used))
+                .toList();
+        Stream.concat(packages(offered), used.stream().map(LibraryAccess::packageOf))
+                .filter(all -> !closed.contains(all))
+                .forEach(allowed::add);
+        used.forEach(name -> allowed.add(allowed.contains(packageOf(name)) ? packageOf(name) : shown(name)));
+    }
+
+    private void findReflection(JUnitBuild build) {
+        Map<String, List<String>> users = new HashMap<>();
+        build.libraries().forEach((path, bytes) -> {
+            if (path.endsWith(".class") && !path.startsWith("META-INF/")) {
+                String user = path.substring(0, path.lastIndexOf('.'));
+                ClassReferences.of(bytes)
+                        .forEach(name -> users.computeIfAbsent(name, _ -> new ArrayList<>())
+                                .add(user));
+            }
         });
+        Deque<String> next = new ArrayDeque<>();
+        users.keySet().stream().filter(REFLECTION.asMatchPredicate()).forEach(next::add);
+        while (!next.isEmpty()) {
+            users.getOrDefault(next.pop(), List.of()).stream()
+                    .filter(leadingToReflection::add)
+                    .forEach(next::add);
+        }
     }
 
     /** A library includes the jars that its class needs, and those that extend it, as Jackson's formats do. */
@@ -131,6 +169,7 @@ public final class LibraryAccess {
         Function<String, CallerReflection> analyze = jar ->
                 new CallerReflection(jars.get(jar).stream().map(this::parse).toList());
         List<String> offering = withSupertypes(used)
+                .distinct()
                 .filter(name -> jarsWith(List.of(name))
                         .anyMatch(jar -> analyses.computeIfAbsent(jar, analyze).isOfferedBy(name)))
                 .toList();
@@ -154,7 +193,7 @@ public final class LibraryAccess {
                     "An update never widens access to libraries. If student code needs %s, as the solution does, put this line into lab.json and update again:\n%s"
                             .formatted(Notes.list(List.copyOf(missing)), lineWith(missing.stream())));
         }
-        if (!allowed.isEmpty()) {
+        if (!allowed.isEmpty() && !allowed.contains(JUnitSetup.ALL)) {
             notes.add("Student code may use these parts of the libraries; see `libraryClasses` in lab.json: "
                     + Notes.list(allowed()));
         }
@@ -202,16 +241,14 @@ public final class LibraryAccess {
         return files.stream().flatMap(jar -> jars.get(jar).stream()).map(LibraryAccess::packageOf);
     }
 
-    private Stream<String> withSupertypes(List<String> classes) {
+    private Stream<String> withSupertypes(Collection<String> classes) {
         return classes.stream().flatMap(name -> CallerReflection.withSupertypes(name, this::parse));
     }
 
     private ClassModel parse(String name) {
-        return library.apply(name) == null ? null : ClassFile.of().parse(library.apply(name));
-    }
-
-    private boolean leadsToReflection(List<String> classes) {
-        return usesReflection(ClassReferences.closure(classes, library).values());
+        return library.apply(name) == null
+                ? null
+                : models.computeIfAbsent(name, _ -> ClassFile.of().parse(library.apply(name)));
     }
 
     private static String shown(String name) {

@@ -103,7 +103,8 @@ public final class ProjectLibraries {
                                 unused)));
     }
 
-    static List<String> classes(Path jar) throws IOException {
+    /** The internal names of the classes in a jar. */
+    public static List<String> classes(Path jar) throws IOException {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             return zip.stream()
                     .map(entry -> entry.getName())

@@ -94,6 +94,11 @@ public final class JavaFile {
                 .toList();
     }
 
+    /** Whether its code has a name, which may be qualified. Comments and literals do not count. */
+    public boolean names(String name) {
+        return code.contains(" " + name.replace(".", " . ") + " ");
+    }
+
     public boolean usesTestLibrary() {
         return TEST_LIBRARY.matcher(code).find();
     }

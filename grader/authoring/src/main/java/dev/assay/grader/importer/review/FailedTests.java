@@ -17,6 +17,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Decides what becomes of the tests that the solution fails, and explains them. */
@@ -29,18 +32,29 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
                     + " programs or files outside the project, and cannot change a file's permissions or times. A test that needs"
                     + " one of these may pass in your own build.";
 
-    /** The methods to leave out. Throws {@link InvalidLab} unless they may be skipped. */
-    public List<String> skipped(boolean skipsFailing, Notes notes) {
+    /**
+     * The methods to leave out. Unless they may be skipped, this reports them and then throws {@link InvalidLab} with the remedies.
+     *
+     * @param allowing searches for the options that allow what the solution uses, which takes time
+     */
+    public List<String> skipped(
+            boolean skipsFailing, Notes notes, Consumer<String> report, Supplier<Optional<String>> allowing) {
         List<Test> all = List.copyOf(run.failures().keySet());
-        List<Test> optional = all.stream().filter(this::isOptional).toList();
-        List<Test> required = all.stream().filter(test -> !isOptional(test)).toList();
+        List<Test> optional = all.stream().filter(tried::isOptional).toList();
+        List<Test> required =
+                all.stream().filter(test -> !tried.isOptional(test)).toList();
         int count = run.manifest().tests().size();
         boolean hasGoals = !run.manifest().goals().isEmpty();
         boolean hasPointsLeft = run.manifest().tests().stream()
                 .anyMatch(test -> (hasGoals || test.points() > 0) && !all.contains(test));
         if (!all.isEmpty() && (!hasPointsLeft || (!required.isEmpty() && !skipsFailing))) {
-            throw new InvalidLab(
-                    refusal(hasPointsLeft ? required : all, count, hasPointsLeft ? count - all.size() : 0));
+            List<Test> failed = hasPointsLeft ? required : all;
+            report.accept("The solution fails %d of %s:\n%s\n"
+                    .formatted(failed.size(), Wording.count(count, "test"), causes(failed)));
+            throw new InvalidLab(remedies(failed, hasPointsLeft ? count - all.size() : 0, allowing.get()));
+        }
+        if (!all.isEmpty()) {
+            allowing.get().ifPresent(notes::addCause);
         }
         if (!optional.isEmpty()) {
             notes.add(
@@ -49,31 +63,26 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
         }
         if (!required.isEmpty()) {
             notes.add("Skipped %s that the solution fails. See `skipped` in lab.json:\n%s"
-                    .formatted(Wording.count(required.size(), "test"), String.join("\n", causes(required))));
+                    .formatted(Wording.count(required.size(), "test"), causes(required)));
         }
         return all.stream().map(Test::method).toList();
     }
 
-    private boolean isOptional(Test test) {
-        return tried.plain()
-                .filter(plain -> plain.isOptional(test, tried.candidate().tests))
-                .isPresent();
-    }
-
-    private List<String> refusal(List<Test> failed, int count, int left) {
-        List<String> causes = causes(failed);
-        List<String> lines = new ArrayList<>(List.of(
-                "The solution fails %d of %s:".formatted(failed.size(), Wording.count(count, "test")),
-                causes.getFirst()));
+    private List<String> remedies(List<Test> failed, int left, Optional<String> allowing) {
+        List<String> lines = new ArrayList<>(allowing.stream().toList());
         JUnitSetup setup = tried.candidate().sources.setup();
         String runtime = setup.runtime() == JUnitSetup.DEFAULT.runtime()
                 ? ""
                 : "--runtime " + setup.runtime().word() + " ";
-        lines.add(
-                left > 0
-                        ? "\nFix this, or add %s--skip-failing to import the other %s."
-                                .formatted(runtime, Wording.count(left, "test"))
-                        : "\nNo test with points passes, so there is nothing to import until you fix this.");
+        if (left > 0) {
+            lines.add("%s add %s--skip-failing to import the other %s."
+                    .formatted(
+                            allowing.isEmpty() ? "Fix this, or" : "To skip all failing tests instead,",
+                            runtime,
+                            Wording.count(left, "test")));
+        } else if (allowing.isEmpty()) {
+            lines.add("No test with points passes, so there is nothing to import until you fix this.");
+        }
         failed.stream()
                 .filter(test -> !tried.failsPlainly(test))
                 .map(run.failures()::get)
@@ -86,21 +95,14 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
                 .ifPresent(file -> lines.add(
                         "If the course wrote %s, add --runtime standard --supplied %1$s instead. Its code is then trusted."
                                 .formatted(file)));
-        if (causes.size() > 1) {
-            lines.add("\nOther causes:");
-            lines.addAll(causes.subList(1, Math.min(causes.size(), MAX_CAUSES)));
-        }
-        if (causes.size() > MAX_CAUSES) {
-            lines.add("and %d more".formatted(causes.size() - MAX_CAUSES));
-        }
         if (failed.stream().anyMatch(tried::failsPlainly)) {
             lines.add("\n" + SANDBOX);
         }
         return lines;
     }
 
-    /** Each cause with its tests, the most frequent one first. */
-    private List<String> causes(List<Test> failed) {
+    /** Each cause with its tests, the most frequent one first. Rarer causes are cut to one line. */
+    private String causes(List<Test> failed) {
         Map<String, List<String>> methods = failed.stream()
                 .collect(Collectors.groupingBy(
                         test -> tried.candidate()
@@ -111,10 +113,18 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
                                 + comparison(test),
                         LinkedHashMap::new,
                         Collectors.mapping(Test::method, Collectors.toList())));
-        return methods.keySet().stream()
+        List<String> causes = methods.keySet().stream()
                 .sorted(Comparator.comparingInt(cause -> -methods.get(cause).size()))
-                .map(cause -> Notes.list(methods.get(cause)) + "\n    " + cause)
                 .toList();
+        List<String> lines = new ArrayList<>();
+        for (String cause : causes) {
+            String tests = String.join(", ", methods.get(cause));
+            lines.add(tests + "\n    "
+                    + (lines.size() < MAX_CAUSES
+                            ? cause
+                            : cause.lines().findFirst().orElse("")));
+        }
+        return String.join("\n", lines);
     }
 
     private String comparison(Test test) {

@@ -22,6 +22,7 @@ public record ImportReview(RuntimeChoice.Tried tried, Notes notes) {
     public void write(Map<String, String> texts) {
         Candidate lab = tried.candidate();
         ReferenceRun run = tried.run().orElseThrow();
+        Map<String, Integer> cases = run.cases();
         lines("These places cannot run in Assay. No test of the lab reaches them with your solution:", lab.obstacles);
         list(
                 "These tests are expensive even for your solution. They make grading slow, and a slower solution may exceed their `fuel` in lab.json:",
@@ -36,12 +37,12 @@ public record ImportReview(RuntimeChoice.Tried tried, Notes notes) {
                 lab.tests.methods().stream()
                         .filter(TestMethod::isDisabled)
                         .map(TestMethod::method)
-                        .filter(run.cases()::containsKey)
+                        .filter(cases::containsKey)
                         .toList());
         list(
                 "Gradescope awards points for each case of these tests. Here they earn the points of all cases together, or none:",
                 lab.tests.methods().stream()
-                        .filter(test -> test.points().isPresent() && run.cases().getOrDefault(test.method(), 1) > 1)
+                        .filter(test -> test.points().isPresent() && cases.getOrDefault(test.method(), 1) > 1)
                         .map(TestMethod::method)
                         .toList());
         list(
@@ -77,9 +78,9 @@ public record ImportReview(RuntimeChoice.Tried tried, Notes notes) {
         }
         tried.plain().ifPresent(plain -> {
             List<String> differences = plain.differences(run, lab.tests);
-            List<Integer> compared = run.cases().keySet().stream()
+            List<Integer> compared = cases.keySet().stream()
                     .filter(method -> !CaseTests.isTestClass(method.replaceFirst("#.*", "")))
-                    .map(run.cases()::get)
+                    .map(cases::get)
                     .toList();
             notes.add(
                     differences.isEmpty()

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Names what a project needs and Assay lacks, so that the instructor need not guess it from compiler errors. */
 public final class KnownLimits {
-    private static final Pattern GENERATOR = Pattern.compile(
+    static final Pattern GENERATOR = Pattern.compile(
             "(?m)(^\\s*import\\s+(static\\s+)?|@)(lombok|com\\.google\\.auto\\.value|org\\.(mapstruct|immutables)|dagger)\\.");
 
     /** These are declared like processors, but only check the code. */
@@ -40,11 +40,12 @@ public final class KnownLimits {
                                 && !CHECKER.matcher(name).find())
                         .toList()
                 : users;
-        return names.isEmpty()
-                ? List.of()
-                : List.of(
-                        "Assay runs no annotation processors, such as Lombok, neither for the solution nor for submissions. The project uses one: %s\nReplace the annotations with the code that they generate. For Lombok, `java -jar lombok.jar delombok src -d OUT` does that."
-                                .formatted(Notes.list(names)));
+        return names.isEmpty() ? List.of() : List.of(ofProcessor(names));
+    }
+
+    static String ofProcessor(List<String> names) {
+        return "Assay runs no annotation processors, such as Lombok, neither for the solution nor for submissions. The project uses one: %s\nReplace the annotations with the code that they generate. For Lombok, `java -jar lombok.jar delombok src -d OUT` does that."
+                .formatted(Notes.list(names));
     }
 
     /** What may keep the project from compiling. */

@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,9 @@ public final class Candidate {
 
     /** One line for each of the course's files and classes with parts that cannot run. */
     public final List<String> unsupportedCourseCode = new ArrayList<>();
+
+    /** Whether the check of its classes keeps the solution from running at all. */
+    boolean isRefused;
 
     /** Builds the lab. Throws {@link InvalidLab} if it does not compile or has no tests. */
     Candidate(
@@ -112,27 +116,33 @@ public final class Candidate {
                 old.classes(), old.fuel(), old.runWithClass(), old.timeoutFactors(), old.skipped(), setup));
     }
 
-    /** This lab with the tests and budgets of {@code manifest}, and with further {@code libraryClasses}. */
-    Lab allowing(LabManifest manifest, Collection<String> further) {
+    /** This lab without the allow-list. */
+    Lab allowingAll() {
         JUnitSetup old = sources.setup();
-        List<String> all =
-                Stream.concat(old.libraryClasses().stream(), further.stream()).toList();
+        List<String> all = List.of(JUnitSetup.ALL);
         var setup = new JUnitSetup(old.runtime(), old.release(), old.supplied(), all, old.threads(), old.project());
-        return new Lab(withSetup(manifest, setup), lab.folder());
+        return new Lab(withSetup(lab.manifest(), setup), lab.folder());
     }
 
     public JUnitRuntime runtime() {
         return sources.setup().runtime();
     }
 
-    /** Grades the solution. The result is empty if {@link #obstacles} keep it from running at all. */
+    /**
+     * Grades the solution. The result is empty if {@link #obstacles} keep it from running at all.
+     *
+     * @param suspects the tests to run first, because another runtime has failed them
+     */
     public Optional<ReferenceRun> run(
             Installation program,
             Compiler compiler,
             Examiner examiner,
             PlainResults plain,
             boolean skipsFailing,
+            Collection<LabManifest.Test> suspects,
             ExaminationProgress progress) {
+        // A trial that was given up may be taken up again.
+        Stream.of(obstacles, raceNotes, unsupportedCourseCode).forEach(List::clear);
         Compiled.Classes classes = compile(program, compiler);
         JUnitLinker linker = JUnitLinker.of(lab, program, compiler);
         Admission admission = AdmissionCheck.of(linker).admit(classes);
@@ -146,6 +156,7 @@ public final class Candidate {
             unsupported.putIfAbsent(found.message(), obstacles.getLast());
         });
         if (!(admission instanceof Admission.Admitted admitted)) {
+            isRefused = true;
             return Optional.empty();
         }
         // A forbidden type in a field's declaration has no line, and stops no test.
@@ -169,7 +180,9 @@ public final class Candidate {
         SortedMap<String, byte[]> reference = asReference(admitted);
         Function<LabManifest, ReferenceRun> grade = manifest -> ReferenceRun.of(
                 new Lab(manifest, lab.folder()),
-                manifest.tests(),
+                manifest.tests().stream()
+                        .sorted(Comparator.comparing(test -> !suspects.contains(test)))
+                        .toList(),
                 reference,
                 new Repeats(
                         request -> examiner.examine(request, progress),

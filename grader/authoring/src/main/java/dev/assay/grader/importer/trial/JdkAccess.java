@@ -10,6 +10,7 @@ import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
@@ -18,10 +19,9 @@ import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashSet;
+import dev.assay.grader.lab.LabManifest.Test;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,12 +29,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * The JDK classes that an instructor allows beyond the allow-list, and those that a solution would need.
- *
- * @param isNeeded tells whether the tests may load a class of the solution
- */
-public record JdkAccess(Candidate candidate, Predicate<String> isNeeded, Installation program, Compiler compiler) {
+/** The JDK classes that an instructor allows beyond the allow-list, and those that a solution would need. */
+public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compiler compiler) {
+    private static final String RISK_OF_ALL =
+            "a student could then forge a result or read hidden tests, as under `mvn test`";
     private static final String RISK = "a student might forge a result or read hidden tests through them";
 
     /** Throws {@link InvalidLab} if the description allows what is no JDK class, or the runtime does not permit that. */
@@ -44,9 +42,9 @@ public record JdkAccess(Candidate candidate, Predicate<String> isNeeded, Install
                 .or(() -> Optional.of(start.setup().runtime())
                         .filter(_ -> !start.tests().isEmpty()));
         for (String name : description.all(Field.ALLOW)) {
-            if (!isOfJdk(name)) {
+            if (!name.equals(JUnitSetup.ALL) && !isOfJdk(name)) {
                 throw new InvalidLab(List.of(
-                        "--allow %s: give the full name of a top-level class of the JDK, such as java.lang.reflect.Proxy"
+                        "--allow %s: give the full name of a top-level class of the JDK, such as java.lang.reflect.Proxy, or the word all"
                                 .formatted(name)));
             }
             if (fixed.isPresent() && !Capability.UNMODIFIED_LIBRARIES.isOf(fixed)) {
@@ -59,6 +57,9 @@ public record JdkAccess(Candidate candidate, Predicate<String> isNeeded, Install
 
     /** What a lab risks by allowing JDK classes; empty if it allows none. */
     public static Optional<String> warning(JUnitSetup setup) {
+        if (setup.allowsAll()) {
+            return Optional.of("`libraryClasses` in lab.json allows all classes, and " + RISK_OF_ALL);
+        }
         return setup.libraryClasses().stream()
                 .filter(JdkAccess::isOfJdk)
                 .reduce((first, second) -> first + ", " + second)
@@ -68,72 +69,83 @@ public record JdkAccess(Candidate candidate, Predicate<String> isNeeded, Install
                         : "`libraryClasses` in lab.json allows these JDK classes, so %s: %s".formatted(RISK, names));
     }
 
-    /** The options that allow what the tests reach in the solution; empty if no JDK class would help. */
-    Optional<String> advice(RuntimeChoice.Tried tried, Function<ExaminationRequest, ExaminationResult> examine) {
-        Compiled.Classes all = candidate.compile(program, compiler);
-        // The standard runtime does not check the course's files, so those that no test loads count as such.
-        Set<String> unchecked = new HashSet<>(all.sources().values());
-        all.bytes().keySet().stream()
-                .filter(name -> isNeeded.test(name) && !all.isGiven(name))
-                .map(all.sources()::get)
-                .forEach(unchecked::remove);
-        var solution = new Compiled.Classes(all.bytes(), all.sources(), all.warnings(), unchecked, all.files());
-        List<String> named = all.bytes().values().stream()
+    /**
+     * Runs the tests that the allow-list has stopped without that list, and observes which forbidden lines they reach.
+     *
+     * @return the complete options for the next import; empty if allowing classes would not help
+     */
+    public Optional<String> advice(Function<ExaminationRequest, ExaminationResult> examine) {
+        Candidate candidate = tried.candidate();
+        Compiled.Classes solution = candidate.compile(program, compiler);
+        var refusals = AdmissionCheck.of(candidate.lab, program, compiler).refusalsAllowing(solution);
+        LineProbes probes = new LineProbes(refusals.apply(Set.of()));
+        Lab open = candidate.allowingAll();
+        Admission admission =
+                AdmissionCheck.of(open, program, compiler).admit(probes.addTo(solution, candidate.build.libraries()));
+        if (!(admission instanceof Admission.Admitted admitted)) {
+            return Optional.empty();
+        }
+        List<Test> helped = tried.stoppedByAllowList();
+        Predicate<Refusal> isReached = _ -> true;
+        // Without a comparison run there may be no sandbox, so nothing runs that the instructor has not allowed.
+        if (tried.plain().isPresent()) {
+            Map<Test, Outcome> passes = ReferenceRun.of(
+                            open,
+                            helped,
+                            Candidate.asReference(admitted),
+                            new Repeats(examine, tried::failsPlainly, _ -> true))
+                    .passes();
+            helped = List.copyOf(passes.keySet());
+            isReached = place -> probes.isReached(place, passes.values());
+        }
+        return helped.isEmpty() ? Optional.empty() : Optional.of(offer(helped, needed(solution, refusals, isReached)));
+    }
+
+    /** JDK classes that make all reached lines legal, none of which can be left out; empty if there are no such classes. */
+    private Set<String> needed(
+            Compiled.Classes solution, Function<Set<String>, List<Refusal>> refusals, Predicate<Refusal> isReached) {
+        List<String> named = solution.bytes().values().stream()
                 .flatMap(bytes -> ClassReferences.of(bytes).stream())
+                .distinct()
                 .flatMap(name -> jdkClass(name.replace('/', '.')).stream())
                 .flatMap(JdkAccess::withSupertypes)
                 .map(type -> type.getNestHost().getName())
                 .distinct()
                 .sorted()
                 .toList();
-        List<Refusal> remaining = refusals(solution, named);
+        Predicate<Set<String>> suffices =
+                classes -> refusals.apply(classes).stream().noneMatch(isReached);
         Set<String> needed = new TreeSet<>(named);
-        dropNeedless(named, needed, fewer -> refusals(solution, fewer).equals(remaining));
-        // Without a comparison run there may be no sandbox, so nothing runs that the instructor has not allowed.
-        if (!needed.isEmpty() && tried.plain().isPresent()) {
-            dropUnreached(needed, all, tried, examine);
+        if (tried.run().isEmpty() || !suffices.test(needed)) {
+            return Set.of();
         }
-        if (needed.isEmpty()) {
-            return Optional.empty();
-        }
-        candidate.access.allowed().stream().filter(JdkAccess::isOfJdk).forEach(needed::add);
-        return Optional.of(
-                "If students need the JDK classes that the solution uses, add these options. Warning: %s.\n--runtime standard --allow %s"
-                        .formatted(RISK, String.join(",", needed)));
+        dropNeedless(named, needed, suffices);
+        tried.candidate().access.allowed().stream().filter(JdkAccess::isOfJdk).forEach(needed::add);
+        return needed;
     }
 
-    /** Finds the failed tests that pass with all these classes, and drops each class that they can do without. */
-    private void dropUnreached(
-            Set<String> classes,
-            Compiled.Classes solution,
-            RuntimeChoice.Tried tried,
-            Function<ExaminationRequest, ExaminationResult> examine) {
-        List<LabManifest.Test> tests =
-                new ArrayList<>(tried.run().orElseThrow().failures().keySet());
-        Lab widest = candidate.allowing(candidate.lab.manifest(), classes);
-        if (!(admit(widest, solution) instanceof Admission.Admitted whole)) {
-            return;
-        }
-        ReferenceRun run = ReferenceRun.of(
-                widest, tests, Candidate.asReference(whole), new Repeats(examine, tried::failsPlainly, _ -> true));
-        tests.removeAll(run.failures().keySet());
-        for (String name : List.copyOf(classes)) {
-            classes.remove(name);
-            Lab lab = candidate.allowing(run.manifest(), classes);
-            boolean passes = admit(lab, solution) instanceof Admission.Admitted admitted
-                    && ReferenceRun.run(lab, tests, Candidate.asReference(admitted), examine).values().stream()
-                            .allMatch(Outcome::hasPassed);
-            if (!passes) {
-                classes.add(name);
-            }
-        }
+    private String offer(List<Test> helped, Set<String> classes) {
+        long left = tried.failing().stream()
+                .filter(test -> !helped.contains(test) && !tried.isOptional(test))
+                .count();
+        String options = "--runtime standard %s--allow ".formatted(left > 0 ? "--skip-failing " : "");
+        String narrow = classes.isEmpty()
+                ? ""
+                : "To allow the JDK classes that the solution needs, add these options. Warning: %s.\n%s\n"
+                        .formatted(RISK, options + String.join(",", classes));
+        return "The allow-list stops %s.%s\n%sTo allow every class and rely on the sandbox alone, add %s. Warning: %s."
+                .formatted(
+                        Wording.count(helped.size(), "test"),
+                        left > 0
+                                ? " The options below skip %s."
+                                        .formatted(Wording.count((int) left, "other failing test"))
+                                : "",
+                        narrow,
+                        options + JUnitSetup.ALL,
+                        RISK_OF_ALL);
     }
 
-    private Admission admit(Lab lab, Compiled.Classes solution) {
-        return AdmissionCheck.of(lab, program, compiler).admit(solution);
-    }
-
-    /** Bisects, because one refusal hides the others of its line, and each admission takes time. */
+    /** Bisects, because one refusal hides the others of its line. */
     private static void dropNeedless(List<String> part, Set<String> kept, Predicate<Set<String>> suffices) {
         part.forEach(kept::remove);
         if (!suffices.test(kept)) {
@@ -143,13 +155,6 @@ public record JdkAccess(Candidate candidate, Predicate<String> isNeeded, Install
                 dropNeedless(part.subList(part.size() / 2, part.size()), kept, suffices);
             }
         }
-    }
-
-    private List<Refusal> refusals(Compiled.Classes solution, Collection<String> further) {
-        return switch (admit(candidate.allowing(candidate.lab.manifest(), further), solution)) {
-            case Admission.Admitted admitted -> admitted.trapped();
-            case Admission.Refused refused -> refused.refusals();
-        };
     }
 
     private static Stream<Class<?>> withSupertypes(Class<?> type) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -37,6 +38,7 @@ public final class PlainResults {
 
     private final Set<String> reloading = new HashSet<>();
     private final Set<String> loaded = new HashSet<>();
+    private final Set<String> writing = new TreeSet<>();
     private String thrown = "";
 
     /** The class of the order that is running, and its method or else the class again. */
@@ -91,6 +93,9 @@ public final class PlainResults {
                 }
                 use.isReplaced |= event.kind() == PlainEvent.Kind.REPLACED;
                 use.isChanged |= use.isReplaced || event.kind() == PlainEvent.Kind.UPDATED;
+                if (event.kind() == PlainEvent.Kind.REPLACED || event.kind() == PlainEvent.Kind.UPDATED) {
+                    writing.add(running);
+                }
                 use.isRead |= event.kind() == PlainEvent.Kind.READ;
                 if (!use.isReplaced) {
                     use.dependents.add(running);
@@ -98,6 +103,13 @@ public final class PlainResults {
             }
             case WORKING, DONE -> {}
         }
+    }
+
+    /** A test or class that has written a file without failing. */
+    Optional<String> writer() {
+        return writing.stream()
+                .filter(name -> !failed.containsKey(name) && !unselected.contains(name))
+                .findFirst();
     }
 
     /** False only if a complete run did without this class, which has a binary or an internal name. */

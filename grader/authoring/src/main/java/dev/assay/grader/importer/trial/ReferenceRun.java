@@ -1,5 +1,6 @@
 package dev.assay.grader.importer.trial;
 
+import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.UserFacingException;
 import dev.assay.grader.examine.ExaminationRequest;
@@ -13,16 +14,20 @@ import dev.assay.grader.lab.LabManifest.Test;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What running the reference solution says about the tests of a JUnit lab.
@@ -31,14 +36,16 @@ import java.util.stream.Collectors;
  * @param failures the tests that the reference solution does not pass, and how they ended
  * @param expensive ids of the tests that make grading slow
  * @param timeoutWarnings one line for each test in which the reference solution comes close to a timeout
- * @param cases by method, how many cases each passing test has
+ * @param passes the other tests, each with its fastest run
+ * @param classes the admitted classes that ran
  */
 public record ReferenceRun(
         LabManifest manifest,
         Map<Test, Outcome> failures,
         List<String> expensive,
         List<String> timeoutWarnings,
-        Map<String, Integer> cases) {
+        Map<Test, Outcome> passes,
+        SortedMap<String, byte[]> classes) {
     /** The budget of a test for which the reference solution needs little. It lasts about a second. */
     public static final long DEFAULT_FUEL = 1_000_000_000;
 
@@ -85,7 +92,7 @@ public record ReferenceRun(
         // A test that fails on its own may rely on the tests before it.
         List<Test> dependent = tests.stream()
                 .filter(test -> outcomes.get(test).status() == Outcome.Status.FAILED)
-                .filter(test -> !outcomes.get(test).rule().equals(Finished.UNSUPPORTED))
+                .filter(test -> !isConclusive(outcomes.get(test)))
                 .toList();
         Set<String> retried = Set.copyOf(dependent.stream().map(Test::id).toList());
         run(new Lab(lab.with(settings.with(fuel, retried)), built.folder()), dependent, reference, examine)
@@ -128,9 +135,46 @@ public record ReferenceRun(
                 margins.warnings(),
                 tests.stream()
                         .filter(test -> !failures.containsKey(test))
-                        .collect(Collectors.toMap(
-                                Test::method,
-                                test -> outcomes.get(test).observations().passedCases())));
+                        .collect(Collectors.toMap(test -> test, outcomes::get)),
+                reference);
+    }
+
+    /** By method, how many cases each passing test has. */
+    public Map<String, Integer> cases() {
+        return passes.keySet().stream()
+                .collect(Collectors.toMap(
+                        Test::method, test -> passes.get(test).observations().passedCases()));
+    }
+
+    /** Whether a test has failed in a way that running it after the earlier tests of its class would not change. */
+    static boolean isConclusive(Outcome outcome) {
+        return outcome.status() == Outcome.Status.SPENT
+                || outcome.rule().equals(Finished.UNSUPPORTED)
+                || isForbidden(outcome);
+    }
+
+    static boolean isForbidden(Outcome outcome) {
+        return outcome.rule().equals("FORBIDDEN");
+    }
+
+    /**
+     * The result of a request, if these runs have passed its tests with the same classes and files. A metered runtime
+     * has none, because it ran once, with larger budgets of instructions and memory than the lab now has.
+     */
+    public Optional<ExaminationResult> resultOf(ExaminationRequest request) {
+        SortedMap<String, byte[]> ran = new TreeMap<>(classes);
+        ran.remove(ExaminationOrder.IS_REFERENCE);
+        boolean isSameProgram = ran.keySet().equals(request.submission().keySet())
+                && Arrays.deepEquals(
+                        ran.values().toArray(), request.submission().values().toArray());
+        Map<String, Outcome> byMethod = passes.keySet().stream().collect(Collectors.toMap(Test::method, passes::get));
+        List<Outcome> known = request.tests().stream()
+                .flatMap(test -> Stream.ofNullable(byMethod.get(test.method()))
+                        .filter(pass -> pass.testId().equals(test.id())))
+                .toList();
+        return isSameProgram && known.size() == request.tests().size() && !manifest.has(Capability.METERING)
+                ? Optional.of(new ExaminationResult.Outcomes(known, "", 0, new ExaminationResult.Facts("", 1, 0, "")))
+                : Optional.empty();
     }
 
     private static long budget(long spent) {
@@ -140,7 +184,7 @@ public record ReferenceRun(
                 .longValue();
     }
 
-    public static Map<Test, Outcome> run(
+    private static Map<Test, Outcome> run(
             Lab lab,
             List<Test> tests,
             SortedMap<String, byte[]> reference,

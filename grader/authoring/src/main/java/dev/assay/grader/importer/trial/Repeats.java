@@ -62,7 +62,9 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
             }
         }
         for (Test test : open) {
-            if (histories.get(test.id()).last().hasPassed()) {
+            Outcome last = histories.get(test.id()).last();
+            // The options that allow a class must also say whether any test passes only sometimes.
+            if (last.hasPassed() || ReferenceRun.isForbidden(last)) {
                 blocking.remove(test.id());
             } else if (isRequired.test(test)) {
                 blocking.add(test.id());

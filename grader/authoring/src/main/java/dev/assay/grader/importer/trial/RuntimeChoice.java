@@ -17,6 +17,7 @@ import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.pack.JUnitBuild;
 import dev.assay.grader.pack.JUnitSources;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,14 +53,20 @@ public final class RuntimeChoice {
     private final Consumer<String> progress;
     private final Notes notes;
 
-    /** Ends the trial of a runtime that is too slow, where another one remains. */
-    private static final class TooSlow extends RuntimeException {
+    /** For each runtime that was given up, the test that it failed. */
+    private final Map<JUnitRuntime, LabManifest.Test> defeats = new EnumMap<>(JUnitRuntime.class);
+
+    /** Ends the trial of a runtime that cannot win. */
+    private static final class GivenUp extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        TooSlow(String reason) {
+        GivenUp(String reason) {
             super(reason);
         }
     }
+
+    /** The runtime for the lab, and the most permissive one that was tried. */
+    public record Choice(Tried best, Tried last) {}
 
     /**
      * A project in one runtime.
@@ -88,11 +96,29 @@ public final class RuntimeChoice {
             return plain.filter(results -> results.fails(test)).isPresent();
         }
 
-        boolean isStoppedByAllowList() {
-            return candidate.sources.setup().has(Capability.UNMODIFIED_LIBRARIES)
-                    && run.stream()
-                            .flatMap(done -> done.failures().values().stream())
-                            .anyMatch(failure -> failure.rule().equals("FORBIDDEN"));
+        /** Whether the project's own build would not fail because of this test. */
+        public boolean isOptional(LabManifest.Test test) {
+            return plain.filter(results -> results.isOptional(test, candidate.tests))
+                    .isPresent();
+        }
+
+        /** The tests that the solution does not pass, which are all if it cannot run. */
+        List<LabManifest.Test> failing() {
+            return run.map(done -> List.copyOf(done.failures().keySet()))
+                    .orElse(candidate.lab.manifest().tests());
+        }
+
+        /** The tests that {@code --allow} might help. */
+        public List<LabManifest.Test> stoppedByAllowList() {
+            JUnitSetup setup = candidate.sources.setup();
+            if (!setup.has(Capability.UNMODIFIED_LIBRARIES) || setup.allowsAll()) {
+                return List.of();
+            }
+            return failing().stream()
+                    .filter(test -> run.map(done ->
+                                    ReferenceRun.isForbidden(done.failures().get(test)))
+                            .orElse(candidate.isRefused))
+                    .toList();
         }
 
         /** The first of the mismatches. */
@@ -142,6 +168,8 @@ public final class RuntimeChoice {
             return List.of(JUnitRuntime.STANDARD);
         }
         Predicate<String> isNeeded = needed(plain);
+        boolean mayBeStandard = canMeasure(JUnitRuntime.STANDARD, build)
+                && description.one(Field.CASES).isEmpty();
         Optional<String> need = Stream.concat(
                         Stream.of("its tests use Mockito")
                                 .filter(_ ->
@@ -150,7 +178,10 @@ public final class RuntimeChoice {
                                 .flatMap(tests -> tests.resources().keySet().stream())
                                 .filter(path -> plain.isPresent() && path.startsWith(ExaminationOrder.WORKING_FILE))
                                 .map(_ -> "its tests use files"))
-                .findFirst();
+                .findFirst()
+                .or(() -> plain.filter(_ -> mayBeStandard)
+                        .flatMap(PlainResults::writer)
+                        .map(test -> test + " writes files"));
         if (need.isPresent()) {
             notes.addCause("The project needs the standard runtime, because %s.".formatted(need.get()));
             return List.of(JUnitRuntime.STANDARD);
@@ -191,7 +222,7 @@ public final class RuntimeChoice {
     }
 
     /** Chooses among at least one runtime, in the order of preference. */
-    public Tried choose(
+    public Choice choose(
             List<JUnitRuntime> runtimes,
             JUnitSources sources,
             Optional<PlainResults> plain,
@@ -212,24 +243,24 @@ public final class RuntimeChoice {
                 if (!canMeasure(runtime, candidate.build)) {
                     throw new InvalidLab(List.of(NOT_MEASURED));
                 }
-                tried.add(new Tried(candidate, run(candidate, plain, runtimes.getLast() != runtime), plain));
+                tried.add(run(candidate, plain, runtimes.getLast() != runtime, List.of()));
             }
         }
+        Tried last = tried.getLast();
+        // A runtime can still win if the last one fails the same test.
+        tried.replaceAll(one -> last.failing().stream()
+                        .anyMatch(
+                                test -> test.equals(defeats.get(one.candidate().runtime())))
+                ? run(one.candidate(), plain, true, last.failing())
+                : one);
         Tried best = Collections.min(tried, Comparator.comparingLong(Tried::mismatches));
         // A test that fails in the most permissive runtime too shows its true cause only there.
-        Tried last = tried.getLast();
         last.run()
                 .ifPresent(run -> run.failures()
                         .forEach((test, outcome) ->
                                 best.candidate().explanations.put(test.method(), last.explanation(outcome))));
-        if (best.run().filter(run -> run.failures().isEmpty()).isEmpty() && last.isStoppedByAllowList()) {
-            progress.accept("looking for the JDK classes that the solution needs");
-            new JdkAccess(last.candidate(), needed(plain), program, compiler)
-                    .advice(last, request -> examiner.examine(request, ExaminationProgress.NONE))
-                    .ifPresent(notes::addCause);
-        }
         if (best.run().isEmpty()) {
-            return tried.getLast();
+            return new Choice(last, last);
         }
         if (tried.indexOf(best) > 0) {
             Tried before = tried.get(tried.indexOf(best) - 1);
@@ -247,41 +278,47 @@ public final class RuntimeChoice {
                                     ? ""
                                     : ", but only without the efficiency assertions"));
         }
-        return best;
+        return new Choice(best, last);
     }
 
-    private Optional<ReferenceRun> run(Candidate candidate, Optional<PlainResults> plain, boolean hasAlternative) {
-        ExaminationProgress watcher = new ExaminationProgress() {
-            @Override
-            public void started(LabManifest.Test test, int index, int count) {
-                progress.accept("%s runtime, test %d of %d: %s"
-                        .formatted(candidate.runtime().word(), index + 1, count, test.method()));
-            }
-
+    /** If there is an alternative, the trial ends at the first conclusive mismatch that is not tolerated. */
+    private Tried run(
+            Candidate candidate,
+            Optional<PlainResults> plain,
+            boolean hasAlternative,
+            List<LabManifest.Test> tolerated) {
+        Tried without = new Tried(candidate, Optional.empty(), plain);
+        ExaminationProgress watcher = new TestProgress(candidate.runtime().word() + " runtime", progress) {
             @Override
             public void finished(LabManifest.Test test, Outcome outcome) {
                 if (hasAlternative && outcome.rule().equals("FUEL")) {
-                    throw new TooSlow(test.method() + ": " + TOO_MANY_INSTRUCTIONS);
+                    throw new GivenUp(test.method() + ": " + TOO_MANY_INSTRUCTIONS);
+                }
+                boolean isDefeat = ReferenceRun.isConclusive(outcome) && without.isMismatch(Map.entry(test, outcome));
+                if (hasAlternative && isDefeat && !tolerated.contains(test)) {
+                    defeats.put(candidate.runtime(), test);
+                    throw new GivenUp(test.method() + ": " + without.explanation(outcome));
                 }
             }
         };
         try {
-            return candidate.run(
+            Optional<ReferenceRun> run = candidate.run(
                     program,
                     compiler,
                     examiner,
                     plain.orElseGet(PlainResults::new),
                     description.is(Field.SKIP_FAILING),
+                    List.copyOf(defeats.values()),
                     watcher);
-        } catch (TooSlow e) {
+            return new Tried(candidate, run, plain);
+        } catch (GivenUp e) {
             candidate.obstacles.addFirst(e.getMessage());
-            return Optional.empty();
         } catch (AdmissionCheck.Failure e) {
             if (!hasAlternative) {
                 throw e;
             }
             candidate.obstacles.addFirst("The project's classes cannot be metered: " + e.getCause());
-            return Optional.empty();
         }
+        return without;
     }
 }

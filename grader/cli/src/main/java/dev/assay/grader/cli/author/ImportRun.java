@@ -7,6 +7,8 @@ import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.compile.CompilerPool;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.importer.ProjectImport;
 import dev.assay.grader.importer.assemble.MavenDependencies;
@@ -14,6 +16,8 @@ import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.read.DescriptionFile;
 import dev.assay.grader.importer.read.ImportOptions;
 import dev.assay.grader.importer.read.ProjectReader;
+import dev.assay.grader.importer.trial.ReferenceRun;
+import dev.assay.grader.importer.trial.TestProgress;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
@@ -34,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** {@code assay new-lab --from}: imports a project, then builds and verifies the lab. */
 record ImportRun(Installation program, Terminal terminal, CompilerPool compilers, Path pack) {
@@ -50,12 +55,19 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
         Examiner examiner = Examiner.forEditedLabs(program, caches, line::announce);
         try (Compiler compiler = compilers.compiler(caches)) {
             Consumer<String> progress = progress(line);
+            Consumer<String> failures = text -> {
+                line.clear();
+                terminal.err().println(text);
+                terminal.err().flush();
+            };
+            progress.accept("reading the project");
             ProjectImport.Result result;
             Optional<Path> saved = Optional.empty();
             try {
                 ProjectDescription description = ProjectReader.read(options, MavenDependencies.poms(program));
                 saved = Optional.of(save(description, options.project(), start.id()));
-                result = new ProjectImport(program, compiler, examiner, description, progress).into(pack, start);
+                result = new ProjectImport(program, compiler, examiner, description, progress, failures)
+                        .into(pack, start);
             } catch (InvalidLab e) {
                 line.clear();
                 terminal.err().println(e.getMessage());
@@ -70,7 +82,7 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
             terminal.out().println();
             terminal.out().flush();
             progress.accept("verifying " + start.id());
-            return verify(start.id(), compiler, examiner, caches, line);
+            return verify(result.run(), compiler, examiner, caches, line);
         } finally {
             line.clear();
             examiner.endIdleChildren();
@@ -108,8 +120,9 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
         };
     }
 
-    private int verify(String id, Compiler compiler, Examiner used, AotCaches caches, ProgressLine line)
+    private int verify(ReferenceRun known, Compiler compiler, Examiner used, AotCaches caches, ProgressLine line)
             throws IOException {
+        String id = known.manifest().id();
         LabPack labs = LabPack.in(pack).orElseThrow();
         new PackBuild(program, compiler, line::announce).update(labs);
         Installation withPack = program.with(List.of(labs));
@@ -123,7 +136,10 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
         boolean readsPack = Files.exists(lab.checkstyleJar())
                 || (lab.manifest().has(Capability.UNMODIFIED_LIBRARIES) && Files.exists(lab.librariesJar()));
         Examiner examiner = readsPack ? Examiner.on(withPack, caches, line::announce) : used;
-        VerifyReport report = new Verifier(withPack, compiler, examiner).verify(lab, options, (_, _, _) -> {});
+        TestProgress watcher = new TestProgress("verifying " + id, progress(line));
+        Function<ExaminationRequest, ExaminationResult> examine =
+                request -> known.resultOf(request).orElseGet(() -> examiner.examine(request, watcher));
+        VerifyReport report = new Verifier(withPack, compiler, examiner, examine).verify(lab, options, (_, _, _) -> {});
         line.clear();
         terminal.out().print(report.text());
         terminal.out().flush();

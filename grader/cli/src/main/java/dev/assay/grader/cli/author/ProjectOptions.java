@@ -97,7 +97,7 @@ final class ProjectOptions {
             paramLabel = "CLASS",
             split = ",",
             description =
-                    "Further JDK classes that student code may use, such as java.lang.reflect.Proxy. Needs the standard runtime, and may let students forge results.")
+                    "Further JDK classes that student code may use, such as java.lang.reflect.Proxy, or the word all to rely on the sandbox alone. Needs the standard runtime, and may let students forge results.")
     private List<String> allowed = List.of();
 
     @Option(

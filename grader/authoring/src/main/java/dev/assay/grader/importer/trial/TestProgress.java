@@ -1,0 +1,23 @@
+package dev.assay.grader.importer.trial;
+
+import dev.assay.grader.examine.ExaminationProgress;
+import dev.assay.grader.lab.LabManifest;
+import java.util.function.Consumer;
+
+/** Tells the instructor which test is running in one phase of an import. */
+public class TestProgress implements ExaminationProgress {
+    private final String phase;
+    private final Consumer<String> progress;
+    private int runs;
+
+    public TestProgress(String phase, Consumer<String> progress) {
+        this.phase = phase;
+        this.progress = progress;
+    }
+
+    @Override
+    public void started(LabManifest.Test test, int index, int count) {
+        runs += index == 0 ? 1 : 0;
+        progress.accept("%s, run %d, test %d of %d: %s".formatted(phase, runs, index + 1, count, test.method()));
+    }
+}
