@@ -252,6 +252,36 @@ class ObservedImportIT {
     }
 
     @Test
+    void oneRefusalListsEachFailureOnceAndOffersCompleteOptions() throws Exception {
+        String project = """
+                //// src/Till.java
+                import java.io.*;
+                class Till {
+                    static long save(int sum) throws Exception {
+                        if (sum < 0) { new java.net.Socket().close(); }
+                        try (var out = new ObjectOutputStream(new FileOutputStream("till"))) { out.writeInt(sum); }
+                        return new File("till").length();
+                    }
+                }
+                //// test/TillTest.java
+                class TillTest {
+                    @org.junit.jupiter.api.Test void saves() throws Exception { assert Till.save(1) > 0; }
+                    @org.junit.jupiter.api.Test void outdated() throws Exception { assert Till.save(1) < 0; }
+                }
+                """;
+        String all = "--runtime standard --skip-failing --allow all";
+        String refusal = importProject(project).err();
+        for (String part : List.of("TillTest#saves uses files", "--skip-failing --allow java.io.ObjectOutputStream\n", all)) {
+            assertTrue(refusal.contains(part), part + "\n" + refusal);
+        }
+        assertEquals(1, refusal.lines().filter("TillTest#outdated"::equals).count(), refusal);
+
+        Program.Result imported = importProject(project, all.split(" "));
+        assertEquals(0, imported.exitCode(), imported.out() + imported.err());
+        assertTrue(setup().allowsAll() && imported.out().contains("as under `mvn test`"), imported.out());
+    }
+
+    @Test
     void theOptionsInAWarningSupplyTheClassesThatHoldTheExpectedValues() throws Exception {
         String project = """
                 //// src/main/java/Till.java

@@ -32,6 +32,8 @@ public record PlainEvent(Kind kind, String subject) {
         INSPECTED,
         /** A file was opened for reading, or a folder was listed. */
         READ,
+        /** A resource of the class path was opened as a file, and not through its class loader or URL. */
+        OPENED_BY_PATH,
         /** A file was moved, appended to, or opened for writing in another way that keeps its contents. */
         UPDATED,
         /** A file was overwritten or deleted, or a folder was created. */

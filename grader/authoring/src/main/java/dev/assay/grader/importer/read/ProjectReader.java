@@ -43,7 +43,27 @@ public final class ProjectReader {
         }
     }
 
+    /** Judges what a project's own files say. */
+    @FunctionalInterface
+    public interface LocalCheck {
+        void check(ProjectDescription incomplete) throws IOException;
+    }
+
     private ProjectReader() {}
+
+    /** Describes a project. If poms must be downloaded, which takes seconds each, a check may refuse it first. */
+    public static ProjectDescription read(ImportOptions options, PomRepository poms, LocalCheck first) throws IOException {
+        List<Coordinates> missing = new ArrayList<>();
+        ProjectDescription local = read(options, (pom, repositories) -> {
+            missing.add(pom);
+            return PomRepository.NONE.find(pom, repositories);
+        });
+        if (missing.isEmpty()) {
+            return local;
+        }
+        first.check(local);
+        return read(options, poms);
+    }
 
     /**
      * Describes the project that the options name. If they name a saved description, they add to it, and no build file is read.

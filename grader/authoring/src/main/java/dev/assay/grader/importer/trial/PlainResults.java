@@ -38,7 +38,7 @@ public final class PlainResults {
 
     private final Set<String> reloading = new HashSet<>();
     private final Set<String> loaded = new HashSet<>();
-    private final Set<String> writing = new TreeSet<>();
+    private final Set<String> usingFiles = new TreeSet<>();
     private String thrown = "";
 
     /** The class of the order that is running, and its method or else the class again. */
@@ -83,6 +83,7 @@ public final class PlainResults {
             case UNSELECTED -> unselected.add(subject);
             case TOO_SLOW -> slow.add(running);
             case LOADED -> loaded.add(subject);
+            case OPENED_BY_PATH -> usingFiles.add(running);
             case RELOADED -> reloading.add(running);
             case INSPECTED, READ, UPDATED, REPLACED -> {
                 FileUse use = files.computeIfAbsent(subject, _ -> new FileUse(type));
@@ -94,7 +95,7 @@ public final class PlainResults {
                 use.isReplaced |= event.kind() == PlainEvent.Kind.REPLACED;
                 use.isChanged |= use.isReplaced || event.kind() == PlainEvent.Kind.UPDATED;
                 if (event.kind() == PlainEvent.Kind.REPLACED || event.kind() == PlainEvent.Kind.UPDATED) {
-                    writing.add(running);
+                    usingFiles.add(running);
                 }
                 use.isRead |= event.kind() == PlainEvent.Kind.READ;
                 if (!use.isReplaced) {
@@ -105,9 +106,9 @@ public final class PlainResults {
         }
     }
 
-    /** A test or class that has written a file without failing. */
-    Optional<String> writer() {
-        return writing.stream()
+    /** A test or class that has written a file, or opened a resource as a file, without failing. */
+    Optional<String> fileUser() {
+        return usingFiles.stream()
                 .filter(name -> !failed.containsKey(name) && !unselected.contains(name))
                 .findFirst();
     }

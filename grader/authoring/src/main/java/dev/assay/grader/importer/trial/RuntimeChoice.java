@@ -180,8 +180,8 @@ public final class RuntimeChoice {
                                 .map(_ -> "its tests use files"))
                 .findFirst()
                 .or(() -> plain.filter(_ -> mayBeStandard)
-                        .flatMap(PlainResults::writer)
-                        .map(test -> test + " writes files"));
+                        .flatMap(PlainResults::fileUser)
+                        .map(test -> test + " uses files"));
         if (need.isPresent()) {
             notes.addCause("The project needs the standard runtime, because %s.".formatted(need.get()));
             return List.of(JUnitRuntime.STANDARD);

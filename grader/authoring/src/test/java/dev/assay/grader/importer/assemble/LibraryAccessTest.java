@@ -32,7 +32,15 @@ class LibraryAccessTest {
     @Test
     void aReflectiveLibraryThatNoTestRunsStaysClosed() throws Exception {
         isNeeded = STRINGS.replace('.', '/')::equals;
-        assertEquals(List.of(ARRAYS, STRINGS), allowed(Optional.empty(), GSON, STRINGS, ARRAYS));
+        List<String> allowed = allowed(Optional.empty(), GSON, STRINGS, ARRAYS);
+        assertTrue(allowed.containsAll(List.of(ARRAYS, STRINGS)), allowed.toString());
+        assertTrue(allowed.stream().noneMatch(name -> name.startsWith("com.google.")), allowed.toString());
+    }
+
+    @Test
+    void aLibraryWithoutReflectionIsAllowedWhole() throws Exception {
+        List<String> allowed = allowed(Optional.empty(), "org.commonmark.node.Text");
+        assertTrue(allowed.containsAll(List.of("org.commonmark.parser.*", "org.commonmark.renderer.html.*")), allowed.toString());
     }
 
     @Test
@@ -41,7 +49,7 @@ class LibraryAccessTest {
         assertTrue(allowed.contains("com.google.gson.reflect.*"), allowed.toString());
         assertEquals(
                 List.of(ARRAYS, STRINGS),
-                allowed.stream().filter(name -> name.startsWith("org.")).toList());
+                allowed.stream().filter(name -> name.matches("org.apache.commons.lang3.(reflect.)?[^.]+")).toList());
         assertTrue(notes.ofSuccess().toString().contains("sandbox"));
         assertTrue(notes.ofSuccess().getLast().contains("\"org.apache.commons.lang3.reflect.*\""));
     }

@@ -64,10 +64,10 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
             ProjectImport.Result result;
             Optional<Path> saved = Optional.empty();
             try {
-                ProjectDescription description = ProjectReader.read(options, MavenDependencies.poms(program));
+                Function<ProjectDescription, ProjectImport> importer = one -> new ProjectImport(program, compiler, examiner, one, progress, failures);
+                ProjectDescription description = ProjectReader.read(options, MavenDependencies.poms(program), local -> importer.apply(local).checkScope(pack, start));
                 saved = Optional.of(save(description, options.project(), start.id()));
-                result = new ProjectImport(program, compiler, examiner, description, progress, failures)
-                        .into(pack, start);
+                result = importer.apply(description).into(pack, start);
             } catch (InvalidLab e) {
                 line.clear();
                 terminal.err().println(e.getMessage());

@@ -8,6 +8,7 @@ import static java.lang.constant.ConstantDescs.CD_void;
 
 import dev.assay.exam.protocol.PlainEvent;
 import dev.assay.exam.protocol.PlainEvent.Kind;
+import dev.assay.exam.protocol.PlainOrder;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
@@ -106,12 +107,21 @@ public final class FileObserver implements ClassFileTransformer {
         };
         try {
             report.accept(kind, arguments[0]);
+            boolean isOfClassPath = arguments[0].toString().contains(PlainOrder.CLASSES);
+            if (kind == Kind.READ && method.endsWith("#open") && isOfClassPath && !isLoadingResource()) {
+                report.accept(Kind.OPENED_BY_PATH, arguments[0]);
+            }
             if (method.endsWith("#rename")) {
                 report.accept(Kind.REPLACED, arguments[1]);
             }
         } catch (InvalidPathException noFile) {
             // The JDK is about to refuse this name too.
         }
+    }
+
+    private static boolean isLoadingResource() {
+        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                .anyMatch(name -> name.startsWith("sun.net.www.") || name.startsWith("jdk.internal.loader.")));
     }
 
     @Override

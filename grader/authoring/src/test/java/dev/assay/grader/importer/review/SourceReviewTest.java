@@ -1,0 +1,74 @@
+package dev.assay.grader.importer.review;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.files.ProjectFiles;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.pack.JUnitSources;
+import dev.assay.grader.pack.JUnitSources.Source;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an import concludes from a project's sources alone. */
+class SourceReviewTest {
+    private static final String LOOP = "Iterator<Row> rows = table.iterator(); while (rows.hasNext()) { Row row = rows.next();";
+    private static final String LOGIC = "if (row.key() % size == bucket) { counts[bucket] += row.weight() * scale; }"
+            + " if (counts[bucket] > limit) { return split(bucket, limit / 2); } } return counts[size - 1] - counts[0];";
+    private static final String EQUALS = "public boolean equals(Object o) { if (this == o) return true;"
+            + " if (o == null || getClass() != o.getClass()) return false; return true; }";
+
+    @TempDir
+    Path project;
+
+    @Test
+    void aLeakShowsItsPassageAndBoilerplateIsNoLeak() {
+        String solution = "class Calc { int count() { " + LOOP + LOGIC + " } " + EQUALS + " }";
+        JUnitSources lab = lab(solution, "void all() { " + LOOP + " check(row); } } " + EQUALS);
+        String renamed = LOGIC.replace("bucket", "b");
+        assertEquals(List.of("notes.md has code of Calc.java:\n    2: " + renamed), SolutionLeaks.in(lab, Map.of("notes.md", "Hint\n" + renamed + "\nGood luck")));
+    }
+
+    @Test
+    void onlyLombokThatTheTestsNeedIsRefused() {
+        String solution = "import lombok.Data;\n@Data class Calc {}";
+        assertRefused("delombok", lab(solution, "Calc calc;"));
+        assertDoesNotThrow(() -> check(lab(solution, "")));
+        assertDoesNotThrow(() -> check(lab("/* @lombok.Data */ class Calc {}", "Calc calc;")));
+    }
+
+    @Test
+    void aGrammarIsRefusedOnlyWithoutItsGeneratedSources() throws IOException {
+        Files.writeString(project.resolve("Expr.g4"), "// Sums.\ngrammar Expr;");
+        Files.writeString(project.resolve("stages.properties"), "parser=Calc");
+        assertRefused("Expr.g4 generates: ExprParser", lab("class Calc { ExprParser parser; }", ""));
+        assertDoesNotThrow(() -> check(lab("class Calc { ExprParser parser; } class ExprParser {}", "")));
+    }
+
+    private void assertRefused(String part, JUnitSources lab) {
+        String message = assertThrows(InvalidLab.class, () -> check(lab)).getMessage();
+        assertTrue(message.contains(part), message);
+    }
+
+    private void check(JUnitSources lab) throws IOException {
+        OutOfScope.check(lab, new ProjectFiles(new ProjectDescription(project, project, List.of())));
+    }
+
+    private static JUnitSources lab(String solution, String testMembers) {
+        Source test = new Source("CalcTest.java", "CalcTest.java", "class CalcTest { " + testMembers + " }");
+        return new JUnitSources(List.of(new Source("Calc.java", "Calc.java", solution)),
+                List.of(new Source("Calc.java", "Calc.java", "class Calc {}")),
+                new JUnitSources.Tests(List.of(test), new TreeMap<>()),
+                new JUnitSources.Tests(List.of(), new TreeMap<>()), List.of(), JUnitSetup.DEFAULT);
+    }
+}
