@@ -271,7 +271,8 @@ class ObservedImportIT {
                 """;
         String all = "--runtime standard --skip-failing --allow all";
         String refusal = importProject(project).err();
-        for (String part : List.of("TillTest#saves uses files", "--skip-failing --allow java.io.ObjectOutputStream\n", all)) {
+        for (String part :
+                List.of("TillTest#saves uses files", "--skip-failing --allow java.io.ObjectOutputStream\n", all)) {
             assertTrue(refusal.contains(part), part + "\n" + refusal);
         }
         assertEquals(1, refusal.lines().filter("TillTest#outdated"::equals).count(), refusal);

@@ -31,14 +31,18 @@ import java.util.stream.Stream;
 /** Finds the classes of a solution through which tests make their assertions. A student could empty such a class. */
 public final class AssertingClasses {
     private static final Predicate<String> ASSERTION = Pattern.compile(
-            "(junit|org/(junit|assertj|hamcrest|opentest4j)|com/google/common/truth)/.*(Assert|Truth|TestCase).*|org/mockito/Mockito#verify.*").asMatchPredicate();
+                    "(junit|org/(junit|assertj|hamcrest|opentest4j)|com/google/common/truth)/.*(Assert|Truth|TestCase).*|org/mockito/Mockito#verify.*")
+            .asMatchPredicate();
     private static final String ERROR = "java/lang/AssertionError#<init>";
-    private static final Predicate<String> EXPECTATION = Pattern.compile( "(junit|org)/.*#(.*(Throw|Exception).*|assertThatCode|expect|fail)").asMatchPredicate();
+    private static final Predicate<String> EXPECTATION = Pattern.compile(
+                    "(junit|org)/.*#(.*(Throw|Exception).*|assertThatCode|expect|fail)")
+            .asMatchPredicate();
 
     /** Calls into libraries that change nothing which a test could see. */
     private static final Predicate<String> QUERY = Pattern.compile(
-            "java/lang/(String.*|Math|Object|Integer|Long|Double|Float|Boolean|Character|.*(Exception|Error))#.*"
-                    + "|.*#(equals|deepEquals|toString|size|get|contains.*|isEmpty|compare.*|requireNonNull|makeConcat.*)").asMatchPredicate();
+                    "java/lang/(String.*|Math|Object|Integer|Long|Double|Float|Boolean|Character|.*(Exception|Error))#.*"
+                            + "|.*#(equals|deepEquals|toString|size|get|contains.*|isEmpty|compare.*|requireNonNull|makeConcat.*)")
+            .asMatchPredicate();
 
     private final Map<String, ClassModel> classes = new HashMap<>();
     private final Map<String, List<String>> calls = new HashMap<>();
@@ -105,8 +109,8 @@ public final class AssertingClasses {
         }
         // An `assert` statement does not make a helper of a method whose effects another test checks.
         checking.stream()
-                .filter(call -> !observed.contains(call)
-                        || all.reached(call).stream().anyMatch(ASSERTION))
+                .filter(call ->
+                        !observed.contains(call) || all.reached(call).stream().anyMatch(ASSERTION))
                 .forEach(call -> found.add(topLevel(call)));
         isHelper.keySet().stream().filter(isHelper::get).forEach(found::add);
         return found;
@@ -196,16 +200,19 @@ public final class AssertingClasses {
                         .map(target -> declared(target.owner().asInternalName(), "#" + target.name()));
             case FieldInstruction field
             when classes.containsKey(field.owner().asInternalName()) ->
-storedLambdas.computeIfAbsent(field.owner().asInternalName(), this::lambdasWithNextInstruction).stream()
- .filter(pair -> pair.getLast() instanceof FieldInstruction put && put.name().equals(field.name()))
+                storedLambdas.computeIfAbsent(field.owner().asInternalName(), this::lambdasWithNextInstruction).stream()
+                        .filter(pair -> pair.getLast() instanceof FieldInstruction put
+                                && put.name().equals(field.name()))
                         .flatMap(pair -> targets(pair.getFirst()));
             default -> Stream.empty();
         };
     }
 
     private List<List<Instruction>> lambdasWithNextInstruction(String type) {
-        return code(classes.get(type).methods().stream()).gather(Gatherers.windowSliding(2))
-                .filter(pair -> pair.getFirst() instanceof InvokeDynamicInstruction).toList();
+        return code(classes.get(type).methods().stream())
+                .gather(Gatherers.windowSliding(2))
+                .filter(pair -> pair.getFirst() instanceof InvokeDynamicInstruction)
+                .toList();
     }
 
     private static Stream<Instruction> code(Stream<MethodModel> methods) {
@@ -233,7 +240,8 @@ storedLambdas.computeIfAbsent(field.owner().asInternalName(), this::lambdasWithN
         return Stream.ofNullable(classes.get(owner(call)))
                 .flatMap(type -> type.methods().stream())
                 .filter(method -> method.methodName().equalsString(name)
-                        || method.methodName().stringValue().startsWith("lambda$" + name + "$")).toList();
+                        || method.methodName().stringValue().startsWith("lambda$" + name + "$"))
+                .toList();
     }
 
     private static String owner(String call) {

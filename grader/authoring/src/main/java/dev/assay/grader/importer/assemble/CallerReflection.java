@@ -32,11 +32,13 @@ final class CallerReflection {
     /** The methods that may lead to a method directly, each as its class, a dot, its name and its descriptor. */
     private final Map<String, Set<String>> callers = new HashMap<>();
 
+    private final Set<String> declared = new HashSet<>();
     private final Set<String> listing;
     private final Set<String> using;
 
     CallerReflection(List<ClassModel> jar) {
         jar.forEach(type -> classes.put(type.thisClass().asInternalName(), type));
+        classes.forEach((name, type) -> type.methods().forEach(method -> declared.add(name + signature(method))));
         classes.forEach((name, type) -> type.methods().forEach(method -> {
             String own = name + signature(method);
             if (!method.methodName().equalsString("<init>")) {
@@ -84,8 +86,7 @@ final class CallerReflection {
     private String target(InvokeInstruction call) {
         String called = "." + call.name() + call.type();
         String owner = withSupertypes(call.owner().asInternalName(), classes::get)
-                .filter(name -> classes.get(name).methods().stream()
-                        .anyMatch(one -> signature(one).equals(called)))
+                .filter(name -> declared.contains(name + called))
                 .findFirst()
                 .orElse(call.owner().asInternalName());
         return owner + called;

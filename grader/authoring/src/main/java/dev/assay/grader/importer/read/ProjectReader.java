@@ -52,7 +52,8 @@ public final class ProjectReader {
     private ProjectReader() {}
 
     /** Describes a project. If poms must be downloaded, which takes seconds each, a check may refuse it first. */
-    public static ProjectDescription read(ImportOptions options, PomRepository poms, LocalCheck first) throws IOException {
+    public static ProjectDescription read(ImportOptions options, PomRepository poms, LocalCheck first)
+            throws IOException {
         List<Coordinates> missing = new ArrayList<>();
         ProjectDescription local = read(options, (pom, repositories) -> {
             missing.add(pom);

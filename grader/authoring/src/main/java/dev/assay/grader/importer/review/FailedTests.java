@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -103,28 +104,32 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
 
     /** Each cause with its tests, the most frequent one first. Rarer causes are cut to one line. */
     private String causes(List<Test> failed) {
-        Map<String, List<String>> methods = failed.stream()
-                .collect(Collectors.groupingBy(
-                        test -> tried.candidate()
-                                        .explanations
-                                        .getOrDefault(
-                                                test.method(),
-                                                tried.explanation(run.failures().get(test)))
-                                + comparison(test),
-                        LinkedHashMap::new,
-                        Collectors.mapping(Test::method, Collectors.toList())));
-        List<String> causes = methods.keySet().stream()
-                .sorted(Comparator.comparingInt(cause -> -methods.get(cause).size()))
+        List<String> frequent = grouped(failed, this::explanation).stream()
+                .limit(MAX_CAUSES)
+                .map(Map.Entry::getKey)
                 .toList();
-        List<String> lines = new ArrayList<>();
-        for (String cause : causes) {
-            String tests = String.join(", ", methods.get(cause));
-            lines.add(tests + "\n    "
-                    + (lines.size() < MAX_CAUSES
-                            ? cause
-                            : cause.lines().findFirst().orElse("")));
-        }
-        return String.join("\n", lines);
+        Function<Test, String> cause = test -> {
+            String text = explanation(test);
+            return (frequent.contains(text) ? text : text.lines().findFirst().orElse("")) + comparison(test);
+        };
+        return grouped(failed, cause).stream()
+                .map(group -> String.join(", ", group.getValue()) + "\n    " + group.getKey())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static List<Map.Entry<String, List<String>>> grouped(List<Test> tests, Function<Test, String> cause) {
+        Map<String, List<String>> methods = tests.stream()
+                .collect(Collectors.groupingBy(
+                        cause, LinkedHashMap::new, Collectors.mapping(Test::method, Collectors.toList())));
+        return methods.entrySet().stream()
+                .sorted(Comparator.comparingInt(group -> -group.getValue().size()))
+                .toList();
+    }
+
+    private String explanation(Test test) {
+        return tried.candidate()
+                .explanations
+                .getOrDefault(test.method(), tried.explanation(run.failures().get(test)));
     }
 
     private String comparison(Test test) {

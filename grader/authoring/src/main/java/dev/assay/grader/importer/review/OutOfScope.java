@@ -59,10 +59,13 @@ public final class OutOfScope {
         Set<String> words = new HashSet<>();
         for (Map.Entry<String, Path> file : project.contents().entrySet()) {
             if (file.getKey().matches(".*(\\.properties|META-INF/services/[^/]+)")) {
-                words.addAll(List.of(Files.readString(file.getValue(), StandardCharsets.ISO_8859_1).split("[^\\w.]+", -1)));
+                words.addAll(List.of(Files.readString(file.getValue(), StandardCharsets.ISO_8859_1)
+                        .split("[^\\w.]+", -1)));
             }
         }
-        return solution.stream().filter(file -> file.types().stream().anyMatch(words::contains)).toList();
+        return solution.stream()
+                .filter(file -> file.types().stream().anyMatch(words::contains))
+                .toList();
     }
 
     private static List<String> ungeneratedGrammars(List<JavaFile> needed, List<Path> jars, ProjectFiles project)

@@ -169,8 +169,6 @@ public final class Candidate {
                                 all.getFirst().line(),
                                 all.getFirst().message(),
                                 all.size() > 1 ? " (and %d more in this file)".formatted(all.size() - 1) : "")));
-        linker.unsupportedCourseMethods(admitted)
-                .forEach((type, methods) -> unsupportedCourseCode.add(type + ": " + String.join(", ", methods)));
         if (Math.max(admitted.classes().size(), tests.methods().size()) > MAX_CLASSES_AND_TESTS) {
             obstacles.addFirst(
                     "The project has more than %d tests, or classes and lambdas. Import a part of it, for example with --tests \"sorting/**\""
@@ -188,7 +186,11 @@ public final class Candidate {
                         request -> examiner.examine(request, progress),
                         plain::fails,
                         test -> !skipsFailing && !plain.isOptional(test, tests)));
-        return Optional.of(ReferenceRaces.tolerate(lab.manifest(), grade, raceNotes));
+        ReferenceRun run = ReferenceRaces.tolerate(lab.manifest(), grade, raceNotes);
+        // This takes seconds with large libraries, so it waits until the runtime can no longer be given up.
+        linker.unsupportedCourseMethods(admitted)
+                .forEach((type, methods) -> unsupportedCourseCode.add(type + ": " + String.join(", ", methods)));
+        return Optional.of(run);
     }
 
     static SortedMap<String, byte[]> asReference(Admission.Admitted solution) {

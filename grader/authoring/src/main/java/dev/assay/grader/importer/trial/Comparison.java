@@ -95,9 +95,13 @@ public record Comparison(
         PlainResults results = new PlainResults();
         boolean usesMockito = LibraryAccess.testsUseMockito(copy.build())
                 || copy.sources().setup().project().usesTestLibraries();
+        String phase = omitted.isEmpty() ? "running the unchanged project: " : "checking which files are old output: ";
         Consumer<PlainEvent> events = event -> {
             results.take(event);
-            progress.accept("running the unchanged project: " + results.running);
+            if (Set.of(PlainEvent.Kind.CLASS, PlainEvent.Kind.STARTED, PlainEvent.Kind.WORKING)
+                    .contains(event.kind())) {
+                progress.accept(phase + results.running);
+            }
         };
         for (List<String> left = new ArrayList<>(classes); !left.isEmpty(); ) {
             PlainOrder order = new PlainOrder(

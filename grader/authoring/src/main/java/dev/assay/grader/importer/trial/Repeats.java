@@ -18,6 +18,9 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
     /** A test that has passed twice, and has taken this long in all, is not run again. */
     private static final Duration ENOUGH = Duration.ofSeconds(2);
 
+    /** The same for a test that has also failed, here or in plain JUnit, and so may pass only sometimes. */
+    private static final Duration ENOUGH_AFTER_FAILURE = Duration.ofSeconds(20);
+
     private final Function<ExaminationRequest, ExaminationResult> examine;
     private final Predicate<Test> failsPlainly;
     private final Predicate<Test> isRequired;
@@ -25,6 +28,7 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
     /** The ids of the required tests whose last run failed. They stop the import, so passing tests are not repeated. */
     private final Set<String> blocking = new HashSet<>();
 
+    private final Set<String> failedOnce = new HashSet<>();
     private final Map<String, History> histories = new HashMap<>();
     private ExaminationResult.Facts facts;
 
@@ -63,6 +67,9 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
         }
         for (Test test : open) {
             Outcome last = histories.get(test.id()).last();
+            if (!last.hasPassed() || failsPlainly.test(test)) {
+                failedOnce.add(test.id());
+            }
             // The options that allow a class must also say whether any test passes only sometimes.
             if (last.hasPassed() || ReferenceRun.isForbidden(last)) {
                 blocking.remove(test.id());
@@ -81,9 +88,10 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
 
     private boolean isSettled(Test test) {
         History history = histories.get(test.id());
+        Duration enough = failedOnce.contains(test.id()) ? ENOUGH_AFTER_FAILURE : ENOUGH;
         return history != null
                 && (history.last().hasPassed()
-                        ? !blocking.isEmpty() || (history.passes() >= 2 && history.elapsedNanos() >= ENOUGH.toNanos())
+                        ? !blocking.isEmpty() || (history.passes() >= 2 && history.elapsedNanos() >= enough.toNanos())
                         : failsPlainly.test(test));
     }
 }

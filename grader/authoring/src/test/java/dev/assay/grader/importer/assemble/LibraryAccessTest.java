@@ -40,7 +40,9 @@ class LibraryAccessTest {
     @Test
     void aLibraryWithoutReflectionIsAllowedWhole() throws Exception {
         List<String> allowed = allowed(Optional.empty(), "org.commonmark.node.Text");
-        assertTrue(allowed.containsAll(List.of("org.commonmark.parser.*", "org.commonmark.renderer.html.*")), allowed.toString());
+        assertTrue(
+                allowed.containsAll(List.of("org.commonmark.parser.*", "org.commonmark.renderer.html.*")),
+                allowed.toString());
     }
 
     @Test
@@ -49,7 +51,9 @@ class LibraryAccessTest {
         assertTrue(allowed.contains("com.google.gson.reflect.*"), allowed.toString());
         assertEquals(
                 List.of(ARRAYS, STRINGS),
-                allowed.stream().filter(name -> name.matches("org.apache.commons.lang3.(reflect.)?[^.]+")).toList());
+                allowed.stream()
+                        .filter(name -> name.matches("org.apache.commons.lang3.(reflect.)?[^.]+"))
+                        .toList());
         assertTrue(notes.ofSuccess().toString().contains("sandbox"));
         assertTrue(notes.ofSuccess().getLast().contains("\"org.apache.commons.lang3.reflect.*\""));
     }

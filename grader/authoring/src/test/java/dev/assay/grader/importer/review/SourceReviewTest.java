@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an import concludes from a project's sources alone. */
 class SourceReviewTest {
-    private static final String LOOP = "Iterator<Row> rows = table.iterator(); while (rows.hasNext()) { Row row = rows.next();";
+    private static final String LOOP =
+            "Iterator<Row> rows = table.iterator(); while (rows.hasNext()) { Row row = rows.next();";
     private static final String LOGIC = "if (row.key() % size == bucket) { counts[bucket] += row.weight() * scale; }"
             + " if (counts[bucket] > limit) { return split(bucket, limit / 2); } } return counts[size - 1] - counts[0];";
     private static final String EQUALS = "public boolean equals(Object o) { if (this == o) return true;"
@@ -36,7 +37,9 @@ class SourceReviewTest {
         String solution = "class Calc { int count() { " + LOOP + LOGIC + " } " + EQUALS + " }";
         JUnitSources lab = lab(solution, "void all() { " + LOOP + " check(row); } } " + EQUALS);
         String renamed = LOGIC.replace("bucket", "b");
-        assertEquals(List.of("notes.md has code of Calc.java:\n    2: " + renamed), SolutionLeaks.in(lab, Map.of("notes.md", "Hint\n" + renamed + "\nGood luck")));
+        assertEquals(
+                List.of("notes.md has code of Calc.java:\n    2: " + renamed),
+                SolutionLeaks.in(lab, Map.of("notes.md", "Hint\n" + renamed + "\nGood luck")));
     }
 
     @Test
@@ -66,9 +69,12 @@ class SourceReviewTest {
 
     private static JUnitSources lab(String solution, String testMembers) {
         Source test = new Source("CalcTest.java", "CalcTest.java", "class CalcTest { " + testMembers + " }");
-        return new JUnitSources(List.of(new Source("Calc.java", "Calc.java", solution)),
+        return new JUnitSources(
+                List.of(new Source("Calc.java", "Calc.java", solution)),
                 List.of(new Source("Calc.java", "Calc.java", "class Calc {}")),
                 new JUnitSources.Tests(List.of(test), new TreeMap<>()),
-                new JUnitSources.Tests(List.of(), new TreeMap<>()), List.of(), JUnitSetup.DEFAULT);
+                new JUnitSources.Tests(List.of(), new TreeMap<>()),
+                List.of(),
+                JUnitSetup.DEFAULT);
     }
 }

@@ -64,8 +64,12 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
             ProjectImport.Result result;
             Optional<Path> saved = Optional.empty();
             try {
-                Function<ProjectDescription, ProjectImport> importer = one -> new ProjectImport(program, compiler, examiner, one, progress, failures);
-                ProjectDescription description = ProjectReader.read(options, MavenDependencies.poms(program), local -> importer.apply(local).checkScope(pack, start));
+                Function<ProjectDescription, ProjectImport> importer =
+                        one -> new ProjectImport(program, compiler, examiner, one, progress, failures);
+                ProjectDescription description = ProjectReader.read(
+                        options,
+                        MavenDependencies.poms(program),
+                        local -> importer.apply(local).checkScope(pack, start));
                 saved = Optional.of(save(description, options.project(), start.id()));
                 result = importer.apply(description).into(pack, start);
             } catch (InvalidLab e) {
@@ -149,7 +153,8 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
         // An imported lab is graded far more often than it is verified, so a grading is the first choice for training.
         Path reference = pack.resolve("solutions").resolve(id).resolve("reference");
         OwnStart.prepare(withPack, lab, reference.toString(), line::announce);
-        OwnStart.prepareAfterVerify(withPack, id, line::announce);
+        // The reference of a large project takes minutes, and its skeleton only seconds.
+        OwnStart.prepareAfterVerify(withPack, id, VerifyReport.Role.SKELETON.word(), line::announce);
         return ExitCode.HOLDS;
     }
 }

@@ -56,11 +56,16 @@ public final class OwnStart {
 
     /** The same after a lab of a pack has been verified: its author will verify it many more times. */
     public static void prepareAfterVerify(Installation installation, String labId, Consumer<String> announce) {
+        prepareAfterVerify(installation, labId, "reference", announce);
+    }
+
+    /** The same, trained with the solution of this name. */
+    public static void prepareAfterVerify(Installation installation, String labId, String solution, Consumer<String> announce) {
         installation.packOf(labId).flatMap(LabPack::sources).ifPresent(pack -> use(
                 AotCaches.in(installation.cache(), announce),
                 installation,
-                process -> rehearse(process, "%s\nverify\n%s\n--labs\n%s\n--check\n--only\nreference\n".formatted(
-                        installation.home(), labId, pack))));
+                process -> rehearse(process, "%s\nverify\n%s\n--labs\n%s\n--check\n--only\n%s\n".formatted(
+                        installation.home(), labId, pack, solution))));
     }
 
     private static void use(AotCaches caches, Installation installation, Lab lab, String path) {

@@ -120,8 +120,9 @@ public final class FileObserver implements ClassFileTransformer {
     }
 
     private static boolean isLoadingResource() {
-        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                .anyMatch(name -> name.startsWith("sun.net.www.") || name.startsWith("jdk.internal.loader.")));
+        return StackWalker.getInstance()
+                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                        .anyMatch(name -> name.startsWith("sun.net.www.") || name.startsWith("jdk.internal.loader.")));
     }
 
     @Override
