@@ -31,9 +31,12 @@ public final class JavaFile {
     private static final Pattern TYPE =
             Pattern.compile("(?<!\\.) (?:class|interface|enum|record) (\\S+) [^{]*+\\{((?:[^{}]++|\\{ })*+)}");
 
+    private static final Pattern QUOTED_NAME = Pattern.compile("\"([^\"#\\s]++)(?=[\"#])");
+
     private final Source source;
     private final SourceOutline outline;
     private final Set<String> words;
+    private final Set<String> quotedNames;
 
     /** The tokens outside comments and literals, each between two spaces. */
     private final String code;
@@ -48,6 +51,8 @@ public final class JavaFile {
     public JavaFile(String place, String text) {
         outline = SourceOutline.of(place, text);
         words = JavaLexer.words(text).collect(Collectors.toSet());
+        quotedNames =
+                QUOTED_NAME.matcher(text).results().map(found -> found.group(1)).collect(Collectors.toSet());
         code = JavaLexer.words(text).map(word -> word + " ").collect(Collectors.joining("", " ", ""));
         surface = upToDepth(1).replaceAll(" (class|interface) \\w+ extends [^{]*(?=\\{)", " ");
         head = upToDepth(0);
@@ -148,10 +153,7 @@ public final class JavaFile {
         boolean names = other.outline.types().stream().anyMatch(words::contains)
                 && (theirs.equals(outline.packageName())
                         || (!theirs.isEmpty() && code.contains(" " + theirs.replace(".", " . ") + " . ")));
-        return names
-                || other.types().stream()
-                        .anyMatch(type -> source.text().contains('"' + type + '"')
-                                || source.text().contains('"' + type + '#'));
+        return names || other.types().stream().anyMatch(quotedNames::contains);
     }
 
     public boolean declaresSameTypeAs(JavaFile other) {

@@ -147,7 +147,9 @@ final class SolutionLeaks {
         List<MatchResult> matches = TOKEN.matcher(text).results().toList();
         List<String> tokens = matches.stream().map(MatchResult::group).toList();
         for (int start = 0; start + WINDOW_TOKENS < tokens.size(); start++) {
-            if (Collections.disjoint(LOGIC, tokens.subList(start, start + WINDOW_TOKENS))) {
+            List<String> run = tokens.subList(start, start + WINDOW_TOKENS);
+            // Checks of arguments look alike everywhere.
+            if (Collections.disjoint(LOGIC, run) || run.contains("throw")) {
                 continue;
             }
             Map<String, Integer> variables = new HashMap<>();

@@ -181,10 +181,11 @@ public final class Candidate {
                 manifest.tests().stream()
                         .sorted(Comparator.comparing(test -> !suspects.contains(test)))
                         .toList(),
+                plain::failsSlowly,
                 reference,
                 new Repeats(
                         request -> examiner.examine(request, progress),
-                        plain::fails,
+                        plain,
                         test -> !skipsFailing && !plain.isOptional(test, tests)));
         ReferenceRun run = ReferenceRaces.tolerate(lab.manifest(), grade, raceNotes);
         // This takes seconds with large libraries, so it waits until the runtime can no longer be given up.

@@ -92,8 +92,9 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
             Map<Test, Outcome> passes = ReferenceRun.of(
                             open,
                             helped,
+                            tried.plain().get()::failsSlowly,
                             Candidate.asReference(admitted),
-                            new Repeats(examine, tried::failsPlainly, _ -> true))
+                            new Repeats(examine, tried.plain().get(), _ -> true))
                     .passes();
             helped = List.copyOf(passes.keySet());
             isReached = place -> probes.isReached(place, passes.values());
@@ -133,7 +134,7 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
                 ? ""
                 : "To allow the JDK classes that the solution needs, add these options. Warning: %s.\n%s\n"
                         .formatted(RISK, options + String.join(",", classes));
-        return "The allow-list stops %s.%s\n%sTo allow every class and rely on the sandbox alone, add %s. Warning: %s."
+        return "Allowing more classes would help %s.%s\n%sTo allow every class and rely on the sandbox alone, add %s. Warning: %s."
                 .formatted(
                         Wording.count(helped.size(), "test"),
                         left > 0

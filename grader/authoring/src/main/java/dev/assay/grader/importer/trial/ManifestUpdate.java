@@ -62,7 +62,7 @@ public final class ManifestUpdate {
                         List.of()));
         // What is wrong with the reference solution is reported by the verification that follows.
         if (!reference.isEmpty()) {
-            ReferenceRun run = ReferenceRun.of(new Lab(updated, lab.folder()), added, reference, examine);
+            ReferenceRun run = ReferenceRun.of(new Lab(updated, lab.folder()), added, _ -> false, reference, examine);
             // A test is measured only when it is added, so it is not added before it passes.
             if (!run.failures().isEmpty()) {
                 throw new InvalidLab(run.failures().entrySet().stream()

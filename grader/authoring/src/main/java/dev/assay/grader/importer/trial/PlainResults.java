@@ -18,6 +18,9 @@ import java.util.TreeSet;
 
 /** What JUnit did with the unchanged project in the sandbox. Methods are written as {@code Type#method}. */
 public final class PlainResults {
+    /** About ten seconds, in the signs of life that a run sends twice a second. */
+    private static final int LONG_TICKS = 20;
+
     /** For each method that began, how many cases ended. */
     final Map<String, Integer> cases = new TreeMap<>();
 
@@ -39,6 +42,7 @@ public final class PlainResults {
     private final Set<String> reloading = new HashSet<>();
     private final Set<String> loaded = new HashSet<>();
     private final Set<String> usingFiles = new TreeSet<>();
+    private final Map<String, Integer> ticks = new TreeMap<>();
     private String thrown = "";
 
     /** The class of the order that is running, and its method or else the class again. */
@@ -102,7 +106,8 @@ public final class PlainResults {
                     use.dependents.add(running);
                 }
             }
-            case WORKING, DONE -> {}
+            case WORKING -> ticks.merge(running, 1, Integer::sum);
+            case DONE -> {}
         }
     }
 
@@ -120,6 +125,16 @@ public final class PlainResults {
 
     public boolean fails(LabManifest.Test test) {
         return failed.containsKey(key(test.method()));
+    }
+
+    /** JUnit 4's timeouts count elapsed time, so on a busy machine they say little about a test. */
+    boolean timesOut(LabManifest.Test test) {
+        return "org.junit.runners.model.TestTimedOutException".equals(failed.get(key(test.method())));
+    }
+
+    /** Whether the test ran for a long time and then failed, so that giving it more time could cost minutes. */
+    boolean failsSlowly(LabManifest.Test test) {
+        return fails(test) && ticks.getOrDefault(key(test.method()), 0) >= LONG_TICKS;
     }
 
     /** Whether JUnit ignored the test, or gave it up because of an assumption. */
@@ -173,7 +188,8 @@ public final class PlainResults {
         for (LabManifest.Test test : run.manifest().tests()) {
             boolean passes = !run.failures().containsKey(test);
             if (passes != passes(test.method()) && !CaseTests.isTestClass(test.type())) {
-                String result = !passes ? "passes only" : fails(test) ? "fails only" : "does not run to its end";
+                String failure = timesOut(test) ? "times out only" : "fails only";
+                String result = !passes ? "passes only" : fails(test) ? failure : "does not run to its end";
                 lines.add("%s %s in JUnit's run of the unchanged project".formatted(test.method(), result));
             }
         }

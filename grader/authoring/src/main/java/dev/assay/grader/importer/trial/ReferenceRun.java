@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,18 +68,21 @@ public record ReferenceRun(
     /**
      * Runs some tests of a lab.
      *
+     * @param keepsTimeout the tests that get no more time than they declare
      * @param reference the admitted reference solution, with the tests
      * @throws UserFacingException if the test process fails
      */
     public static ReferenceRun of(
             Lab built,
             List<Test> tests,
+            Predicate<Test> keepsTimeout,
             SortedMap<String, byte[]> reference,
             Function<ExaminationRequest, ExaminationResult> examine) {
         LabManifest lab = built.manifest();
         boolean isMetered = lab.has(Capability.METERING);
         Map<String, Integer> factors = lab.junit().orElseThrow().timeoutFactors();
-        JUnitSettings settings = lab.junit().orElseThrow().timing(TimeoutMargins.trialFactors(factors, tests));
+        JUnitSettings settings =
+                lab.junit().orElseThrow().timing(TimeoutMargins.trialFactors(factors, tests, keepsTimeout));
         ToLongFunction<Outcome> cost = isMetered
                 ? Outcome::fuelSpent
                 : outcome -> outcome.observations().elapsedNanos();

@@ -22,7 +22,7 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
     private static final Duration ENOUGH_AFTER_FAILURE = Duration.ofSeconds(20);
 
     private final Function<ExaminationRequest, ExaminationResult> examine;
-    private final Predicate<Test> failsPlainly;
+    private final PlainResults plain;
     private final Predicate<Test> isRequired;
 
     /** The ids of the required tests whose last run failed. They stop the import, so passing tests are not repeated. */
@@ -35,13 +35,10 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
     private record History(Outcome last, int passes, long elapsedNanos) {}
 
     /** A test that fails in plain JUnit has had the earlier tests of its class there, so a retry with them cannot help. */
-    Repeats(
-            Function<ExaminationRequest, ExaminationResult> examine,
-            Predicate<Test> failsPlainly,
-            Predicate<Test> isRequired) {
+    Repeats(Function<ExaminationRequest, ExaminationResult> examine, PlainResults plain, Predicate<Test> isRequired) {
         this.isRequired = isRequired;
         this.examine = examine;
-        this.failsPlainly = failsPlainly;
+        this.plain = plain;
     }
 
     @Override
@@ -67,7 +64,7 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
         }
         for (Test test : open) {
             Outcome last = histories.get(test.id()).last();
-            if (!last.hasPassed() || failsPlainly.test(test)) {
+            if (!last.hasPassed() || (plain.fails(test) && !plain.timesOut(test))) {
                 failedOnce.add(test.id());
             }
             // The options that allow a class must also say whether any test passes only sometimes.
@@ -92,6 +89,6 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
         return history != null
                 && (history.last().hasPassed()
                         ? !blocking.isEmpty() || (history.passes() >= 2 && history.elapsedNanos() >= enough.toNanos())
-                        : failsPlainly.test(test));
+                        : plain.fails(test));
     }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 
 /**
  * How far the reference solution stays from the timeouts of its tests.
@@ -24,9 +25,10 @@ record TimeoutMargins(Map<String, Integer> factors, List<String> warnings) {
     private static final int EXTENSION_PERCENT = 80;
 
     /** The factors with which these tests are measured. */
-    static Map<String, Integer> trialFactors(Map<String, Integer> earlier, List<Test> tests) {
+    static Map<String, Integer> trialFactors(
+            Map<String, Integer> earlier, List<Test> tests, Predicate<Test> keepsTimeout) {
         Map<String, Integer> trial = new HashMap<>(earlier);
-        tests.forEach(test -> trial.merge(test.id(), TRIAL_FACTOR, Math::max));
+        tests.forEach(test -> trial.merge(test.id(), keepsTimeout.test(test) ? 1 : TRIAL_FACTOR, Math::max));
         return trial;
     }
 
