@@ -40,6 +40,8 @@ public record PlainEvent(Kind kind, String subject) {
         REPLACED,
         /** A class file was read a second time. */
         RELOADED,
+        /** A class loader of the project or of its libraries has defined a class. */
+        DEFINED,
         /** The process is alive. */
         WORKING,
         /** The current test has used too much CPU time, so the process ends. */

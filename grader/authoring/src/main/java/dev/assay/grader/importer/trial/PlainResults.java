@@ -41,7 +41,10 @@ public final class PlainResults {
 
     private final Set<String> reloading = new HashSet<>();
     private final Set<String> loaded = new HashSet<>();
-    private final Set<String> usingFiles = new TreeSet<>();
+
+    /** By test or class, something that it has done and that only the standard runtime offers. */
+    private final Map<String, String> standardUses = new TreeMap<>();
+
     private final Map<String, Integer> ticks = new TreeMap<>();
     private String thrown = "";
 
@@ -87,7 +90,8 @@ public final class PlainResults {
             case UNSELECTED -> unselected.add(subject);
             case TOO_SLOW -> slow.add(running);
             case LOADED -> loaded.add(subject);
-            case OPENED_BY_PATH -> usingFiles.add(running);
+            case OPENED_BY_PATH -> standardUses.put(running, "uses files");
+            case DEFINED -> standardUses.put(running, "uses a class loader of its own");
             case RELOADED -> reloading.add(running);
             case INSPECTED, READ, UPDATED, REPLACED -> {
                 FileUse use = files.computeIfAbsent(subject, _ -> new FileUse(type));
@@ -99,7 +103,7 @@ public final class PlainResults {
                 use.isReplaced |= event.kind() == PlainEvent.Kind.REPLACED;
                 use.isChanged |= use.isReplaced || event.kind() == PlainEvent.Kind.UPDATED;
                 if (event.kind() == PlainEvent.Kind.REPLACED || event.kind() == PlainEvent.Kind.UPDATED) {
-                    usingFiles.add(running);
+                    standardUses.put(running, "uses files");
                 }
                 use.isRead |= event.kind() == PlainEvent.Kind.READ;
                 if (!use.isReplaced) {
@@ -111,10 +115,11 @@ public final class PlainResults {
         }
     }
 
-    /** A test or class that has written a file, or opened a resource as a file, without failing. */
-    Optional<String> fileUser() {
-        return usingFiles.stream()
+    /** Why a test or class that has not failed needs the standard runtime. */
+    Optional<String> needForStandardRuntime() {
+        return standardUses.keySet().stream()
                 .filter(name -> !failed.containsKey(name) && !unselected.contains(name))
+                .map(name -> name + " " + standardUses.get(name))
                 .findFirst();
     }
 

@@ -179,9 +179,7 @@ public final class RuntimeChoice {
                                 .filter(path -> plain.isPresent() && path.startsWith(ExaminationOrder.WORKING_FILE))
                                 .map(_ -> "its tests use files"))
                 .findFirst()
-                .or(() -> plain.filter(_ -> mayBeStandard)
-                        .flatMap(PlainResults::fileUser)
-                        .map(test -> test + " uses files"));
+                .or(() -> plain.filter(_ -> mayBeStandard).flatMap(PlainResults::needForStandardRuntime));
         if (need.isPresent()) {
             notes.addCause("The project needs the standard runtime, because %s.".formatted(need.get()));
             return List.of(JUnitRuntime.STANDARD);

@@ -47,7 +47,11 @@ public final class FileObserver implements ClassFileTransformer {
 
     private static Instrumentation instrumentation;
 
-    private FileObserver() {}
+    private final Consumer<PlainEvent> events;
+
+    private FileObserver(Consumer<PlainEvent> events) {
+        this.events = events;
+    }
 
     /** Called by the JVM. */
     public static void premain(String options, Instrumentation given) {
@@ -73,7 +77,7 @@ public final class FileObserver implements ClassFileTransformer {
                 ScopedValue.where(reporting, true).run(() -> observe(method, arguments, report));
             }
         };
-        instrumentation.addTransformer(new FileObserver(), true);
+        instrumentation.addTransformer(new FileObserver(events), true);
         instrumentation.retransformClasses(
                 java.io.FileInputStream.class,
                 java.io.FileOutputStream.class,
@@ -127,6 +131,9 @@ public final class FileObserver implements ClassFileTransformer {
 
     @Override
     public byte[] transform(ClassLoader loader, String name, Class<?> loaded, ProtectionDomain domain, byte[] bytes) {
+        if (loader != null && !loader.getClass().getModule().isNamed()) {
+            events.accept(new PlainEvent(Kind.DEFINED, ""));
+        }
         if (loaded == null || !name.matches("java/io/(\\w*File\\w*)|sun/nio/fs/UnixNativeDispatcher")) {
             return null;
         }
