@@ -178,6 +178,24 @@ class AllowAllIT {
     }
 
     @Test
+    void anUpdateCountsTheSubmissionsWithSuchUses() throws Exception {
+        copyLab("\"all\"");
+        JUnitProject.write(
+                folder,
+                Map.of(
+                        "uploads/ada/Work.java", work(Map.of("first", "Work.class.getDeclaredFields();"), ""),
+                        "uploads/bo/Work.java", work(Map.of("second", "Class.forName(\"Work\");"), ""),
+                        "course.json", """
+                {"schema": "assay/course/v1", "timeZone": "UTC", "packs": ["pack"], "labs": {"work": {"submissions": "uploads"}}}
+                """));
+
+        Program.Result result = new Program(folder).run("class", "update");
+
+        assertTrue(
+                result.out().contains("the solution does not have in 1 submission (ada)"), result.out() + result.err());
+    }
+
+    @Test
     void aSingleUseContainerDoesNotSuffice() throws Exception {
         copyLab("\"all\"");
         submit(work(Map.of(), ""));

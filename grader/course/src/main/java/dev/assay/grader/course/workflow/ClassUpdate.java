@@ -28,6 +28,7 @@ import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
 import dev.assay.grader.course.update.LabVersions;
 import dev.assay.grader.course.update.RepairFolder;
+import dev.assay.grader.course.update.SensitiveUseNote;
 import dev.assay.grader.course.update.SettingFiles;
 import dev.assay.grader.course.update.UpdateReport;
 import dev.assay.grader.course.write.SkippedStudents;
@@ -205,6 +206,10 @@ public record ClassUpdate(
             report.printNotes(note -> print.accept("note: " + note));
             for (Assignment assignment : assignments) {
                 report.printForbiddenCalls(assignment.name(), note -> print.accept("note: " + note));
+                if (assignment.lab().manifest().setup().allowsAll()) {
+                    SensitiveUseNote.of(grades, term, assignment.name())
+                            .ifPresent(note -> print.accept("note: " + note));
+                }
                 SolutionDigests.find(program, assignment.lab().manifest().id())
                         .map(solutions -> new SolutionMatches(solutions, term.marks(assignment.name()), grades.store()))
                         .ifPresent(
