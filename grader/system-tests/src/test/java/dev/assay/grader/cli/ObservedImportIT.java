@@ -258,7 +258,9 @@ class ObservedImportIT {
                 import java.io.*;
                 class Till {
                     static long save(int sum) throws Exception {
-                        if (sum < 0) { new java.net.Socket().close(); }
+                        if (sum < 0) {
+                            new java.net.Socket().close();
+                        }
                         try (var out = new ObjectOutputStream(new FileOutputStream("till"))) { out.writeInt(sum); }
                         return new File("till").length();
                     }

@@ -92,7 +92,7 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
             Map<Test, Outcome> passes = ReferenceRun.of(
                             open,
                             helped,
-                            tried.plain().get()::failsSlowly,
+                            _ -> false,
                             Candidate.asReference(admitted),
                             new Repeats(examine, tried.plain().get(), _ -> true))
                     .passes();

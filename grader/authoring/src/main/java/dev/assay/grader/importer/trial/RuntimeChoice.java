@@ -115,6 +115,7 @@ public final class RuntimeChoice {
                 return List.of();
             }
             return failing().stream()
+                    .filter(test -> plain.stream().noneMatch(results -> results.failsSlowly(test)))
                     .filter(test -> run.map(done ->
                                     ReferenceRun.isForbidden(done.failures().get(test)))
                             .orElse(candidate.isRefused))
