@@ -10,7 +10,6 @@ import dev.assay.grader.course.grading.Dispute;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
-import dev.assay.grader.course.update.LabVersions;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -77,10 +76,7 @@ final class ClassDisputeCommand extends LabCommand {
         try (Gradebook grades = store.asStored().openExisting();
                 Grader grader = grader(program, terminal::say)) {
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
-            LabVersions versions = new LabVersions(grades, labId);
-            if (versions.isOlder(lab, grader)) {
-                store.say(versions.advice("lab"));
-            }
+            store.refuseOlderLab(grades, assignment, grader);
             String id = store.person(grades, student, labId).id();
             List<Attempt> attempts = MarksOption.counted(store, grades, labId, id)
                     .map(List::of)

@@ -100,9 +100,9 @@ final class StoreOption implements LabPacks.OfCourse {
 
     /** Ends the command if grading with this lab would undo a regrade. */
     void refuseOlderLab(Gradebook store, Assignment assignment, Grader grader) {
-        LabVersions versions = new LabVersions(store, assignment.name());
-        if (versions.isOlder(assignment.lab(), grader)) {
-            throw usage(versions.advice("lab"));
+        Optional<String> objection = new LabVersions(store, assignment.name()).objectionTo(assignment.lab(), grader);
+        if (objection.isPresent()) {
+            throw usage(objection.get());
         }
     }
 

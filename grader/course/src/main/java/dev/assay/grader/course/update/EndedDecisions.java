@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Explains why a decision about a student's latest attempt does not apply to the upload that has followed it. */
+/** Explains why a decision about an attempt does not apply to the upload that has followed it. */
 public record EndedDecisions(Gradebook book, String labId) {
     private static final int MAX_NAMES_CHARS = 200;
 
@@ -24,15 +24,16 @@ public record EndedDecisions(Gradebook book, String labId) {
                 if (next.receipt().isEmpty() || earlier.stream().anyMatch(one -> isSame(one, next))) {
                     continue;
                 }
-                List<String> ended = decisions(earlier.getLast());
+                Attempt replaced = earlier.reversed().stream()
+                        .filter(one -> one.origin().equals(next.origin()))
+                        .findFirst()
+                        .orElse(earlier.getLast());
+                List<String> ended = decisions(replaced);
                 ended.removeAll(decisions(next));
                 if (!ended.isEmpty()) {
                     sentences.add("%s: %s has a new attempt without the earlier %s, because %s"
                             .formatted(
-                                    labId,
-                                    next.student().label(),
-                                    String.join(" and ", ended),
-                                    cause(earlier.getLast(), next)));
+                                    labId, next.student().label(), String.join(" and ", ended), cause(replaced, next)));
                 }
             }
         });
@@ -61,10 +62,14 @@ public record EndedDecisions(Gradebook book, String labId) {
                 .filter(name -> !Objects.equals(before.get(name), after.get(name)))
                 .distinct()
                 .sorted()
+                .map(name -> name
+                        + (!before.containsKey(name)
+                                ? " was added"
+                                : after.containsKey(name) ? " changed" : " was removed"))
                 .collect(Collectors.joining(", "));
         return changed.isEmpty()
                 ? PrintableText.line(next.origin(), MAX_NAMES_CHARS) + " is another upload"
-                : PrintableText.line(changed, MAX_NAMES_CHARS) + " changed";
+                : PrintableText.line(changed, MAX_NAMES_CHARS);
     }
 
     /** The digests of the graded sources, spare copies and doubtful files, by name. */

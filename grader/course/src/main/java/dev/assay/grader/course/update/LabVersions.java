@@ -26,8 +26,23 @@ public record LabVersions(Gradebook book, String labId) {
         book.history().record(labId, PLAIN + grader.identity(lab).labDigest(), plainDigest(lab, grader));
     }
 
-    /** Whether grading with this lab would undo a regrade. */
-    public boolean isOlder(Lab lab, Grader grader) {
+    /**
+     * Why this lab must not grade; empty if it may. A regrade of another assignment of the same lab counts too, unless
+     * this assignment's current grades were made with the replaced version.
+     */
+    public Optional<String> objectionTo(Lab lab, Grader grader) {
+        if (isOlder(lab, grader)) {
+            return Optional.of(advice("lab"));
+        }
+        return book.ledger().labs().stream()
+                .map(other -> new LabVersions(book, other))
+                .filter(other -> other.isOlder(lab, grader))
+                .findFirst()
+                .filter(_ -> current().stream().noneMatch(isOf(lab, grader)))
+                .map(other -> other.advice("lab"));
+    }
+
+    private boolean isOlder(Lab lab, Grader grader) {
         if (book.history().replacedLabs(labId).isEmpty()) {
             return false;
         }
@@ -38,8 +53,7 @@ public record LabVersions(Gradebook book, String labId) {
                 && !GradingSettings.of(lab).differences(book, labId).isEmpty()) {
             return false;
         }
-        GradeInputs own = grader.identity(lab);
-        return isReplaced(isOf(own.labDigest(), plainDigest(lab, grader)).and(score -> hasSkeleton(score, own)));
+        return isReplaced(isOf(lab, grader));
     }
 
     /** The same for a lab that is not loaded, and of which only the digest is known. */
@@ -83,6 +97,11 @@ public record LabVersions(Gradebook book, String labId) {
                 .filter(one -> one.graded().wasRead())
                 .map(one -> one.grade().key().identity())
                 .toList();
+    }
+
+    private Predicate<GradeInputs> isOf(Lab lab, Grader grader) {
+        GradeInputs own = grader.identity(lab);
+        return isOf(own.labDigest(), plainDigest(lab, grader)).and(score -> hasSkeleton(score, own));
     }
 
     private Predicate<GradeInputs> isOf(String labDigest, String plainDigest) {

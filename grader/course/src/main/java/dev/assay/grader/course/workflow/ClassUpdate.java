@@ -243,8 +243,9 @@ public record ClassUpdate(
         for (Assignment assignment : request.assignments()) {
             Lab lab = assignment.lab();
             LabVersions versions = new LabVersions(grades, assignment.name());
-            if (versions.isOlder(lab, grader)) {
-                older.put(assignment.name(), versions.advice("lab"));
+            Optional<String> objection = versions.objectionTo(lab, grader);
+            if (objection.isPresent()) {
+                older.put(assignment.name(), objection.get());
                 folder.settingFiles(assignment.name())
                         .recordBuild(sources(program, lab), grader.identity(lab).labDigest());
             } else if (versions.hasOlderOverrides(lab, grader, request.course())) {

@@ -80,6 +80,7 @@ final class CalcCourse {
 
     final Path folder;
     final List<String> output = new ArrayList<>();
+    List<String> assignments = List.of("kv");
     int pointsPerClass = 50;
     Path database;
     boolean isDryRun;
@@ -175,7 +176,9 @@ final class CalcCourse {
         output.clear();
         var request = new ClassUpdate.Request(
                 CourseJson.read(folder.resolve(CourseFile.NAME)),
-                List.of(new Assignment("kv", new Lab(MANIFEST, folder))),
+                assignments.stream()
+                        .map(name -> new Assignment(name, new Lab(MANIFEST, folder)))
+                        .toList(),
                 null,
                 Map.of(),
                 true,

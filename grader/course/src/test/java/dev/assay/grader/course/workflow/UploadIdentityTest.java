@@ -205,7 +205,9 @@ class UploadIdentityTest {
         course.update();
         assertGrade("100", 1);
         assertTrue(
-                course.output.toString().contains("withdrawal, because " + source + " changed"),
+                course.output
+                        .toString()
+                        .contains("withdrawal, because " + source + (source.contains("/") ? " was added" : " changed")),
                 course.output::toString);
     }
 
@@ -233,6 +235,27 @@ class UploadIdentityTest {
         course.write("in/ben/work.rar", rarTooLargeToKeep("b"));
         course.update();
         assertGrade("100", 2);
+    }
+
+    @Test
+    void anOlderLabDoesNotReadTheUploadsOfAnotherAssignment() throws Exception {
+        submitFolder(CalcCourse.STATS);
+        course.pointsPerClass = 40;
+        course.update();
+        course.configure("'labs': {'kv': {'submissions': 'in'}, 'resit': {'lab': 'kv', 'submissions': 'again'}}");
+        course.assignments = List.of("resit");
+        course.submit("again/ben", CalcCourse.STATS);
+
+        course.pointsPerClass = 50;
+        assertEquals(ClassUpdate.Outcome.BLOCKED, course.update());
+        try (Gradebook book = course.open()) {
+            assertEquals(List.of(), book.ledger().attempts("resit"));
+        }
+        course.pointsPerClass = 40;
+        course.update();
+        try (Gradebook book = course.open()) {
+            assertEquals(1, book.ledger().attempts("resit").size());
+        }
     }
 
     private void correctTo70() {
