@@ -13,10 +13,12 @@ import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.Lab;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -34,21 +36,41 @@ record SkeletonCompletion(Lab lab, Compiler.Contract contract, Compiler compiler
         expected.addAll(lab.manifest().junit().map(JUnitSettings::classes).orElse(List.of(contract.entry())));
         Map<String, SourceFile> skeleton = LabIntake.skeleton(lab);
         expected.retainAll(skeleton.keySet());
-        Compiled alone = compiler.compile(program, contract);
-        if (alone instanceof Compiled.Classes classes
+        boolean looksComplete = !lacksAny(expected, skeleton, program.files());
+        Optional<Compiled> first = looksComplete ? Optional.of(compiler.compile(program, contract)) : Optional.empty();
+        if (first.orElse(null) instanceof Compiled.Classes classes
                 && classes.bytes().keySet().containsAll(expected)) {
-            return alone;
+            return classes;
         }
-        List<SourceFile> added = needed(available(skeleton, program.files()), program.files(), expected);
+        Optional<Compiled> completed =
+                completed(program, needed(available(skeleton, program.files()), program.files(), expected));
+        if (completed.orElse(null) instanceof Compiled.Classes classes) {
+            return classes;
+        }
+        Compiled alone = first.orElseGet(() -> compiler.compile(program, contract));
+        return alone instanceof Compiled.Classes ? alone : completed.orElse(alone);
+    }
+
+    /** Whether the skeleton has to provide an expected class. The names of the files usually rule that out cheaply. */
+    private boolean lacksAny(Set<String> expected, Map<String, SourceFile> skeleton, List<SourceFile> submitted) {
+        Set<String> names = Stream.concat(submitted.stream(), contract.given().stream())
+                .map(file -> file.path().substring(file.path().lastIndexOf('/') + 1))
+                .collect(Collectors.toSet());
+        return !expected.stream().allMatch(type -> names.contains(simpleName(type) + ".java"))
+                && !Collections.disjoint(
+                        expected, available(skeleton, submitted).keySet());
+    }
+
+    /** Compiles the program with those of the added files that compile; empty if there are none. */
+    private Optional<Compiled> completed(SubmittedSources program, List<SourceFile> added) {
         while (!added.isEmpty()) {
             Compiled completed = compiler.compile(program.withSkeleton(added), contract);
             // Starter code need not compile, and it may call a method that the student has changed.
             if (!added.removeIf(file -> hasFailed(file, completed))) {
-                boolean isWorse = alone instanceof Compiled.Classes && completed instanceof Compiled.Diagnostics;
-                return isWorse ? alone : completed;
+                return Optional.of(completed);
             }
         }
-        return alone;
+        return Optional.empty();
     }
 
     /** The skeleton's files that may be added, by class. A submission without any of the lab's classes gets none. */

@@ -20,10 +20,8 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The code that a JUnit lab gives to students: its libraries and supplied sources. Names are internal names. */
@@ -166,13 +164,13 @@ final class CourseCode {
             if (!compiled.isGiven(name) || !setup.supplied().contains(path)) {
                 return;
             }
-            Set<String> words = JavaLexer.words(givenSources.get(path)).collect(Collectors.toSet());
             ClassReferences.of(bytes).stream()
                     .map(ClassNameForms::binary)
                     .filter(used -> compiled.bytes().containsKey(used)
                             && !studentClasses.contains(used)
                             && !compiled.isGiven(used))
-                    .filter(used -> words.contains(used.replaceFirst(".*\\.", "")))
+                    .filter(used ->
+                            JavaLexer.words(givenSources.get(path)).anyMatch(used.replaceFirst(".*\\.", "")::equals))
                     .filter(used -> givenSources.values().stream()
                             .noneMatch(text ->
                                     SourceOutline.of(text).qualifiedTypes().contains(used)))

@@ -54,6 +54,10 @@ final class CompilerMain {
 
     private static final String BASE_MODULE_ONLY = "--limit-modules=java.base";
 
+    /** Common imports with which an attempt with java.base alone would be wasted. The result does not depend on this list. */
+    private static final Pattern IMPORT_BEYOND_BASE = Pattern.compile(
+            "import (static )?(java\\.(awt|beans|sql|util\\.logging)|javax|javafx|junit|org\\.junit|com\\.sun|sun)\\.");
+
     private static final Pattern RESERVED_PACKAGE =
             Pattern.compile("(java|javax|jdk|sun|com\\.sun|dev\\.assay|org\\.junit)(\\..*)?");
 
@@ -204,7 +208,8 @@ final class CompilerMain {
     /** Most submissions need only java.base. All modules are read only if they could change the result. */
     private Attempt attemptCurrentRelease(CompilerProtocol.Order order) throws IOException {
         boolean hasLibraries = order.isOfJUnitLab() && !order.classPath().isEmpty();
-        if (order.compiled().isEmpty() && !hasLibraries) {
+        boolean importsMore = order.files().stream().anyMatch(file -> IMPORT_BEYOND_BASE.matcher(file.text()).find());
+        if (order.compiled().isEmpty() && !hasLibraries && !importsMore) {
             List<String> options = options(order);
             options.add(BASE_MODULE_ONLY);
             Attempt limited = attempt(order, options);
@@ -254,6 +259,9 @@ final class CompilerMain {
                             errors(EntryRule.ofOtherLab(units, order).map(List::of).orElse(found)),
                             isTooDeep ? Set.of() : SpareSources.in(units, order));
                 }
+                if (order.isOfJUnitLab()) {
+                    task.addTaskListener(new BrokenSpareCheck(units, order, said));
+                }
                 task.analyze();
                 if (hasNoErrors(said) && order.compiled().isEmpty() && !order.isOfJUnitLab()) {
                     found.addAll(EntryRule.flaws(task, units, order));
@@ -269,6 +277,10 @@ final class CompilerMain {
                     }
                 }
             } catch (RuntimeException | AssertionError e) {
+                if (e.getCause() instanceof BrokenSpareCheck.Found) {
+                    found.addAll(messages.ofMeaning(BrokenSpareCheck.missingJUnit(said), _ -> false));
+                    return new Attempt(errors(found), SpareSources.in(units, order));
+                }
                 // A defect of the compiler. Memory and stack come wrapped now and then.
                 for (Throwable cause = e; cause != null; cause = cause.getCause()) {
                     if (cause instanceof OutOfMemoryError || cause instanceof StackOverflowError) {

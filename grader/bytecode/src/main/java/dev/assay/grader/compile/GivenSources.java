@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * A submission to a JUnit lab together with the course's sources.
@@ -23,21 +24,18 @@ record GivenSources(List<SourceFile> files, Set<String> unchanged, List<Diagnost
         List<SourceFile> files = new ArrayList<>(submitted);
         Set<String> unchanged = new HashSet<>();
         List<Diagnostic> notes = new ArrayList<>();
-        Map<String, List<String>> types = new HashMap<>();
+        Map<SourceFile, List<String>> types = new HashMap<>();
+        Function<SourceFile, List<String>> declaredIn = file -> types.computeIfAbsent(
+                file, _ -> SourceOutline.of(file.path(), file.text()).qualifiedTypes());
         for (SourceFile original : given) {
-            List<String> declared =
-                    SourceOutline.of(original.path(), original.text()).qualifiedTypes();
+            List<String> declared = declaredIn.apply(original);
             List<SourceFile> copies = submitted.stream()
                     .filter(own -> own.path().equals(original.path())
-                            || !Collections.disjoint(
-                                    types.computeIfAbsent(
-                                            own.path(),
-                                            _ -> SourceOutline.of(own.path(), own.text())
-                                                    .qualifiedTypes()),
-                                    declared))
+                            || !Collections.disjoint(declaredIn.apply(own), declared))
                     .toList();
             List<SourceFile> changed = copies.stream()
-                    .filter(own -> !lines(own).equals(lines(original)))
+                    .filter(own ->
+                            !own.text().equals(original.text()) && !lines(own).equals(lines(original)))
                     .toList();
             if (changed.isEmpty() || supplied.contains(original.path())) {
                 files.removeAll(copies);
