@@ -378,8 +378,10 @@ final class TestLinkage {
                 .limit(3)
                 .map(one -> "`" + signature(member, one.descriptor(), one.has(AccessFlag.STATIC)) + "`")
                 .collect(Collectors.joining(" and "));
+        boolean looksTheSame = own.contains("`" + signature(member, member.descriptor(), member.isStatic()) + "`");
+        String advice = looksTheSame ? " One of its types is in another package than the tests expect." : "";
         return Optional.of(new Obstacle(
-                expected + (own.isEmpty() ? ", which does not have it." : ", but yours is " + own + "."),
+                expected + (own.isEmpty() ? ", which does not have it." : ", but yours is " + own + "." + advice),
                 !namesakes.isEmpty()));
     }
 

@@ -3,6 +3,7 @@ package dev.assay.grader.cli.startup;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.aot.JvmStart;
 import dev.assay.grader.aot.TrainingRun;
+import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
@@ -69,12 +70,21 @@ public final class OwnStart {
     }
 
     private static void use(AotCaches caches, Installation installation, Lab lab, String path) {
-        // A machine that can check a lab of the standard runtime may still refuse to grade it.
-        boolean mayBeRefused = lab.manifest().has(Capability.PRIVATE_FOLDER)
-                && installation.packOf(lab.manifest().id()).isPresent();
-        if (!mayBeRefused && !path.startsWith("git:") && Files.exists(Path.of(path))) {
-            use(caches, installation, rehearsal(installation, lab, Path.of(path)));
+        if (path.startsWith("git:") || !Files.exists(Path.of(path))) {
+            return;
         }
+        TrainingRun rehearsal = rehearsal(installation, lab, Path.of(path));
+        // A machine that can check a lab of the standard runtime may still refuse to grade it.
+        if (lab.manifest().has(Capability.PRIVATE_FOLDER) && installation.packOf(lab.manifest().id()).isPresent()) {
+            // Finding that out starts a process, which is not worthwhile once the cache exists.
+            AotCaches existing = AotCaches.postponedIn(installation.cache(), _ -> {});
+            use(existing, installation, rehearsal);
+            boolean isUseful = existing.hasMissing() && !Boolean.getBoolean(Examiner.SINGLE_USE_PROPERTY);
+            if (!isUseful || Examiner.on(installation, _ -> {}).refusal(lab).isPresent()) {
+                return;
+            }
+        }
+        use(caches, installation, rehearsal);
     }
 
     private static void use(AotCaches caches, Installation installation, TrainingRun rehearsal) {
