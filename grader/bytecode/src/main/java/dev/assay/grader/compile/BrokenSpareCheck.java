@@ -5,9 +5,7 @@ import com.sun.source.util.TaskEvent;
 import com.sun.source.util.TaskListener;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
 
@@ -35,21 +33,13 @@ final class BrokenSpareCheck implements TaskListener {
         this.messages = messages;
     }
 
-    /** The errors that no Java release would avoid. */
-    static List<Diagnostic<? extends JavaFileObject>> missingJUnit(DiagnosticCollector<JavaFileObject> messages) {
-        return messages.getDiagnostics().stream()
-                .filter(message -> message.getCode().equals("compiler.err.doesnt.exist"))
-                .filter(message -> message.getMessage(Locale.ENGLISH).contains("junit"))
-                .toList();
-    }
-
     @Override
     public void started(TaskEvent event) {
         if (hasChecked || event.getKind() != TaskEvent.Kind.ANALYZE) {
             return;
         }
         hasChecked = true;
-        List<String> broken = missingJUnit(messages).stream()
+        List<String> broken = JavacMessages.missingJUnit(messages.getDiagnostics()).stream()
                 .map(message -> message.getSource().getName())
                 .toList();
         Set<String> spare = broken.isEmpty() ? Set.of() : SpareSources.in(units, order);

@@ -278,7 +278,7 @@ final class CompilerMain {
                 }
             } catch (RuntimeException | AssertionError e) {
                 if (e.getCause() instanceof BrokenSpareCheck.Found) {
-                    found.addAll(messages.ofMeaning(BrokenSpareCheck.missingJUnit(said), _ -> false));
+                    found.addAll(messages.ofMeaning(JavacMessages.missingJUnit(said.getDiagnostics()), _ -> false));
                     return new Attempt(errors(found), SpareSources.in(units, order));
                 }
                 // A defect of the compiler. Memory and stack come wrapped now and then.
