@@ -21,6 +21,7 @@ import dev.assay.grader.importer.files.EarlierImport;
 import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
+import dev.assay.grader.importer.review.BareAssertions;
 import dev.assay.grader.importer.review.FailedTests;
 import dev.assay.grader.importer.review.ImportReview;
 import dev.assay.grader.importer.review.KnownLimits;
@@ -153,6 +154,7 @@ public final class ProjectImport {
         List<String> written = new LabWriter(pack, notes).write(manifest, lab.sources, lab.tests, project);
         String handout = "handouts/%s.md".formatted(manifest.id());
         new ImportReview(tried, notes).write(Map.of(handout, JUnitSources.text(pack.resolve(handout), handout)));
+        BareAssertions.note(manifest, lab.build).ifPresent(notes::add);
         return new Result(written, notes.ofSuccess(), tried.run().orElseThrow());
     }
 

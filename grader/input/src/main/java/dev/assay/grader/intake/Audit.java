@@ -159,6 +159,9 @@ final class Audit {
     private static String describe(Source source, String type, String fate) {
         String name = LabClasses.simpleName(type);
         SourceOutline outline = source.outline();
+        if (outline.isWhole() && !outline.types().isEmpty() && !LabClasses.hasDeclaration(source.text(), name)) {
+            return "no work on %s was found; %s declares %s instead".formatted(type, source.file().shown(), source.className());
+        }
         if (!outline.isWhole() || !outline.types().contains(name) || source.declaresAny(Set.of(type))) {
             return "%s may be in %s, which %s".formatted(type, source.file().shown(), fate);
         }
@@ -204,15 +207,21 @@ final class Audit {
         List<String> notes = new ArrayList<>();
         warnings.forEach(one -> notes.add((one.file() + " " + one.message()).strip()));
         List<String> warned = warnings.stream().map(Diagnostic::file).toList();
-        List<String> rest = others.stream()
+        others.stream()
                 .filter(source -> source.file().isEligible() && !warned.contains(source.path()))
-                .map(source -> source.file().shown())
-                .filter(shown -> !warned.contains(shown))
-                .toList();
-        if (!rest.isEmpty()) {
-            notes.add("left out: " + String.join(", ", rest.subList(0, Math.min(rest.size(), MAX_ITEMS)))
-                    + (rest.size() > MAX_ITEMS ? " and %d more".formatted(rest.size() - MAX_ITEMS) : ""));
-        }
+                .filter(source -> !warned.contains(source.file().shown()))
+                .collect(Collectors.groupingBy(
+                        source -> couldHoldCode(source) ? "left out: " : IntakeReport.WITHOUT_CODE,
+                        LinkedHashMap::new,
+                        Collectors.mapping(source -> source.file().shown(), Collectors.toList())))
+                .forEach((label, rest) -> notes.add(label + String.join(", ", rest.subList(0, Math.min(rest.size(), MAX_ITEMS)))
+                    + (rest.size() > MAX_ITEMS ? " and %d more".formatted(rest.size() - MAX_ITEMS) : "")));
         return notes;
+    }
+
+    private boolean couldHoldCode(Source source) {
+        SubmittedFile file = source.file();
+        boolean showsCode = !source.outline().types().isEmpty() && SourceText.hasStatement(source.text());
+        return showsCode || file.isSource() || file.isUnopened(Cause.ARCHIVE) || doubts.containsKey(file);
     }
 }

@@ -24,6 +24,9 @@ public record IntakeReport(
         String upload,
         List<Copy> copies,
         boolean isStarter) {
+    /** Starts the note that lists reports, pictures and the like. Only staff see it. Notes are stored, so it must not change. */
+    public static final String WITHOUT_CODE = "files without code: ";
+
     /** How much of one submission's ungraded files is kept for staff. */
     public static final int MAX_KEPT_BYTES = 4 << 20;
 

@@ -31,6 +31,11 @@ public final class Advice {
                 : next(card).map(advice -> points.map(text -> text + " " + advice).orElse(advice));
     }
 
+    /** Whether every student has Assay's launcher and guides. In a JUnit lab, they may have the instructor's own starter. */
+    public static boolean hasAssayProject(Scorecard card) {
+        return !card.lab().has(Capability.IMPORTED_MATERIALS);
+    }
+
     static boolean hasFullScore(Scorecard card) {
         return card.max() > 0 && card.score() == card.max();
     }
@@ -57,9 +62,9 @@ public final class Advice {
             return NotStarted.of(card).map(NotStarted::advice);
         }
         if (card.tests().size() == 1) {
-            return start(card).filter(TestScore::isHidden).map(Advice::forHidden);
+            return start(card).filter(TestScore::isHidden).map(test -> forHidden(card, test));
         }
-        return start(card).map(test -> where(card, test) + (test.isHidden() ? " " + forHidden(test) : ""));
+        return start(card).map(test -> where(card, test) + (test.isHidden() ? " " + forHidden(card, test) : ""));
     }
 
     /** The summary of a run in which this many tests have passed and none has failed. */
@@ -82,7 +87,7 @@ public final class Advice {
                     id(test),
                     stepToFix(card, test),
                     test.stub().map(stub -> " It runs %s, which still has a TODO.".formatted(Sentences.line(stub.name()))).orElse(""),
-                    test.isHidden() ? " " + forHidden(test) : ""));
+                    test.isHidden() ? " " + forHidden(card, test) : ""));
         }
         return NotStarted.of(card).map(work -> "%s It is needed for %s.%s".formatted(
                 work.advice(),
@@ -111,9 +116,9 @@ public final class Advice {
     }
 
     /** How to find the cause of a failure that a student cannot run. */
-    static String forHidden(TestScore test) {
+    static String forHidden(Scorecard card, TestScore test) {
         if (test.isGoal()) {
-            return ("`./assay check` does not run %s, because it needs the course's solutions. Compare your tests with the"
+            return ("You cannot run %s yourself, because it needs the course's solutions. Compare your tests with the"
                             + " handout: they must accept all that it allows, and check all that it requires.")
                     .formatted(id(test));
         }
@@ -122,7 +127,7 @@ public final class Advice {
                 .or(() -> Optional.of("To search for the failure, run `./assay stress`.").filter(_ -> test.cause().suggestsStress()))
                 .map(command -> command + " If that finds nothing,")
                 .orElse("To reproduce the failure,");
-        return opening + " write a test for this situation (docs/how-to/writing-tests.md).";
+        return opening + " write a test for this situation" + (hasAssayProject(card) ? " (docs/how-to/writing-tests.md)." : ".");
     }
 
     private static String where(Scorecard card, TestScore start) {

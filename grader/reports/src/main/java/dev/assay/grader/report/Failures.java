@@ -59,6 +59,13 @@ public final class Failures {
                 .toList();
     }
 
+    /** The failures of {@link #of}, and then every other test that lost points, such as a skipped one. */
+    static List<TestScore> withLostPoints(Scorecard card) {
+        Stream<TestScore> lost = card.tests().stream()
+                .filter(test -> test.score() < test.max() && test.status() != TestStatus.UNGRADED);
+        return Stream.concat(of(card).stream(), lost).distinct().toList();
+    }
+
     /** The first failure whose trace can be rerun, given the traces by test id. */
     public static Optional<TestScore> firstReplayable(Scorecard card, Map<String, TraceFile> traces) {
         return of(card).stream()

@@ -3,12 +3,14 @@ package dev.assay.grader.report;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * What a student reads first: the points, what to mend first, and the command that lets it happen again at home. Plain
- * text, for a comment on a learning platform or a mail.
+ * What a student reads first: the points, what to fix first, and every test that lost points. It is plain text, for a
+ * comment on a learning platform or an email.
  */
 public final class FeedbackText {
     private static final int WIDTH = 100;
@@ -42,6 +44,15 @@ public final class FeedbackText {
         return render(card.withTests(tests), remarks, grade, Optional.empty());
     }
 
+    /** Cuts a scorecard's text to a limit. A text that is cut starts with the failed tests, so that details go first. */
+    public static String shortened(String text, Scorecard card, int maxChars) {
+        if (text.length() <= maxChars) {
+            return text;
+        }
+        String titles = Failures.withLostPoints(card).stream().map(Sentences::heading).collect(Collectors.joining("\n"));
+        return Sentences.cut("This feedback is too long, so its end is cut off. These tests did not pass:\n" + titles + "\n\n" + text, maxChars);
+    }
+
     private static String render(Scorecard card, List<String> remarks, Optional<FinalGrade> grade, Optional<String> page) {
         FeedbackText feedback = new FeedbackText(card);
         String title = Sentences.line(card.lab().title());
@@ -72,6 +83,7 @@ public final class FeedbackText {
         }
         List<TestScore> failed = Failures.of(card);
         Advice.start(card).ifPresent(first -> first(first, failed));
+        others();
         NotStarted.of(card).ifPresent(work -> {
             line("");
             paragraph(NotStarted.TITLE + ". " + work.summary());
@@ -97,37 +109,34 @@ public final class FeedbackText {
                     : Sentences.line(one.file()) + (one.line() > 0 ? ":" + one.line() : "") + ": ";
             indented(place + one.text());
         }
-        line("");
-        paragraph("To check that your project can be graded, run this in its folder:");
-        indented("./assay check");
+        if (errors.size() > MOST_FINDINGS) {
+            indented("and %d more".formatted(errors.size() - MOST_FINDINGS));
+        }
+        if (Advice.hasAssayProject(card)) {
+            line("");
+            paragraph("To check that your project can be graded, run this in its folder:");
+            indented("./assay check");
+        }
         page.ifPresent(name -> {
             line("");
-            paragraph(errors.size() > MOST_FINDINGS
-                    ? "%s lists %d more; open it in a browser.".formatted(name, errors.size() - MOST_FINDINGS)
-                    : "Open " + name + " in a browser to see the source lines.");
+            paragraph("Open " + name + " in a browser for the full report.");
         });
     }
 
     private void first(TestScore first, List<TestScore> failed) {
         line("");
-        paragraph("%s %s: %s".formatted(
-                Advice.hasFullScore(card) ? "For practice, fix" : "Start with", Sentences.line(first.id()), Sentences.line(first.title())));
-        indented(Sentences.verdict(first));
-        Failures.placeBesides(first.message().orElse(""), first)
-                .ifPresent(place -> indented("at " + Sentences.line(place)));
-        Failures.todo(first).ifPresent(this::indented);
-        first.hint().ifPresent(hint -> indented("Hint: " + Sentences.lines(hint)));
-        if (failed.size() > 1) {
-            paragraph(others(failed.size() - 1));
-        }
+        line((Advice.hasFullScore(card) ? "For practice, fix " : "Start with ") + Sentences.heading(first));
+        reason(first).forEach(this::indented);
         line("");
-        if (!first.isHidden()) {
+        if (!Advice.hasAssayProject(card)) {
+            paragraph(first.isHidden() ? Advice.forHidden(card, first) : "This test is public, so you can run it yourself.");
+        } else if (!first.isHidden()) {
             paragraph("To reproduce the failure of %s%s, run this in your project folder:".formatted(
                     Sentences.line(first.id()), first.trace().isPresent() ? " and print its trace" : ""));
             indented("./assay check");
             first.trace().ifPresent(trace -> steps(CHECKED + trace));
         } else {
-            paragraph(Advice.forHidden(first));
+            paragraph(Advice.forHidden(card, first));
             failed.stream().flatMap(test -> test.trace().stream()).findFirst().ifPresent(trace -> {
                 paragraph("A trace of a hidden failure is included with this feedback. Copy it to the same path in"
                         + " your project folder, then print its steps with:");
@@ -136,14 +145,30 @@ public final class FeedbackText {
         }
     }
 
-    /** Counts the tests that failed besides the first, and failures with one cause as one. */
-    private String others(int count) {
-        String opening = count == 1 ? "1 more test failed" : count + " more tests failed";
-        int causes = Failures.byCause(card).size();
-        if (causes == 1) {
-            return opening + " in the same way.";
+    /** Lists the remaining tests that failed or lost points. Tests with the same reason share it. */
+    private void others() {
+        List<TestScore> rest = new ArrayList<>(Failures.withLostPoints(card));
+        Advice.start(card).ifPresent(rest::remove);
+        if (!rest.isEmpty()) {
+            line("");
+            line(Advice.start(card).isPresent() ? "Other tests that did not pass:" : "Tests that did not pass:");
         }
-        return causes > count ? opening + "." : "%s. In all, there are %d different failures.".formatted(opening, causes);
+        rest.stream().collect(Collectors.groupingBy(FeedbackText::reason, LinkedHashMap::new, Collectors.toList()))
+                .forEach((reason, tests) -> {
+                    line("");
+                    tests.forEach(test -> line(Sentences.heading(test)));
+                    reason.forEach(this::indented);
+                });
+    }
+
+    private static List<String> reason(TestScore test) {
+        List<String> lines = new ArrayList<>(List.of(Sentences.verdict(test)));
+        if (!test.notStarted()) {
+            Failures.placeBesides(test.message().orElse(""), test).ifPresent(place -> lines.add("at " + Sentences.line(place)));
+            Failures.todo(test).ifPresent(lines::add);
+            test.hint().ifPresent(hint -> lines.add("Hint: " + Sentences.lines(hint)));
+        }
+        return lines;
     }
 
     private void steps(String trace) {

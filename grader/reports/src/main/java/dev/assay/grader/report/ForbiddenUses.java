@@ -32,18 +32,24 @@ public final class ForbiddenUses {
 
     /** The line about all other uses, in a report that is read in the student's project; empty if there are none. */
     public static Optional<String> summary(Scorecard card, boolean isCheck) {
-        return summary(card, isCheck, "./assay check --all");
+        return isCheck || Advice.hasAssayProject(card)
+                ? summary(card, isCheck, "./assay check --all")
+                : unreached(card, false).map(text -> text + ".");
     }
 
     static Optional<String> summary(Scorecard card, boolean isCheck, String command) {
+        return unreached(card, isCheck).map(text -> "%s; see `%s`.".formatted(text, command));
+    }
+
+    private static Optional<String> unreached(Scorecard card, boolean isCheck) {
         int count = card.refusals().size() - reached(card).size();
         String text = isCheck || card.max() == 0
-                ? "A hidden test could reach %s and fail; see `%s`."
-                : "No test reached %s; see `%s`.";
+                ? "A hidden test could reach %s and fail"
+                : "No test reached %s";
         String uses = count
                 + (count < card.refusals().size() ? " more" : "")
                 + (count == 1 ? " forbidden use" : " forbidden uses");
-        return count == 0 ? Optional.empty() : Optional.of(text.formatted(uses, command));
+        return count == 0 ? Optional.empty() : Optional.of(text.formatted(uses));
     }
 
     /** Tells staff how to allow the JDK classes of these uses; empty if there are none, or the runtime cannot allow them. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Writes a scorecard as Markdown (CommonMark with tables), for the summary of a workflow run, a merge request, a mail.
@@ -37,6 +38,11 @@ public final class Markdown {
         Markdown markdown = new Markdown(content);
         markdown.write();
         return markdown.text.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** A list of the tests that failed or lost points, without reasons. */
+    public static String failedTests(Scorecard card) {
+        return Failures.withLostPoints(card).stream().map(test -> "- " + heading(test) + "\n").collect(Collectors.joining());
     }
 
     private void write() {
@@ -117,8 +123,8 @@ public final class Markdown {
         line("");
         line("## " + Failures.skippedTitle(card));
         line("");
-        skipped.forEach(test -> line("- %s: %s: %s".formatted(
-                plain(test.id()), plain(test.title()),
+        skipped.forEach(test -> line("- %s: %s".formatted(
+                heading(test),
                 plain(test.isNotCounted() ? test.message().orElseThrow() : "needs " + String.join(", ", test.needs())))));
     }
 
@@ -127,6 +133,7 @@ public final class Markdown {
         line("## " + NotStarted.TITLE);
         line("");
         fenced(work.text() + (Advice.start(card).isEmpty() ? "\n" + work.advice() : ""));
+        work.tests().stream().filter(test -> test.max() > 0).forEach(test -> line("- " + heading(test)));
     }
 
     private void stretchGoals() {
@@ -159,7 +166,7 @@ public final class Markdown {
         });
         if (findings.size() > MOST_FINDINGS) {
             line("");
-            line("And %d more; see score.json for the full list.".formatted(findings.size() - MOST_FINDINGS));
+            line("And %d more.".formatted(findings.size() - MOST_FINDINGS));
         }
     }
 

@@ -71,6 +71,12 @@ final class Sentences {
         return "[%s] %s".formatted(line(test.id()), line(test.title()));
     }
 
+    /** A test with its points, if it has any: {@code A2: The fine is capped (0 / 5)}. */
+    static String heading(TestScore test) {
+        String points = test.max() == 0 ? "" : " (%s)".formatted(points(test.score(), test.max()));
+        return "%s: %s%s".formatted(line(test.id()), line(test.title()), points);
+    }
+
     /** A step's name: {@code step B (Charge exactly once)}. */
     static String name(StepProgress step) {
         return "step %s (%s)".formatted(line(step.id()), line(step.title()));

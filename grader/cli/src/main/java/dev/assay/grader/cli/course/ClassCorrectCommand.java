@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
             ExitCode.ERROR_HELP
         },
         footer = {
-            "  assay class correct student-1 --lab chat --test D2 --points 6 --reason \"Allowed by the handout.\"",
+            "  assay class correct student-1 --lab chat --test D2 --points 3/4 --reason \"Allowed by the handout.\"",
             "  assay class correct student-1 --lab chat --points 15/20 --reason \"Shown to work in the oral exam.\"",
             "  assay class correct student-1 --lab chat --computed --reason \"Meant for another student.\""
         })

@@ -97,6 +97,7 @@ final class ClassFeedbackCommand extends LabCommand {
             ClassFeedback feedback = ClassFeedback.of(grades.store(), lab.manifest(), all, packages, chosen.audience());
             folder.write(feedback.files());
             tell(feedback, all);
+            packages.flatMap(UploadPackages::fileTypeNote).ifPresent(store::say);
             if (chosen == FeedbackLevel.FULL) {
                 ClassFeedback.openDeadlines(all, Instant.now()).ifPresent(terminal::say);
             }

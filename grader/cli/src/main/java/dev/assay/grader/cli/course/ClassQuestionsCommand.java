@@ -156,6 +156,7 @@ final class ClassQuestionsCommand extends LabCommand {
             terminal.say("wrote %s, %s".formatted(
                     out.resolve(ClassFeedback.MOODLE), Wording.count(packages.moodle(), "student")));
         }
+        packages.fileTypeNote().ifPresent(store::say);
         if (!packages.unreturned().isEmpty()) {
             store.say("no submission from %s counts for these students, so their sheets are not in the upload zip: %s"
                     .formatted(submissions,

@@ -350,14 +350,24 @@ public final class Calculation {
                     points,
                     total.orElse(0) + item.points(),
                     item.source(),
-                    "Points for " + item.name() + ": " + points
-                            + (item.reason().isEmpty()
-                                    ? "."
-                                    : " (" + item.reason().replaceFirst("\\.$", "") + ")."));
+                    "Points for " + item.name() + ": " + points + comment(item));
         }
         if (total.filter(points -> points < 0).isPresent()) {
             add("minimum", "0", 0, "", "");
         }
+    }
+
+    /** Ends the sentence about an item. A comment that several items share follows only the last of them. */
+    private String comment(Standing.Item item) {
+        List<String> sharing = standing.manualPoints().stream()
+                .filter(other -> other.reason().equals(item.reason()))
+                .map(Standing.Item::name)
+                .toList();
+        if (item.reason().isEmpty() || !sharing.getLast().equals(item.name())) {
+            return ".";
+        }
+        String text = item.reason().replaceFirst("\\.$", "");
+        return sharing.size() == 1 ? " (%s).".formatted(text) : " (on %s: %s).".formatted(String.join(", ", sharing), text);
     }
 
     private void add(String topic, String value, int newTotal, String source, String remark) {

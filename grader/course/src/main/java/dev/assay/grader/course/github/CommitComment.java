@@ -1,6 +1,7 @@
 package dev.assay.grader.course.github;
 
 import dev.assay.grader.io.Sha256;
+import dev.assay.grader.report.Markdown;
 import dev.assay.grader.report.ReportContent;
 import dev.assay.grader.report.format.ReportFormat;
 import dev.assay.grader.score.Audience;
@@ -27,8 +28,12 @@ final class CommitComment {
     static String of(GitHub.Status status, Scorecard card, Audience audience, String pushedAt) {
         byte[] report = ReportFormat.MARKDOWN.bytes(
                 new ReportContent(card, List.of(), Map.of(), audience, "", Optional.empty()));
+        String text = new String(report, StandardCharsets.UTF_8);
+        if (text.length() > MAX_REPORT_CHARS) {
+            text = "Some details do not fit in this comment. These tests did not pass:\n\n" + Markdown.failedTests(card) + "\n" + text;
+        }
         return "%s\n\n%s\nPushed at %s. This is the test score, before any late penalty or adjustment.\n"
-                .formatted(marker(status), shortened(new String(report, StandardCharsets.UTF_8)), pushedAt);
+                .formatted(marker(status), shortened(text), pushedAt);
     }
 
     /** Cuts between lines, and closes the code block that the cut falls into. */

@@ -35,6 +35,12 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
     /** Written last. It holds a digest of everything that the feedback depends on. */
     private static final String STAMP = ".assay-grades";
 
+    /** Follows the digest once staff have been told that this feedback is thin. */
+    private static final String NOTED = " thin";
+
+    /** Raise this when existing feedback should be rewritten although its grades are the same. */
+    private static final int LAYOUT_VERSION = 2;
+
     /** Whether an update has written feedback for any lab of a course. */
     static boolean exists(CourseFile course) {
         Path top = course.file().resolveSibling("feedback");
@@ -51,8 +57,8 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
         Path top = course.file().resolveSibling("feedback");
         Path out = top.resolve(name);
         String stamp = stamp(marks);
-        if (Files.isRegularFile(out.resolve(STAMP))
-                && Files.readString(out.resolve(STAMP)).equals(stamp)
+        String earlier = Files.isRegularFile(out.resolve(STAMP)) ? Files.readString(out.resolve(STAMP)) : "";
+        if (earlier.startsWith(stamp)
                 && Files.readAllLines(out.resolve(ClassFeedback.LIST)).stream()
                         .map(out::resolve)
                         .allMatch(Files::exists)) {
@@ -70,15 +76,20 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
             Files.createFile(Files.createDirectories(top).resolve(ClassFeedback.LIST));
         }
         Files.deleteIfExists(out.resolve(STAMP));
+        Optional<UploadPackages> packages = UploadPackages.ofStored(book.store(), book.ledger(), name);
         ClassFeedback feedback = ClassFeedback.of(
                 book.store(),
                 lab,
                 marks,
-                UploadPackages.ofStored(book.store(), book.ledger(), name),
+                packages,
                 course.isFullFeedback() ? Audience.STUDENT_FULL : Audience.STUDENT);
         folder.write(feedback.files());
-        Files.writeString(out.resolve(STAMP), stamp);
+        boolean wasNoted = earlier.endsWith(NOTED);
+        Files.writeString(out.resolve(STAMP), stamp + (wasNoted || feedback.isThin() ? NOTED : ""));
         say.accept("wrote %s for %s".formatted(out, Wording.count(feedback.students(), "student")));
+        if (feedback.isThin() && !wasNoted) {
+            say.accept("note: %s: most failures tell students only that an assertion failed. %s".formatted(name, Wording.THIN_FEEDBACK_REMEDIES));
+        }
         if (course.isFullFeedback() && feedback.students() > 0) {
             ClassFeedback.openDeadlines(marks, Instant.now()).ifPresent(say);
         }
@@ -87,6 +98,7 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
                     "not in the upload zip, because their work is not from the platform, or is missing or withdrawn: "
                             + feedback.unreturned().stream().map(Student::label).collect(Collectors.joining(", ")));
         }
+        packages.flatMap(UploadPackages::fileTypeNote).ifPresent(say);
         return true;
     }
 
@@ -113,6 +125,7 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
         MessageDigest digest = Sha256.newDigest();
         for (Mark mark : marks) {
             digest.update(List.of(
+                            LAYOUT_VERSION,
                             course.isFullFeedback(),
                             mark.student(),
                             mark.lab().maxPoints(),

@@ -2,6 +2,7 @@ package dev.assay.grader.report.html;
 
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.lab.Capability;
+import dev.assay.grader.report.Advice;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
@@ -21,11 +22,13 @@ final class FailureSections {
     private final Optional<TerminalCard.Style> origin;
     private final Excerpt excerpt;
     private final boolean canExplore;
+    private final boolean hasCommands;
     private int chars;
 
     /** @param origin how the command that writes the page was run; empty for a report that is read elsewhere */
     FailureSections(Map<String, TraceFile> traces, Optional<TerminalCard.Style> origin, Excerpt excerpt, Scorecard card) {
         this.canExplore = card.lab().has(Capability.SIMULATED_SERVERS);
+        this.hasCommands = origin.isPresent() || Advice.hasAssayProject(card);
         this.excerpt = excerpt;
         this.traces = traces;
         this.origin = origin;
@@ -46,7 +49,7 @@ final class FailureSections {
                     .text("The diagram is missing because of an error in Assay (%s). The trace is in ".formatted(e))
                     .text("code", "", file).text(".");
         }
-        if (trace.run().replay().isPresent()) {
+        if (hasCommands && trace.run().replay().isPresent()) {
             addCommands(story, test, trace.test().isHidden(), file);
         }
         int length = story.toString().length();

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.write.feedback;
 
+import dev.assay.exam.protocol.DeclaredStatements;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.store.ClassStore;
@@ -7,9 +8,13 @@ import dev.assay.grader.course.write.CsvText;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.Bundle;
+import dev.assay.grader.report.Failures;
+import dev.assay.grader.report.FeedbackText;
 import dev.assay.grader.score.Audience;
+import dev.assay.grader.score.Scorecard.TestScore;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,9 +28,10 @@ import java.util.Optional;
  * @param canvas how many are in Canvas' package; 0: there is none
  * @param moodle how many are in Moodle's package; 0: there is none
  * @param unreturned students with feedback that is in no package, though there is one
+ * @param isThin whether most failures say only that an assertion failed
  */
 public record ClassFeedback(
-        Bundle files, int students, List<Student> silent, int canvas, int moodle, List<Student> unreturned) {
+        Bundle files, int students, List<Student> silent, int canvas, int moodle, List<Student> unreturned, boolean isThin) {
     /** The file in a feedback folder that lists what was written, so that outdated files can be removed. */
     public static final String LIST = ".assay-feedback";
 
@@ -33,6 +39,9 @@ public record ClassFeedback(
     public static final String CANVAS = "canvas.zip";
     /** The package for Moodle. */
     public static final String MOODLE = "moodle.zip";
+
+    /** A cell in Excel holds 32,767 characters. */
+    private static final int MAX_CELL_CHARS = 32_000;
 
     private static final String TABLE = "feedback.csv";
     private static final String STUDENTS = "students/";
@@ -50,12 +59,16 @@ public record ClassFeedback(
         Bundle files = new Bundle();
         List<List<String>> table = new ArrayList<>(List.of(List.of("student", "name", "email", "folder", "feedback")));
         List<Student> silent = new ArrayList<>();
+        List<Boolean> areBare = new ArrayList<>();
         for (Mark mark : marks) {
             writer.write(mark).ifPresentOrElse(one -> {
                 Student student = one.student();
                 String folder = STUDENTS + folders.of(student.id());
                 one.files().items().forEach((path, file) -> files.add(folder + "/" + path, file.bytes()));
-                table.add(List.of(student.id(), student.name(), student.email(), folder, one.text()));
+                String text = one.standaloneText();
+                String cell = one.card().map(card -> FeedbackText.shortened(text, card, MAX_CELL_CHARS)).orElse(text);
+                table.add(List.of(student.id(), student.name(), student.email(), folder, cell));
+                one.card().ifPresent(card -> Failures.of(card).forEach(test -> areBare.add(isBare(test))));
                 // A platform shows a group's file to every member, so it must not have one member's corrections.
                 packages.filter(_ -> !mark.basis().isWithheld() || mark.reportedAttempt().isPresent()).ifPresent(all ->
                         all.add(mark, parcel(one), (_, _) -> parcel(writer.writeForGroup(mark).orElse(one))));
@@ -66,7 +79,12 @@ public record ClassFeedback(
         return new ClassFeedback(
                 files, table.size() - 1, List.copyOf(silent), packages.map(UploadPackages::canvas).orElse(0),
                 packages.map(UploadPackages::moodle).orElse(0),
-                packages.map(UploadPackages::unreturned).orElse(List.of()));
+                packages.map(UploadPackages::unreturned).orElse(List.of()),
+                2 * Collections.frequency(areBare, true) > areBare.size());
+    }
+
+    private static boolean isBare(TestScore test) {
+        return test.hint().isEmpty() && test.message().orElse("").contains(DeclaredStatements.GENERIC);
     }
 
     /** The warning to give with full feedback; empty if every student's deadline has passed. */

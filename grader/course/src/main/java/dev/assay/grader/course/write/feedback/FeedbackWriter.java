@@ -48,7 +48,7 @@ final class FeedbackWriter {
     private StudentFeedback withoutReport(Mark mark, GradeExplanation explanation, List<String> remarks) {
         List<String> sentences = Stream.concat(explanation.sentences().stream(), remarks.stream()).toList();
         String text = FeedbackText.ofGrade(mark.lab().titleOf(mark.labId(), lab), sentences, explanation.grade());
-        return new StudentFeedback(mark.student(), text, text, new Bundle().add(StudentFeedback.TEXT, text));
+        return new StudentFeedback(mark.student(), text, new Bundle().add(StudentFeedback.TEXT, text), Optional.empty());
     }
 
     /** The same without the student's final grade and remarks, for a file that a whole group reads. */
@@ -71,7 +71,7 @@ final class FeedbackWriter {
             List<SourceFile> sources =
                     store.submission(filed.key().submission()).map(SubmittedSources::files).orElse(List.of());
             List<String> remarks = new ArrayList<>(explanation.sentences());
-            List<String> aboutFiles = GradedFiles.hasRemarks(attempt) ? GradedFiles.sentences(attempt, store) : List.of();
+            List<String> aboutFiles = GradedFiles.forStudent(attempt, store);
             remarks.addAll(aboutFiles);
             attempt.repair().ifPresent(_ -> remarks.add(
                     "These results are for the repaired code. %s shows what was changed.".formatted(StudentFeedback.TEXT)));
@@ -85,7 +85,7 @@ final class FeedbackWriter {
             card.tests().forEach(test -> test.trace().ifPresent(
                     path -> files.add(path, TraceJson.bytes(traces.get(test.id())))));
             String standalone = FeedbackText.withoutAttachments(card, explanation.sentences(), explanation.grade());
-            return new StudentFeedback(mark.student(), text, standalone + appendix, files);
+            return new StudentFeedback(mark.student(), standalone + appendix, files, Optional.of(card));
         });
     }
 

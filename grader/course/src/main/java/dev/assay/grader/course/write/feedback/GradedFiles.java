@@ -3,8 +3,8 @@ package dev.assay.grader.course.write.feedback;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import dev.assay.grader.course.model.Attempt;
-import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.intake.IntakeReport;
 import dev.assay.grader.intake.SourceFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,24 +20,27 @@ public final class GradedFiles {
 
     /** The graded files, and what became of the others. */
     public static List<String> sentences(Attempt attempt, ClassStore store) {
+        return sentences(attempt, store, remarks(attempt).toList());
+    }
+
+    private static List<String> sentences(Attempt attempt, ClassStore store, List<String> remarks) {
         List<String> sentences = new ArrayList<>();
         store.submission(attempt.graded().digest())
                 .ifPresent(sources -> sentences.add("Graded files: "
                         + sources.files().stream().map(SourceFile::path).collect(Collectors.joining(", ")) + "."));
-        if (hasRemarks(attempt)) {
-            Receipt receipt = attempt.receipt().orElseThrow();
-            Stream.concat(receipt.doubts().stream(), receipt.notes().stream())
-                    .forEach(note -> sentences.add("Upload: " + note + "."));
-        }
+        remarks.forEach(remark -> sentences.add("Upload: " + remark + "."));
         return sentences;
     }
 
-    /** Whether the graded files are not simply those that were uploaded. */
-    static boolean hasRemarks(Attempt attempt) {
-        return attempt.stored().wasRead()
-                && attempt.receipt()
-                        .filter(one -> !one.doubts().isEmpty() || !one.notes().isEmpty())
-                        .isPresent();
+    /** Like {@link #sentences}, but only about code; empty if all code was graded as it was uploaded. */
+    static List<String> forStudent(Attempt attempt, ClassStore store) {
+        List<String> remarks = remarks(attempt).filter(remark -> !remark.startsWith(IntakeReport.WITHOUT_CODE)).toList();
+        return remarks.isEmpty() ? List.of() : sentences(attempt, store, remarks);
+    }
+
+    private static Stream<String> remarks(Attempt attempt) {
+        return attempt.receipt().filter(_ -> attempt.stored().wasRead()).stream()
+                .flatMap(receipt -> Stream.concat(receipt.doubts().stream(), receipt.notes().stream()));
     }
 
     /** The unified diff from the submitted sources to the repaired ones. */

@@ -10,7 +10,6 @@ import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.read.submissions.MoodleName;
 import dev.assay.grader.course.read.submissions.Roster;
 import dev.assay.grader.course.read.table.TableFile;
-import dev.assay.grader.io.UnpackedNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -89,7 +88,7 @@ final class PlatformNames {
             } else if (readings.getFirst().fileNumber() > 0) {
                 canvasFiles.add(name);
                 // Of several files of a student an archive can hold more than a text.
-                readings.forEach(file -> canvasByUser.merge(file.user(), name, (one, other) -> rank(other) > rank(one) ? other : one));
+                readings.forEach(file -> canvasByUser.merge(file.user(), name, (one, other) -> ReturnedType.of(other).compareTo(ReturnedType.of(one)) > 0 ? other : one));
             }
         });
     }
@@ -99,15 +98,6 @@ final class PlatformNames {
         return Stream.of(path.split("[/\\\\]"))
                 .filter(name -> !CanvasName.readings(name).isEmpty() || MoodleName.parse(name).isPresent())
                 .findFirst();
-    }
-
-    /** How well feedback can be opened under a name. */
-    private static int rank(String name) {
-        return isZip(name) ? 2 : name.toLowerCase(Locale.ROOT).endsWith(".java") ? 1 : 0;
-    }
-
-    static boolean isZip(String name) {
-        return UnpackedNames.trimmed(name).toLowerCase(Locale.ROOT).endsWith(ZIP);
     }
 
     /** The names under which a student's submissions arrived, the latest first. */

@@ -2,15 +2,17 @@ package dev.assay.grader.course.write.feedback;
 
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.publish.Bundle;
+import dev.assay.grader.score.Scorecard;
+import java.util.Optional;
 
 /**
  * What one student gets back.
  *
- * @param text the short text, which is among the files too
- * @param standaloneText the same without references to the other files
+ * @param standaloneText the short text without references to the other files
  * @param files all files, by their paths: the text, the report, recordings of failures
+ * @param card the results as the student sees them; empty if there are none
  */
-record StudentFeedback(Student student, String text, String standaloneText, Bundle files) {
+record StudentFeedback(Student student, String standaloneText, Bundle files, Optional<Scorecard> card) {
     /** The name of the short text. */
     static final String TEXT = "feedback.txt";
     /** The name of the report. */

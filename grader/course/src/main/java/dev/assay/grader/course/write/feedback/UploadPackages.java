@@ -27,6 +27,7 @@ public final class UploadPackages {
     private final Map<String, Parcel> canvas = new TreeMap<>();
     private final Map<String, Parcel> moodle = new TreeMap<>();
     private final List<Student> unreturned = new ArrayList<>();
+    private final List<String> withOtherFileType = new ArrayList<>();
     private int inCanvas;
     private int inMoodle;
 
@@ -78,7 +79,9 @@ public final class UploadPackages {
                 : ledger.counted(mark.labId(), mark.student().id());
         Optional<String> file = names.canvas(person, own);
         Optional<String> folder = names.moodle(person, own);
-        if (file.isPresent()) {
+        if (file.isPresent() && ReturnedType.of(file.get()) == ReturnedType.NOTHING) {
+            withOtherFileType.add(mark.student().label());
+        } else if (file.isPresent()) {
             canvas.merge(file.get(), parcel, forGroup);
             inCanvas++;
         }
@@ -95,12 +98,12 @@ public final class UploadPackages {
     public void addTo(Bundle folder) {
         if (inCanvas > 0) {
             Bundle all = new Bundle();
-            // Canvas returns a file under the name of the submitted one, so it has to be of the same type.
-            canvas.forEach((name, parcel) -> all.add(
-                    name,
-                    PlatformNames.isZip(name)
-                            ? parcel.files().zipped()
-                            : parcel.text().getBytes(StandardCharsets.UTF_8)));
+            canvas.forEach((name, parcel) -> all.add(name, switch (ReturnedType.of(name)) {
+                case ZIP -> parcel.files().zipped();
+                case JAVA_COMMENT -> parcel.text().replaceAll("(?m)^", "// ").getBytes(StandardCharsets.UTF_8);
+                case TEXT -> parcel.text().getBytes(StandardCharsets.UTF_8);
+                case NOTHING -> throw new IllegalStateException(name + " cannot hold feedback");
+            }));
             folder.add(ClassFeedback.CANVAS, all.zipped());
         }
         if (inMoodle > 0) {
@@ -109,6 +112,13 @@ public final class UploadPackages {
                     parcel.files().items().forEach((path, item) -> all.add(name + "/" + path, item.bytes())));
             folder.add(ClassFeedback.MOODLE, all.zipped());
         }
+    }
+
+    /** Names the students to whom Canvas cannot return a file that opens; empty if there are none. */
+    public Optional<String> fileTypeNote() {
+        return Optional.of(withOtherFileType).filter(labels -> !labels.isEmpty()).map(labels ->
+                "not in canvas.zip, because they uploaded no .zip, .java or text file under whose name Canvas could return it;"
+                        + " attach their files from the students folder to a comment: " + String.join(", ", labels));
     }
 
     /** The number of students in the package for Canvas. */

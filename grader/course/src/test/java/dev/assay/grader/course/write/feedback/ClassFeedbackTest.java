@@ -163,10 +163,14 @@ class ClassFeedbackTest {
                 Start with P1: Title of P1
                     No vote.
                     Hint: Hint of P1
-                1 more test failed.
 
                 To reproduce the failure of P1, run this in your project folder:
                     ./assay check
+
+                Other tests that did not pass:
+
+                A1: Title of A1 (0 / 100)
+                    This hidden test failed. Its title and hint describe what it checks.
 
                 Open report.html in a browser for the full report.
                 """, text(files, "students/ann/feedback.txt"));
@@ -264,7 +268,7 @@ class ClassFeedbackTest {
                 List.of("feedback.txt", "report.html"),
                 List.copyOf(unzipped(files.get("leeann_LATE_12_901_my_raft-1.zip")).keySet()));
         String summary = new String(files.get("bergbo_13_902_Solution.java"), StandardCharsets.UTF_8);
-        assertTrue(summary.startsWith("Raft: 100"), summary);
+        assertTrue(summary.startsWith("// Raft: 100"), summary);
         assertFalse(summary.contains("report.html"), summary);
     }
 
