@@ -293,4 +293,16 @@ class MoodleWorksheetTest {
 
         assertEquals("{li=74}", course.grades());
     }
+
+    @Test
+    void aCommentThatItemsShareIsGivenOnce() throws Exception {
+        grade(FakeCourse.LAB, "single.zip", "worksheet-single-en.csv");
+        course.importPoints(course.write(
+                "points.csv",
+                "student,item,points,reason\nli@example.edu,design,2,Clear\nli@example.edu,style,1,Clear\n"));
+        assertEquals(
+                "[Assay] Points for design: 2. Points for style: 1 (on design, style: Clear). [/Assay]",
+                column(fill(FakeCourse.LAB, "worksheet-single-en.csv").file(), "Feedback comments")
+                        .get(2));
+    }
 }

@@ -160,7 +160,8 @@ final class Audit {
         String name = LabClasses.simpleName(type);
         SourceOutline outline = source.outline();
         if (outline.isWhole() && !outline.types().isEmpty() && !LabClasses.hasDeclaration(source.text(), name)) {
-            return "no work on %s was found; %s declares %s instead".formatted(type, source.file().shown(), source.className());
+            return "no work on %s was found; %s declares %s instead"
+                    .formatted(type, source.file().shown(), source.className());
         }
         if (!outline.isWhole() || !outline.types().contains(name) || source.declaresAny(Set.of(type))) {
             return "%s may be in %s, which %s".formatted(type, source.file().shown(), fate);
@@ -214,8 +215,9 @@ final class Audit {
                         source -> couldHoldCode(source) ? "left out: " : IntakeReport.WITHOUT_CODE,
                         LinkedHashMap::new,
                         Collectors.mapping(source -> source.file().shown(), Collectors.toList())))
-                .forEach((label, rest) -> notes.add(label + String.join(", ", rest.subList(0, Math.min(rest.size(), MAX_ITEMS)))
-                    + (rest.size() > MAX_ITEMS ? " and %d more".formatted(rest.size() - MAX_ITEMS) : "")));
+                .forEach((label, rest) -> notes.add(label
+                        + String.join(", ", rest.subList(0, Math.min(rest.size(), MAX_ITEMS)))
+                        + (rest.size() > MAX_ITEMS ? " and %d more".formatted(rest.size() - MAX_ITEMS) : "")));
         return notes;
     }
 

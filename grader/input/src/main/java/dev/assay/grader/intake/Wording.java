@@ -5,8 +5,9 @@ import java.util.stream.Collectors;
 /** Small pieces of messages. */
 public final class Wording {
     /** What an instructor can do about hidden tests that say only that an assertion failed. */
-    public static final String THIN_FEEDBACK_REMEDIES = "To say more, write a hint for each test in lab.json, start assertion messages"
-            + " with \"[shown] \", or set \"feedback\": \"full\" in course.json after the deadline.";
+    public static final String THIN_FEEDBACK_REMEDIES =
+            "To say more, write a hint for each test in lab.json, start assertion messages"
+                    + " with \"[shown] \", or set \"feedback\": \"full\" in course.json after the deadline.";
 
     private Wording() {}
 

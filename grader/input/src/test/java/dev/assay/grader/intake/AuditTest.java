@@ -309,4 +309,20 @@ class AuditTest {
         assertEquals(first, report(write("b.rar", "Rar!1")).upload());
         assertNotEquals(first, report(write("a.rar", "Rar!2")).upload());
     }
+
+    @Test
+    void only_files_that_could_hold_code_are_called_left_out() throws Exception {
+        write(SHOP + "design.pdf", "%PDF-1.4\0");
+        write(SHOP + "final.txt", OTHER);
+        assertEquals(
+                Set.of(IntakeReport.WITHOUT_CODE + "design.pdf", "left out: final.txt"),
+                Set.copyOf(report(work.resolve(SHOP)).notes()));
+    }
+
+    @Test
+    void another_class_is_not_said_to_contain_the_missing_one() throws Exception {
+        write(SHOP + "Cart.java", STUB);
+        write(SHOP + "Fraction.java", WRITTEN.replace("Cart", "Fraction"));
+        assertDoubt("Fraction.java declares Fraction instead");
+    }
 }

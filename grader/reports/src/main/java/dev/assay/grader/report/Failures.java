@@ -61,8 +61,8 @@ public final class Failures {
 
     /** The failures of {@link #of}, and then every other test that lost points, such as a skipped one. */
     static List<TestScore> withLostPoints(Scorecard card) {
-        Stream<TestScore> lost = card.tests().stream()
-                .filter(test -> test.score() < test.max() && test.status() != TestStatus.UNGRADED);
+        Stream<TestScore> lost =
+                card.tests().stream().filter(test -> test.score() < test.max() && test.status() != TestStatus.UNGRADED);
         return Stream.concat(of(card).stream(), lost).distinct().toList();
     }
 

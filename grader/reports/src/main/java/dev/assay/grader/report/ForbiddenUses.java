@@ -43,9 +43,7 @@ public final class ForbiddenUses {
 
     private static Optional<String> unreached(Scorecard card, boolean isCheck) {
         int count = card.refusals().size() - reached(card).size();
-        String text = isCheck || card.max() == 0
-                ? "A hidden test could reach %s and fail"
-                : "No test reached %s";
+        String text = isCheck || card.max() == 0 ? "A hidden test could reach %s and fail" : "No test reached %s";
         String uses = count
                 + (count < card.refusals().size() ? " more" : "")
                 + (count == 1 ? " forbidden use" : " forbidden uses");

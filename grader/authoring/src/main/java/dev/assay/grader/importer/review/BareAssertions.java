@@ -35,12 +35,16 @@ public final class BareAssertions {
     public static Optional<String> note(LabManifest lab, JUnitBuild build) {
         Map<String, byte[]> classes = new HashMap<>(build.publicTests().classes());
         classes.putAll(build.hiddenTests().classes());
-        List<LabManifest.Test> hidden = lab.tests().stream().filter(test -> test.visibility() == LabManifest.Visibility.HIDDEN && test.points() > 0).toList();
+        List<LabManifest.Test> hidden = lab.tests().stream()
+                .filter(test -> test.visibility() == LabManifest.Visibility.HIDDEN && test.points() > 0)
+                .toList();
         long count = hidden.stream()
                 .filter(test -> test.hint().isBlank() && !new BareAssertions(classes).explains(test.method()))
                 .count();
-        return count == 0 ? Optional.empty() : Optional.of("%d of %s can tell students only that an assertion failed. %s"
-                .formatted(count, Wording.count(hidden.size(), "hidden test"), Wording.THIN_FEEDBACK_REMEDIES));
+        return count == 0
+                ? Optional.empty()
+                : Optional.of("%d of %s can tell students only that an assertion failed. %s"
+                        .formatted(count, Wording.count(hidden.size(), "hidden test"), Wording.THIN_FEEDBACK_REMEDIES));
     }
 
     /** Whether a test, named as in the manifest, has a sentence for students. */
@@ -54,17 +58,23 @@ public final class BareAssertions {
             return false;
         }
         ClassModel type = ClassFile.of().parse(classes.get(owner));
-        List<MethodModel> methods = type.methods().stream().filter(method -> method.methodName().equalsString(name)).toList();
+        List<MethodModel> methods = type.methods().stream()
+                .filter(method -> method.methodName().equalsString(name))
+                .toList();
         if (methods.isEmpty()) {
-            return Stream.concat(type.superclass().stream(), type.interfaces().stream()).anyMatch(parent -> hasSentence(parent.asInternalName(), name));
+            return Stream.concat(type.superclass().stream(), type.interfaces().stream())
+                    .anyMatch(parent -> hasSentence(parent.asInternalName(), name));
         }
-        return methods.stream().flatMap(method -> method.code().stream()).anyMatch(code -> code.elementStream().anyMatch(this::hasSentence));
+        return methods.stream()
+                .flatMap(method -> method.code().stream())
+                .anyMatch(code -> code.elementStream().anyMatch(this::hasSentence));
     }
 
     private boolean hasSentence(CodeElement element) {
         return switch (element) {
             case ConstantInstruction load -> hasSentence(load.constantValue());
-            case InvokeInstruction call -> hasSentence(call.owner().asInternalName(), call.name().stringValue());
+            case InvokeInstruction call ->
+                hasSentence(call.owner().asInternalName(), call.name().stringValue());
             case InvokeDynamicInstruction call -> call.bootstrapArgs().stream().anyMatch(this::hasSentence);
             default -> false;
         };
@@ -72,8 +82,10 @@ public final class BareAssertions {
 
     private boolean hasSentence(ConstantDesc constant) {
         return switch (constant) {
-            case String text -> !DeclaredStatements.among(Stream.of(text)).lines().isEmpty();
-            case DirectMethodHandleDesc lambda -> hasSentence(lambda.owner().descriptorString().replaceAll("^L|;$", ""), lambda.methodName());
+            case String text ->
+                !DeclaredStatements.among(Stream.of(text)).lines().isEmpty();
+            case DirectMethodHandleDesc lambda ->
+                hasSentence(lambda.owner().descriptorString().replaceAll("^L|;$", ""), lambda.methodName());
             default -> false;
         };
     }

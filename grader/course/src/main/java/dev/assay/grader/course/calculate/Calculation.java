@@ -367,7 +367,9 @@ public final class Calculation {
             return ".";
         }
         String text = item.reason().replaceFirst("\\.$", "");
-        return sharing.size() == 1 ? " (%s).".formatted(text) : " (on %s: %s).".formatted(String.join(", ", sharing), text);
+        return sharing.size() == 1
+                ? " (%s).".formatted(text)
+                : " (on %s: %s).".formatted(String.join(", ", sharing), text);
     }
 
     private void add(String topic, String value, int newTotal, String source, String remark) {

@@ -30,7 +30,8 @@ final class CommitComment {
                 new ReportContent(card, List.of(), Map.of(), audience, "", Optional.empty()));
         String text = new String(report, StandardCharsets.UTF_8);
         if (text.length() > MAX_REPORT_CHARS) {
-            text = "Some details do not fit in this comment. These tests did not pass:\n\n" + Markdown.failedTests(card) + "\n" + text;
+            text = "Some details do not fit in this comment. These tests did not pass:\n\n" + Markdown.failedTests(card)
+                    + "\n" + text;
         }
         return "%s\n\n%s\nPushed at %s. This is the test score, before any late penalty or adjustment.\n"
                 .formatted(marker(status), shortened(text), pushedAt);

@@ -78,17 +78,14 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
         Files.deleteIfExists(out.resolve(STAMP));
         Optional<UploadPackages> packages = UploadPackages.ofStored(book.store(), book.ledger(), name);
         ClassFeedback feedback = ClassFeedback.of(
-                book.store(),
-                lab,
-                marks,
-                packages,
-                course.isFullFeedback() ? Audience.STUDENT_FULL : Audience.STUDENT);
+                book.store(), lab, marks, packages, course.isFullFeedback() ? Audience.STUDENT_FULL : Audience.STUDENT);
         folder.write(feedback.files());
         boolean wasNoted = earlier.endsWith(NOTED);
         Files.writeString(out.resolve(STAMP), stamp + (wasNoted || feedback.isThin() ? NOTED : ""));
         say.accept("wrote %s for %s".formatted(out, Wording.count(feedback.students(), "student")));
         if (feedback.isThin() && !wasNoted) {
-            say.accept("note: %s: most failures tell students only that an assertion failed. %s".formatted(name, Wording.THIN_FEEDBACK_REMEDIES));
+            say.accept("note: %s: most failures tell students only that an assertion failed. %s"
+                    .formatted(name, Wording.THIN_FEEDBACK_REMEDIES));
         }
         if (course.isFullFeedback() && feedback.students() > 0) {
             ClassFeedback.openDeadlines(marks, Instant.now()).ifPresent(say);

@@ -34,7 +34,9 @@ public final class GradedFiles {
 
     /** Like {@link #sentences}, but only about code; empty if all code was graded as it was uploaded. */
     static List<String> forStudent(Attempt attempt, ClassStore store) {
-        List<String> remarks = remarks(attempt).filter(remark -> !remark.startsWith(IntakeReport.WITHOUT_CODE)).toList();
+        List<String> remarks = remarks(attempt)
+                .filter(remark -> !remark.startsWith(IntakeReport.WITHOUT_CODE))
+                .toList();
         return remarks.isEmpty() ? List.of() : sentences(attempt, store, remarks);
     }
 

@@ -98,12 +98,15 @@ public final class UploadPackages {
     public void addTo(Bundle folder) {
         if (inCanvas > 0) {
             Bundle all = new Bundle();
-            canvas.forEach((name, parcel) -> all.add(name, switch (ReturnedType.of(name)) {
-                case ZIP -> parcel.files().zipped();
-                case JAVA_COMMENT -> parcel.text().replaceAll("(?m)^", "// ").getBytes(StandardCharsets.UTF_8);
-                case TEXT -> parcel.text().getBytes(StandardCharsets.UTF_8);
-                case NOTHING -> throw new IllegalStateException(name + " cannot hold feedback");
-            }));
+            canvas.forEach((name, parcel) -> all.add(
+                    name,
+                    switch (ReturnedType.of(name)) {
+                        case ZIP -> parcel.files().zipped();
+                        case JAVA_COMMENT ->
+                            parcel.text().replaceAll("(?m)^", "// ").getBytes(StandardCharsets.UTF_8);
+                        case TEXT -> parcel.text().getBytes(StandardCharsets.UTF_8);
+                        case NOTHING -> throw new IllegalStateException(name + " cannot hold feedback");
+                    }));
             folder.add(ClassFeedback.CANVAS, all.zipped());
         }
         if (inMoodle > 0) {
@@ -116,9 +119,12 @@ public final class UploadPackages {
 
     /** Names the students to whom Canvas cannot return a file that opens; empty if there are none. */
     public Optional<String> fileTypeNote() {
-        return Optional.of(withOtherFileType).filter(labels -> !labels.isEmpty()).map(labels ->
-                "not in canvas.zip, because they uploaded no .zip, .java or text file under whose name Canvas could return it;"
-                        + " attach their files from the students folder to a comment: " + String.join(", ", labels));
+        return Optional.of(withOtherFileType)
+                .filter(labels -> !labels.isEmpty())
+                .map(labels ->
+                        "not in canvas.zip, because they uploaded no .zip, .java or text file under whose name Canvas could return it;"
+                                + " attach their files from the students folder to a comment: "
+                                + String.join(", ", labels));
     }
 
     /** The number of students in the package for Canvas. */

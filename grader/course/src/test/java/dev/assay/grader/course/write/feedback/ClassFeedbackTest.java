@@ -64,6 +64,8 @@ class ClassFeedbackTest {
     private Path folder;
 
     private ClassStore store;
+    private String publicMessage = "No vote.";
+    private boolean hasHints = true;
 
     private static LabManifest.Test test(String id, Visibility visibility, Feedback feedback) {
         return new LabManifest.Test(
@@ -81,14 +83,14 @@ class ClassFeedbackTest {
         store.close();
     }
 
-    private static TestScore score(String id, TestStatus status, int max) {
+    private TestScore score(String id, TestStatus status, int max) {
         boolean hasFailed = status == TestStatus.FAILED;
         return new TestScore(
                 id, "A", "Title of " + id, id.startsWith("A"), status, hasFailed ? 0 : max, max, 1,
                 OptionalInt.empty(), hasFailed ? Optional.of("M2") : Optional.empty(),
-                hasFailed ? Optional.of(id.startsWith("A") ? SECRET : "No vote.") : Optional.empty(),
+                hasFailed ? Optional.of(id.startsWith("A") ? SECRET : publicMessage) : Optional.empty(),
                 Optional.empty(), OptionalInt.empty(),
-                hasFailed ? Optional.of("Hint of " + id) : Optional.empty(),
+                hasFailed && hasHints ? Optional.of("Hint of " + id) : Optional.empty(),
                 hasFailed ? Optional.of("traces/%s.json".formatted(id)) : Optional.empty(), List.of());
     }
 
@@ -312,5 +314,27 @@ class ClassFeedbackTest {
         assertEquals("_con", names.of("con"));
         assertEquals("__x", names.of("../x").replace("._", "_"));
         assertEquals("_", names.of(""));
+    }
+
+    @Test
+    void isThinOnlyIfMostFailuresHaveNeitherAReasonNorAHint() throws Exception {
+        publicMessage = "An assertion failed in this test.";
+        handIn(Student.of("ann"), TestStatus.FAILED, TestStatus.PASSED);
+        hasHints = false;
+        handIn(Student.of("bo"), TestStatus.FAILED, TestStatus.PASSED);
+        assertFalse(feedback(Optional.empty()).isThin());
+        handIn(Student.of("cy"), TestStatus.FAILED, TestStatus.PASSED);
+        assertTrue(feedback(Optional.empty()).isThin());
+    }
+
+    @Test
+    void returnsNoTextUnderTheNameOfAPdf() throws Exception {
+        handIn(new Student("12", "leeann", ""), TestStatus.PASSED, TestStatus.FAILED);
+        handIn(new Student("13", "bergbo", ""), TestStatus.PASSED, TestStatus.FAILED);
+        Path download = folder.resolve("submissions.zip");
+        new Bundle().add("leeann_12_901_design.pdf", "").add("bergbo_13_902_raft.jar", "").writeZip(download, "");
+        var files = unzipped(feedback(Optional.of(download)).files().items().get(ClassFeedback.CANVAS).bytes());
+        assertEquals(List.of("bergbo_13_902_raft.jar"), List.copyOf(files.keySet()));
+        assertTrue(unzipped(files.firstEntry().getValue()).containsKey("report.html"));
     }
 }
