@@ -36,13 +36,13 @@ class LostPointsTest {
     private static Scorecard card(String message) {
         String tests = IntStream.range(0, 50)
                 .mapToObj(i -> """
-                {"id": "A%d", "part": "A", "title": "Sum", "visibility": "hidden", "status": "%s", "score": 0, "max": 2,
+                {"id": "A%d", "part": "A", "title": "Sum", "visibility": "hidden", "status": "%s", "score": 0, "max": 200,
                  "schedules": 1, "schedule": null, "line": null, "needs": [], "message": "%s"}
                 """.formatted(i, i == 49 ? "skipped" : "failed", message + i))
                 .collect(Collectors.joining(","));
         return ScoreJson.read("""
                 {"lab": {"id": "a", "title": "A", "version": "1", "digest": "", "runtime": "standard"},
-                 "grader": {"version": "", "jdk": ""}, "submission": {"files": []}, "status": "graded", "score": 0, "max": 100,
+                 "grader": {"version": "", "jdk": ""}, "submission": {"files": []}, "status": "graded", "score": 0, "max": 10000,
                  "parts": [], "diagnostics": [], "refusals": [], "tests": [%s]}
                 """.formatted(tests).getBytes(StandardCharsets.UTF_8));
     }
