@@ -123,6 +123,30 @@ class ClassCorrectTest {
         assertTrue(correct("anna", "--computed", "--reason", "A mistake.").out().contains("1 -> 100 points"));
     }
 
+    @Test
+    @DisplayName("of a test is in the table of tests, where work that was not tested has empty cells")
+    void tableOfTests() {
+        correct("anna", "--test", "A2", "--points", "1.25", "--reason", "x");
+        List<String> rows = run("export", "--lab", "raft-election", "--tests").out().lines().toList();
+        assertTrue(rows.get(1).matches("anna,Anna Berg,graded,[0-9.,]*,1.25,[0-9.,]*"), rows.get(1));
+        assertTrue(rows.get(2).matches("ben,.*,cannot be graded,+"), rows.get(2));
+    }
+
+    @Test
+    @DisplayName("can change whose sources are exported, but an earlier export is never overwritten")
+    void exportedCode() throws Exception {
+        assertEquals(0, exportCode("first").exitCode());
+        correct("anna", "--points", "1", "--reason", "Copied.");
+        assertEquals(2, exportCode("first").exitCode());
+        assertEquals(0, exportCode("second").exitCode());
+        assertTrue(Files.mismatch(folder.resolve("first/anna/report.html"), folder.resolve("second/anna/report.html")) >= 0);
+        assertTrue(Files.isDirectory(folder.resolve("second/anna/sources")));
+    }
+
+    private Result exportCode(String name) {
+        return run("export", "--lab", "raft-election", "--code", folder.resolve(name).toString());
+    }
+
     private void refused(String why, String student, String... arguments) {
         Result result = correct(student, arguments);
         assertEquals(2, result.exitCode(), result.out());

@@ -21,15 +21,19 @@ import dev.assay.grader.course.write.ExportedCells;
 import dev.assay.grader.course.write.FilledWorksheet;
 import dev.assay.grader.course.write.GitHubFreshness;
 import dev.assay.grader.course.write.MarkTable;
+import dev.assay.grader.course.write.TestTable;
+import dev.assay.grader.course.write.feedback.MarkerFolders;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.report.ScoreJson;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,6 +67,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  assay class export --format csv > grades.csv",
             "  assay class export --lab chat --format moodle --policy policy.json --out chat.csv",
+            "  assay class export --lab chat --code marking",
             "  assay class export --into worksheet.csv",
             "  assay class export --lab chat --into canvas.csv --column \"Chat lab\" --out for-canvas.csv"
         })
@@ -124,6 +129,16 @@ final class ClassExportCommand extends LabCommand {
     @Option(names = "--parts", description = "Add the points of each part, before any late penalty, to the formats `csv` and `json`.")
     private boolean withParts;
 
+    @Option(
+            names = "--code",
+            paramLabel = "DIR",
+            description = "Instead of grades, write each student's or group's sources and staff report into this new or"
+                    + " empty folder. Requires --lab.")
+    private Path code;
+
+    @Option(names = "--tests", description = "Instead of grades, write CSV with each student's points for each test. Requires --lab.")
+    private boolean isByTest;
+
     @Mixin
     private MarksOption marks;
 
@@ -138,6 +153,10 @@ final class ClassExportCommand extends LabCommand {
 
     @Override
     public Integer call() throws IOException {
+        if (code != null || isByTest) {
+            exportForStaff();
+            return ExitCode.HOLDS;
+        }
         boolean isOfOneLab = into.isEmpty() && (format == MarkTable.MOODLE || format == MarkTable.LTI);
         if (isOfOneLab && labId == null) {
             throw usage("--lab is required, because this format holds the grades of one lab");
@@ -190,6 +209,43 @@ final class ClassExportCommand extends LabCommand {
             throw usage("--into " + unfit.getMessage());
         }
         return isIncomplete ? ExitCode.DOES_NOT_HOLD : ExitCode.HOLDS;
+    }
+
+    /** Includes withheld work, because a grade is withheld until its code has been marked. */
+    private void exportForStaff() throws IOException {
+        String option = code == null ? "--tests" : "--code";
+        List<String> others = new ArrayList<>(List.of("--into", "--column", "--out-of", "--participants", "--at", "--sections", "--parts"));
+        others.addAll(code == null ? List.of() : List.of("--tests", "--out"));
+        others.addAll(format == MarkTable.CSV ? List.of() : List.of("--format"));
+        for (String other : others) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(other)) {
+                throw usage("%s cannot be combined with %s; remove one of them".formatted(option, other));
+            }
+        }
+        if (labId == null) {
+            throw usage(option + " exports one lab; add --lab");
+        }
+        if (code != null && Files.exists(code) && !isEmptyFolder(code)) {
+            throw usage("--code %s already exists and may hold markers' notes; name a new or empty folder".formatted(code));
+        }
+        try (Gradebook grades = store.openGraded()) {
+            Term term = marks.term(store, grades);
+            MarksOption.requireLab(store, term, labId);
+            warn(term, List.of(labId));
+            GitHubFreshness.of(grades.ledger(), term, labId).ifPresent(store::say);
+            if (code == null) {
+                write(TestTable.of(term, labId).getBytes(StandardCharsets.UTF_8));
+            } else {
+                MarkerFolders.of(grades.store(), grades.ledger(), term, labId).writeFolder(code);
+                terminal.say("wrote %s; %s lists the folders. The reports reveal hidden tests, so keep them from students."
+                        .formatted(code, MarkerFolders.INDEX));
+            }
+        }
+    }
+
+    private static boolean isEmptyFolder(Path folder) {
+        String[] names = folder.toFile().list();
+        return names != null && names.length == 0;
     }
 
     /** Shortens the problems that {@code class update} lists, except for stale data, which may be news. */

@@ -157,6 +157,17 @@ public record Attempt(
         return correctedSum().isPresent() ? Map.of() : parts;
     }
 
+    /** A test's points after its correction, if a full score is worth {@code scale}; empty if it has no result. */
+    public Optional<Integer> pointsOfTest(String id, int scale) {
+        double corrected = corrections.stream()
+                .filter(one -> one.testId().equals(Optional.of(id)))
+                .mapToDouble(this::difference)
+                .sum();
+        return score().test(id)
+                .filter(_ -> score().isGraded())
+                .map(test -> Share.scaled(test.score() + corrected, scale));
+    }
+
     /** The total that an instructor has set, in hundredths of a point; empty if none has. */
     public Optional<Double> correctedSum() {
         return corrections.stream()
