@@ -432,7 +432,7 @@ class RemedyTest {
 
     private List<String> notes() {
         List<String> notes = new ArrayList<>();
-        new UpdateReport(course.book, List.of("kv")).printNotes(notes::add);
+        new UpdateReport(course.book, List.of("kv")).printNotes(false, notes::add);
         return notes;
     }
 

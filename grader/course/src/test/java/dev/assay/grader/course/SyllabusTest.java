@@ -298,8 +298,8 @@ class SyllabusTest {
         });
         course.store.reportedGrades().write(reported);
         List<String> notes = new ArrayList<>();
-        new UpdateReport(course.book, List.of()).printNotes(notes::add);
-        new UpdateReport(course.book, List.of()).printNotes(notes::add);
+        new UpdateReport(course.book, List.of()).printNotes(false, notes::add);
+        new UpdateReport(course.book, List.of()).printNotes(false, notes::add);
         assertEquals(1, notes.size(), notes::toString);
         assertTrue(notes.getFirst().endsWith("again: ada in next (0 -> 100)"), notes::toString);
     }

@@ -1,9 +1,22 @@
 package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.GradeKey;
+import dev.assay.grader.course.model.StoredGrade;
+import dev.assay.grader.course.update.EarlierScores;
+import dev.assay.grader.course.update.UpdateReport;
+import dev.assay.grader.score.GradeInputs;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +60,69 @@ class UpdateReportTest {
                 List.of("kv: 2 students have a first grade, with a median of 16 out of 20. Of these, 1 is withheld."),
                 update("bo,partial,", ", 'maxPoints': 20", ""));
         assertEquals(List.of(), course.update(false));
+    }
+
+    @Test
+    void aGradeIsAFirstGradeUntilItHasBeenReleased() throws Exception {
+        update("bo,partial,", "", "");
+        assertEquals(
+                List.of("kv: bo has a first grade of 54 out of 100."), update("bo,partial,2020-10-10 22:00", "", ""));
+        update(ON_TIME, ", 'rubric': 'absent.csv'", "");
+        assertTrue(course.term().marks().stream().allMatch(course.term()::isWithheld));
+        assertTrue(update(ON_TIME, "", "'extraCredit': {'kv': 2}").getFirst().contains("changes from 60 to 62"));
+    }
+
+    @Test
+    void aWithheldGradeFromAnEarlierReleaseCountsAsReleased() throws Exception {
+        update("bo,partial,", "", "");
+        try (Connection database = course.store.source().getConnection();
+                Statement statement = database.createStatement()) {
+            statement.execute("update reported_grade set grade = json_remove(grade, '$.isUnreleased', '$.testScore')");
+        }
+        assertTrue(update("bo,partial,2020-10-10 22:00", "", "").getFirst().contains("changes from 60 to 54"));
+    }
+
+    private void sevenStudents(String time) throws Exception {
+        List<String> ids = List.of("bo", "cy", "di", "ed", "flo", "gus");
+        course.write("class.csv", "student,name\nada,Ada Quill\n" + String.join(",\n", ids) + ",\n");
+        update(ids.stream().map(id -> id + ",partial," + time).collect(Collectors.joining("\n")), "", "");
+    }
+
+    @Test
+    void aRegradeListsOnlyItsFallsAndOffersTheirEarlierScoresOnce() throws Exception {
+        sevenStudents("2020-10-09 22:00");
+        UpdateReport report = new UpdateReport(course.book, List.of("kv"));
+        for (Attempt one : course.book.ledger().attempts("kv")) {
+            GradeKey key = new GradeKey(one.digest(), new GradeInputs("lab", "0.2.0+abc", "25"));
+            course.store.keep(key, FakeCourse.score(80), new StoredGrade.Cost(1, 1), Map.of());
+            course.store.recount("kv", one.stored().account(), key, FakeCourse.score(80));
+        }
+        List<String> lines = new ArrayList<>();
+        report.printChanges(false, lines::add);
+        assertEquals(
+                List.of(
+                        "kv: 6 grades rise by 20.",
+                        "kv: ada (Ada Quill)'s grade changes from 100 to 80, because the score is 80 instead of 100."),
+                lines);
+        report.offerEarlierScores(lines::add);
+        assertTrue(lines.getLast().contains("assay class correct --lab kv --keep-scores"));
+
+        EarlierScores earlier = new EarlierScores(course.book);
+        Attempt ada = course.book.ledger().counted("kv", "ada").getFirst();
+        assertEquals(Map.of(ada, 100_00), earlier.offered("kv"));
+        course.book.correct("kv", ada, Optional.empty(), Optional.of(0), "Copied.");
+        assertEquals(Map.of(), earlier.offered("kv"));
+    }
+
+    @Test
+    void aProblemOfMostOfTheClassIsCounted() throws Exception {
+        sevenStudents("");
+        String text = course.term().problems().stream()
+                .filter(course.term()::isWidespread)
+                .findFirst()
+                .orElseThrow()
+                .counted();
+        assertTrue(text.contains("6 students in all") && !text.contains("gus"), text);
     }
 
     @Test

@@ -61,7 +61,7 @@ class UpdateIT {
         JUnitProject.write(
                 folder.resolve("repairs/kv/bo"),
                 Map.of("code/src/main/java/VersionedStore.java", store, "repair.json", "{\"deduction\": 5}"));
-        assertContains("bo's grade changes from 0 to 95", run(0, "update"));
+        assertContains("bo has a first grade of 95", run(0, "update"));
         assertContains("-package example;", Files.readString(folder.resolve("feedback/kv/students/bo/feedback.txt")));
         Files.writeString(folder.resolve("repairs/kv/bo/repair.json"), "{\"deduction\": 6}");
         assertContains("no update has applied its latest edit", run(1, "export"));
@@ -106,7 +106,7 @@ class UpdateIT {
 
         assertContains(
                 "bo's grade changes from 8 to 28", run(0, "correct bo --lab " + LAB + " --points 50 --reason Typo."));
-        assertContains("bo's grade changes from 28 to 8", run(0, "undo 2"));
+        assertContains("bo (Bo Lind)'s grade changes from 28 to 8", run(0, "undo 2"));
 
         course(", \"overrides\": \"off.json\"");
         assertContains("have changed since grading", run(1, "export"));

@@ -10,7 +10,9 @@ import dev.assay.grader.course.model.Share;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.update.EarlierScores;
 import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.score.Points;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -51,7 +53,10 @@ import picocli.CommandLine.Parameters;
 final class ClassCorrectCommand extends LabCommand {
     private static final int MOST_REASON_CHARS = 250;
 
-    @Parameters(paramLabel = "STUDENT", description = "The student's id, as listed by `assay class status`.")
+    @Parameters(
+            paramLabel = "STUDENT",
+            arity = "0..1",
+            description = "The student's id, as listed by `assay class status`. Required unless you give --keep-scores.")
     private String student;
 
     @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
@@ -74,7 +79,7 @@ final class ClassCorrectCommand extends LabCommand {
                 required = true,
                 description = "The new points, before any late penalty. Write 15/20 for 15 of 20 points. A bare number"
                         + " is on the scale of score.json: 0 to 100, or 0 to the test's maximum if you pass --test. You"
-                        + " must give either this option or --computed.")
+                        + " must give this option, --computed or --keep-scores.")
         private String points;
 
         @Option(
@@ -82,6 +87,12 @@ final class ClassCorrectCommand extends LabCommand {
                 required = true,
                 description = "Remove the correction, so that the computed points count again.")
         private boolean isComputed;
+
+        @Option(
+                names = "--keep-scores",
+                required = true,
+                description = "Give the earlier test score back to each student whose grade a regrade has just lowered.")
+        private boolean keepsScores;
     }
 
     @Option(
@@ -109,6 +120,13 @@ final class ClassCorrectCommand extends LabCommand {
         if (reason.isBlank() || reason.length() > MOST_REASON_CHARS) {
             throw usage("--reason must have 1 to %d characters; the student sees it".formatted(MOST_REASON_CHARS));
         }
+        if (worth.keepsScores) {
+            keepScores();
+            return ExitCode.HOLDS;
+        }
+        if (student == null) {
+            throw usage("name the STUDENT whose score you want to correct");
+        }
         try (Gradebook grades = store.openExisting()) {
             Person person = store.person(grades, student, labId);
             student = person.id();
@@ -131,6 +149,25 @@ final class ClassCorrectCommand extends LabCommand {
             effect.print(new ReportedGrade.Key(labId, student));
         }
         return ExitCode.HOLDS;
+    }
+
+    private void keepScores() throws IOException {
+        if (student != null || testId != null || digest != null || isForGroup) {
+            throw usage("--keep-scores applies to every lowered grade; remove STUDENT, --test, --submission and --group");
+        }
+        try (Gradebook grades = store.openExisting()) {
+            MarksOption.requireLab(store, MarksOption.termAsLastUsed(store, grades), labId);
+            Map<Attempt, Integer> earlier = new EarlierScores(grades).offered(labId);
+            if (earlier.isEmpty()) {
+                throw usage("%s has no scores to keep: no regrade has lowered a released grade, or those scores have changed since"
+                        .formatted(labId));
+            }
+            GradeEffect effect = new GradeEffect(store, grades);
+            earlier.forEach((one, kept) -> terminal.out().println("%s, %s: %s -> %s of 100 (`assay class undo %d` reverts this)".formatted(
+                    Wording.oneLine(one.student().label()), labId, points(one.points()), points(kept),
+                    grades.correct(labId, one, Optional.empty(), Optional.of(kept), reason.strip()))));
+            effect.print();
+        }
     }
 
     private Map<String, Attempt> withSources(Gradebook grades, Attempt meant, Set<String> ids) {

@@ -205,6 +205,7 @@ final class ClassExportCommand extends LabCommand {
                 write(format.of(all, terms).getBytes(StandardCharsets.UTF_8));
                 format.notes(all, terms).forEach(store::say);
             }
+            grades.noteReleased(term, labs, store::say);
         } catch (UnusableDataException unfit) {
             throw usage("--into " + unfit.getMessage());
         }

@@ -4,6 +4,7 @@ import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.update.Gradebook;
@@ -90,7 +91,9 @@ final class ClassFeedbackCommand extends LabCommand {
             Lab lab = program.labFolders().lab(grades.ledger().labOf(labId));
             boolean isFull = grades.ledger().course().filter(CourseFile::isFullFeedback).isPresent();
             FeedbackLevel chosen = level != null ? level : isFull ? FeedbackLevel.FULL : FeedbackLevel.STANDARD;
-            List<Mark> all = marks.termWith(store, grades, labId).releasedMarks(labId);
+            Term term = marks.termWith(store, grades, labId);
+            List<Mark> all = term.releasedMarks(labId);
+            grades.noteReleased(term, List.of(labId), store::say);
             Optional<UploadPackages> packages = submissions == null
                     ? Optional.empty()
                     : Optional.of(new UploadPackages(submissions, grades.ledger()));

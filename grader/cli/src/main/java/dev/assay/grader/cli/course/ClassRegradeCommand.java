@@ -5,6 +5,7 @@ import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.grading.ClassGrading.Status;
 import dev.assay.grader.course.grading.Regrading;
@@ -32,7 +33,8 @@ import picocli.CommandLine.Option;
         description = {
             "Regrade stored submissions after the lab, Assay or the JDK has changed.",
             "It uses the sources in the grade database. For each score that changes, it prints one line that lists the"
-                    + " tests with a different result. The new scores count from then on; the old ones stay in the"
+                    + " tests with a different result. More than five rises share one line."
+                    + " The new scores count from then on; the old ones stay in the"
                     + " database."
         },
         exitCodeList = {
@@ -55,7 +57,7 @@ final class ClassRegradeCommand extends LabCommand {
     @Mixin
     private CourseChoices course;
 
-    @Option(names = "--verbose", description = "Print each submission on standard error as it is regraded.")
+    @Option(names = "--verbose", description = "Print each submission on standard error as it is regraded, and list every change.")
     private boolean verbose;
 
     @Option(names = "--revert", description = "Go back to a version of the lab that an earlier regrade has replaced.")
@@ -77,7 +79,7 @@ final class ClassRegradeCommand extends LabCommand {
                 store.say(labId + " uses the standard runtime, so a changed result may be due to chance");
             }
             settings.differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
-            GradeEffect effect = new GradeEffect(store, grades);
+            GradeEffect effect = new GradeEffect(store, grades, verbose);
             ClassUpdate.recordSettings(store.course(), grades, assignment, grader, program, store::say);
             AtomicInteger troubles = new AtomicInteger();
             List<Change> changes = new Regrading(assignment, grader, grades.store())
@@ -97,7 +99,7 @@ final class ClassRegradeCommand extends LabCommand {
                                 line.show("%d regraded: %s".formatted(count, student));
                             });
             line.clear();
-            changes.forEach(change -> terminal.out().println(words(change)));
+            print(changes);
             terminal.out().println("%s: %s changed".formatted(labId, Wording.count(changes.size(), "score")));
             effect.print();
             if (troubles.get() > 0) {
@@ -110,6 +112,19 @@ final class ClassRegradeCommand extends LabCommand {
         } finally {
             line.clear();
         }
+    }
+
+    private void print(List<Change> changes) {
+        long others = changes.stream().filter(change -> !falls(change)).count();
+        boolean listsAll = verbose || others <= Term.MAX_LISTED;
+        if (!listsAll) {
+            terminal.out().println("%s: %d results changed without losing points".formatted(labId, others));
+        }
+        changes.stream().filter(change -> listsAll || falls(change)).forEach(change -> terminal.out().println(words(change)));
+    }
+
+    private static boolean falls(Change change) {
+        return change.after().score() < change.before().score();
     }
 
     private static String words(Change change) {

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "Bring all grades up to date with the course's files.",
             "It reads the files that course.json names, grades what is new, and writes feedback to feedback/LAB. It"
                     + " prints the number and median of first grades, each changed grade with its cause, and the"
-                    + " problems that need your attention. With --verbose, it lists every first grade and unusual upload too.",
+                    + " problems that need your attention. With --verbose, it lists every changed grade, affected student and unusual upload.",
             "Run it after every download or edit. After Ctrl-C or a crash, run it again to resume."
         },
         exitCodeList = {

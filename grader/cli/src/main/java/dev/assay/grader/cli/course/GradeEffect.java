@@ -1,13 +1,17 @@
 package dev.assay.grader.cli.course;
 
 import dev.assay.grader.course.calculate.GradeChanges;
+import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.ReportedGrade;
+import dev.assay.grader.course.update.ChangeLines;
+import dev.assay.grader.course.update.EarlierScores;
 import dev.assay.grader.course.update.Gradebook;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Prints what a command has done to the final grades, on standard error. */
@@ -16,13 +20,21 @@ final class GradeEffect {
     private final Gradebook store;
     private final Map<ReportedGrade.Key, ReportedGrade> before;
     private final Set<String> knownWarnings;
+    private final boolean isVerbose;
 
     /** Remembers the grades before the change. */
     GradeEffect(StoreOption options, Gradebook store) {
+        this(options, store, false);
+    }
+
+    /** The same, with the choice of listing every change however many there are. */
+    GradeEffect(StoreOption options, Gradebook store, boolean isVerbose) {
+        this.isVerbose = isVerbose;
         this.options = options;
         this.store = store;
         Term term = MarksOption.termAsLastUsed(options, store);
-        before = GradeChanges.of(term);
+        before = GradeChanges.withPast(
+                GradeChanges.of(term), store.store().reportedGrades().read());
         knownWarnings = Set.copyOf(term.warnings(term.labs()));
     }
 
@@ -33,7 +45,13 @@ final class GradeEffect {
     private Set<ReportedGrade.Key> printChanges(Term term) {
         SortedMap<ReportedGrade.Key, GradeChanges.Change> changes = GradeChanges.between(
                 store.ledger().course().map(course -> course.renamed(before)).orElse(before), GradeChanges.of(term));
-        changes.values().forEach(change -> options.say(change.sentence()));
+        ChangeLines lines = new ChangeLines(term);
+        if (isVerbose || changes.size() <= Term.MAX_LISTED) {
+            changes.values().forEach(change -> options.say(lines.sentence(change)));
+        } else {
+            lines.summarized(changes.values()).forEach(options::say);
+        }
+        new EarlierScores(store).offer(changes.values(), options::say);
         return changes.keySet();
     }
 
@@ -57,8 +75,14 @@ final class GradeEffect {
         if (changed.isEmpty() && unchanged.isEmpty() && !before.isEmpty()) {
             options.say("no final grade changed");
         }
+        Map<String, String> shortened = term.news().stream()
+                .filter(one -> !isVerbose
+                        && term.isWidespread(one)
+                        && term.settings(one.labId()).namesSubmissions())
+                .collect(Collectors.toMap(Problem::describe, Problem::counted));
         term.warnings(term.labs()).stream()
                 .filter(warning -> !knownWarnings.contains(warning))
+                .map(warning -> shortened.getOrDefault(warning, warning))
                 .forEach(options::say);
     }
 }

@@ -5,6 +5,7 @@ import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.ReportedGrade.Input;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.intake.Wording;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,9 +32,21 @@ public final class GradeChanges {
      * @param whyGone present if the term no longer has this student or lab
      */
     public record Change(ReportedGrade.Key key, ReportedGrade old, ReportedGrade now, Optional<String> whyGone) {
-        /** Whether the student had no grade, and has points. */
+        /** Whether the student had no released grade, and has points. */
         public boolean isFirst() {
-            return old.value().equals(NO_GRADE) && isNumber(now.value());
+            return (old.value().equals(NO_GRADE) || old.isUnreleased()) && isNumber(now.value());
+        }
+
+        /** The points gained, in hundredths; 0 unless both grades are points out of the same maximum. */
+        public int gain() {
+            boolean isSameScale =
+                    Objects.equals(old.inputs().get("maxPoints"), now.inputs().get("maxPoints"));
+            return isSameScale && isNumber(old.value()) && isNumber(now.value())
+                    ? new BigDecimal(now.value())
+                            .subtract(new BigDecimal(old.value()))
+                            .movePointRight(2)
+                            .intValueExact()
+                    : 0;
         }
 
         /** Whether the grade is the 0 for missing work. */
@@ -53,12 +66,12 @@ public final class GradeChanges {
         }
 
         /** For example "chat: bo's grade changes from 48 to 44, because the score is 44 instead of 48." */
-        public String sentence() {
+        public String sentence(String student) {
             String change = old.value().equals(NO_GRADE)
                     ? "is " + now.value()
                     : "changes from %s to %s".formatted(shown(old), shown(now));
             List<String> reasons = whyGone.map(List::of).orElseGet(() -> new ChangeReasons(old, now).clauses());
-            StringBuilder text = new StringBuilder("%s: %s's grade %s".formatted(key.labId(), key.studentId(), change));
+            StringBuilder text = new StringBuilder("%s: %s's grade %s".formatted(key.labId(), student, change));
             for (int i = 0; i < reasons.size(); i++) {
                 text.append(i == 0 ? ", because " : i == reasons.size() - 1 ? ", and " : ", ")
                         .append(reasons.get(i));
@@ -76,7 +89,7 @@ public final class GradeChanges {
 
     private GradeChanges() {}
 
-    /** The grades of a term. */
+    /** The grades of a term, as if none had been released before. */
     public static Map<ReportedGrade.Key, ReportedGrade> of(Term term) {
         Map<ReportedGrade.Key, ReportedGrade> grades = new HashMap<>();
         for (Mark mark : term.marks()) {
@@ -89,9 +102,30 @@ public final class GradeChanges {
                             mark.isExcused()
                                     ? "excused"
                                     : mark.points().map(StoredScore::points).orElse(NONE.value()),
-                            inputs));
+                            inputs,
+                            term.isWithheld(mark) || (mark.points().isEmpty() && !mark.isExcused()),
+                            mark.attempt()
+                                    .map(one -> Map.of(one.fingerprint(), one.points()))
+                                    .orElse(Map.of())));
         }
         return grades;
+    }
+
+    /** The same grades, of which those count as released that are released in {@code other}. */
+    public static Map<ReportedGrade.Key, ReportedGrade> withReleases(
+            Map<ReportedGrade.Key, ReportedGrade> grades, Map<ReportedGrade.Key, ReportedGrade> other) {
+        Map<ReportedGrade.Key, ReportedGrade> all = new HashMap<>(grades);
+        all.replaceAll((key, grade) -> other.getOrDefault(key, grade).isUnreleased() ? grade : grade.released());
+        return all;
+    }
+
+    /** The same for the grades at a command's start. One that no update has reported has an unknown past, and counts as released. */
+    public static Map<ReportedGrade.Key, ReportedGrade> withPast(
+            Map<ReportedGrade.Key, ReportedGrade> grades, Map<ReportedGrade.Key, ReportedGrade> reported) {
+        Map<ReportedGrade.Key, ReportedGrade> all = withReleases(grades, reported);
+        all.replaceAll(
+                (key, grade) -> reported.containsKey(key) || grade.value().equals(NO_GRADE) ? grade : grade.released());
+        return all;
     }
 
     /** The changed grades, by lab and then by student. */

@@ -64,6 +64,26 @@ public record Problem(ProblemType type, String labId, List<Case> cases, Set<Stri
                         .toList();
     }
 
+    long namedStudents() {
+        return cases.stream()
+                .map(Case::studentId)
+                .filter(id -> !id.isEmpty())
+                .distinct()
+                .count();
+    }
+
+    /** Like {@link #describe()}, but with only the first student's cases and the number of students. It must name one. */
+    public String counted() {
+        String first = cases.stream()
+                .map(Case::studentId)
+                .filter(id -> !id.isEmpty())
+                .findFirst()
+                .orElseThrow();
+        return describe(one -> one.studentId().isEmpty() || one.studentId().equals(first))
+                + " and others, %d students in all (`assay class update --verbose` lists them)"
+                        .formatted(namedStudents());
+    }
+
     /** The lab, the doubt and the number of cases, without the remedy. */
     public String summary() {
         return "%s%s (%s)".formatted(prefix(), type.text.replaceFirst(";.*", ""), Wording.count(cases.size(), "case"));

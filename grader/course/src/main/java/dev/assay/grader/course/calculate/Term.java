@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 
 /** The final grades of all students in all labs, and their problems. They depend only on a snapshot and a policy. */
 public final class Term {
+    /** The most students that a message lists where a count would do. */
+    public static final int MAX_LISTED = 5;
+
     private final Ledger ledger;
     private final Policy policy;
     private final Sections sections;
@@ -386,6 +389,14 @@ public final class Term {
                     case OWNER -> isNamed || (mark.attempt().isEmpty() && !mark.isSet() && !mark.isExcused());
                     case LAB_POINTS, LAB_ATTEMPTS -> true;
                 };
+    }
+
+    /** Whether a problem names most of the class, and too many students to list. */
+    public boolean isWidespread(Problem problem) {
+        long named = problem.namedStudents();
+        List<Mark> all = problem.labId().isEmpty() ? marks() : marks(problem.labId());
+        return named > MAX_LISTED
+                && 2 * named > all.stream().map(Mark::student).distinct().count();
     }
 
     /** Whether exports and feedback leave a grade out. */

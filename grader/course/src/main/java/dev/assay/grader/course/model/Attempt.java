@@ -1,7 +1,9 @@
 package dev.assay.grader.course.model;
 
+import dev.assay.grader.io.Sha256;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.score.Scorecard;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,6 +86,12 @@ public record Attempt(
                 repair,
                 upload,
                 copyScores);
+    }
+
+    /** A digest of its student, graded sources and corrections. While it is the same, only a regrade changes the points. */
+    public String fingerprint() {
+        List<Long> decisions = corrections.stream().map(Correction::number).toList();
+        return Sha256.hex((graded().digest() + decisions + student.id()).getBytes(StandardCharsets.UTF_8));
     }
 
     /** The digest of its sources. */

@@ -9,8 +9,26 @@ import java.util.function.UnaryOperator;
  *
  * @param value the points, "excused", or "-" if there are none
  * @param inputs by the topic of each step
+ * @param isUnreleased whether it has always been withheld or absent; false if an earlier release stored it
+ * @param testScore the points of the attempt that counts, by its {@link Attempt#fingerprint}; empty if there is none
  */
-public record ReportedGrade(String value, Map<String, Input> inputs) {
+public record ReportedGrade(
+        String value, Map<String, Input> inputs, boolean isUnreleased, Map<String, Integer> testScore) {
+    /** Earlier releases stored no test score. */
+    public ReportedGrade {
+        testScore = testScore == null ? Map.of() : testScore;
+    }
+
+    /** A released grade without a test score. */
+    public ReportedGrade(String value, Map<String, Input> inputs) {
+        this(value, inputs, false, Map.of());
+    }
+
+    /** The same grade once students may have seen it or an earlier one. */
+    public ReportedGrade released() {
+        return new ReportedGrade(value, inputs, false, testScore);
+    }
+
     /** Identifies a final grade. */
     public record Key(String labId, String studentId) {}
 
@@ -22,6 +40,6 @@ public record ReportedGrade(String value, Map<String, Input> inputs) {
         Map<String, Input> redacted = new LinkedHashMap<>();
         inputs.forEach((topic, input) -> redacted.put(
                 redact.apply(topic), new Input(redact.apply(input.value()), redact.apply(input.source()))));
-        return new ReportedGrade(value, redacted);
+        return new ReportedGrade(value, redacted, isUnreleased, testScore);
     }
 }

@@ -36,6 +36,9 @@ public record Setting(String labId, String name) {
     /** The evidence of the notes that were open at the last update, separated by spaces. */
     public static final String SHOWN_NOTES = "shown notes";
 
+    /** The test scores before the last regrade that lowered grades, as {@link #words} of the form FINGERPRINT=HUNDREDTHS. */
+    public static final String EARLIER_SCORES = "earlier scores";
+
     /** When the last complete listing of a lab's repositories on GitHub began, as an ISO instant. */
     public static final String GITHUB_READ = "github read";
 

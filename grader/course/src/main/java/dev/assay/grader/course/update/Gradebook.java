@@ -1,10 +1,13 @@
 package dev.assay.grader.course.update;
 
 import dev.assay.grader.course.TemporaryFolder;
+import dev.assay.grader.course.calculate.GradeChanges;
+import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Share;
 import dev.assay.grader.course.model.Similarity;
 import dev.assay.grader.course.people.ClassList;
@@ -12,10 +15,13 @@ import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.store.History;
 import dev.assay.grader.course.store.StoreCopy;
+import dev.assay.grader.course.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A grade database in terms of people. It connects the store with the calculation, and is what commands open. */
 public final class Gradebook implements AutoCloseable {
@@ -60,6 +66,21 @@ public final class Gradebook implements AutoCloseable {
             writesOfLedger = writes;
         }
         return ledger;
+    }
+
+    /** Records that the grades of these labs are being released, so that no later change counts as a first grade. */
+    public void noteReleased(Term term, List<String> labIds, Consumer<String> warn) {
+        Map<ReportedGrade.Key, ReportedGrade> shown = GradeChanges.of(term);
+        shown.keySet().removeIf(key -> !labIds.contains(key.labId()));
+        Map<ReportedGrade.Key, ReportedGrade> reported = store.reportedGrades().read();
+        Map<ReportedGrade.Key, ReportedGrade> released = GradeChanges.withReleases(reported, shown);
+        try {
+            if (!released.equals(reported)) {
+                store.reportedGrades().write(released);
+            }
+        } catch (StoreException readOnly) {
+            warn.accept("could not record that these grades are released: " + readOnly.getMessage());
+        }
     }
 
     /** Whether a class list has an account with exactly this key. */

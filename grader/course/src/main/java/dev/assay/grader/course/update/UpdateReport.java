@@ -10,17 +10,13 @@ import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
-import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.intake.Intake;
-import dev.assay.grader.intake.Wording;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,6 +28,7 @@ public final class UpdateReport {
     private final List<String> changedByUpgrade;
     private Ledger ledger;
     private Term term;
+    private Collection<Change> printed = List.of();
 
     /** Remembers the grades before the update. */
     public UpdateReport(Gradebook book, Collection<String> installedLabs) {
@@ -43,7 +40,7 @@ public final class UpdateReport {
                 : GradeChanges.ofFreeDays(book.store().reportedGrades().read(), atStart);
         boolean isFirstUpdate = book.store().readings().runs().stream().noneMatch(Run::hasCourseSubmissions);
         if (isFirstUpdate && book.store().reportedGrades().read().isEmpty()) {
-            book.store().reportedGrades().write(atStart);
+            book.store().reportedGrades().write(GradeChanges.withPast(atStart, Map.of()));
         }
     }
 
@@ -59,65 +56,33 @@ public final class UpdateReport {
     /**
      * Prints the changed grades and returns their number. If it is interrupted, the next update prints them.
      *
-     * @param isVerbose whether each grade gets a line with all its steps; otherwise a lab's first grades share one line
+     * @param isVerbose whether each grade gets a line with all its steps; otherwise they are summarized
      */
     public int printChanges(boolean isVerbose, Consumer<String> print) {
-        Map<ReportedGrade.Key, ReportedGrade> now = GradeChanges.of(term());
+        Map<ReportedGrade.Key, ReportedGrade> current = GradeChanges.of(term());
         Map<ReportedGrade.Key, ReportedGrade> reported =
                 book.store().reportedGrades().read();
+        Map<ReportedGrade.Key, ReportedGrade> start = GradeChanges.withPast(
+                ledger.course().map(course -> course.renamed(atStart)).orElse(atStart), reported);
+        Map<ReportedGrade.Key, ReportedGrade> now =
+                GradeChanges.withReleases(GradeChanges.withReleases(current, start), reported);
         SortedMap<ReportedGrade.Key, Change> changes = GradeChanges.between(reported, now);
         // A grade that was absent only between two updates has changed, and must not pass for a first one.
-        GradeChanges.between(
-                        ledger.course().map(course -> course.renamed(atStart)).orElse(atStart), now)
+        GradeChanges.between(start, now)
                 .forEach((key, own) ->
                         changes.merge(key, own, (earlier, _) -> own.isFirst() && !isVerbose ? earlier : own));
-        Map<ReportedGrade.Key, Mark> marks = term.marks().stream()
-                .filter(mark -> mark.points().isPresent())
-                .collect(Collectors.toMap(
-                        mark -> new ReportedGrade.Key(
-                                mark.labId(), mark.student().id()),
-                        mark -> mark));
-        Predicate<Change> isWithheld = one -> marks.containsKey(one.key()) && term.isWithheld(marks.get(one.key()));
-        if (isVerbose) {
-            changes.values().forEach(one -> print.accept(one.details() + (isWithheld.test(one) ? "; withheld" : "")));
-        } else {
-            changes.values().stream()
-                    .filter(Change::isFirst)
-                    .collect(Collectors.groupingBy(one -> one.key().labId(), TreeMap::new, Collectors.toList()))
-                    .forEach((labId, first) -> print.accept(labId + ": " + summary(first, marks)));
-            changes.values().stream()
-                    .filter(one -> !one.isFirst())
-                    .forEach(one -> print.accept(one.sentence() + (isWithheld.test(one) ? " It is withheld." : "")));
-        }
+        ChangeLines lines = new ChangeLines(term);
+        printed = changes.values();
+        (isVerbose ? printed.stream().map(lines::details).toList() : lines.summarized(printed)).forEach(print);
         if (!reported.equals(now)) {
             book.store().reportedGrades().write(now);
         }
         return changes.size();
     }
 
-    /** The count and median of at least one first grade in a lab, including those that are withheld. */
-    private String summary(List<Change> first, Map<ReportedGrade.Key, Mark> marks) {
-        List<Mark> all = first.stream().map(one -> marks.get(one.key())).toList();
-        int[] points = all.stream()
-                .mapToInt(mark -> mark.points().orElseThrow())
-                .sorted()
-                .toArray();
-        int median = Math.ceilDiv(points[(points.length - 1) / 2] + points[points.length / 2], 2);
-        String subject = all.size() == 1
-                ? Wording.oneLine(all.getFirst().student().id()) + " has a first grade"
-                : all.size() + " students have a first grade, with a median";
-        return "%s of %s out of %s."
-                        .formatted(
-                                subject,
-                                StoredScore.points(median),
-                                StoredScore.points(all.getFirst().lab().maxPoints()))
-                + share(first.stream().filter(Change::isForMissingWork).count(), all.size(), "0 for missing work")
-                + share(all.stream().filter(term::isWithheld).count(), all.size(), "withheld");
-    }
-
-    private static String share(long count, int total, String state) {
-        String subject = total == 1 ? "It" : "Of these, " + count;
-        return count == 0 ? "" : " %s %s %s.".formatted(subject, count == 1 ? "is" : "are", state);
+    /** Offers to keep the test scores that a regrade has lowered, among the changes that were printed. */
+    public void offerEarlierScores(Consumer<String> print) {
+        new EarlierScores(book).offer(printed, print);
     }
 
     /** Prints the forbidden calls that tests reached in the attempts that count for a lab. */
@@ -151,10 +116,17 @@ public final class UpdateReport {
         }
     }
 
-    /** Prints the notes that the previous update did not have. */
-    public void printNotes(Consumer<String> print) {
+    /** Prints the notes that the previous update did not have. A verbose update also repeats those that were shortened. */
+    public void printNotes(boolean isVerbose, Consumer<String> print) {
         Term now = term();
-        now.news().stream().filter(problem -> !problem.isBlocking()).forEach(note -> print.accept(note.describe()));
+        List<Problem> news = now.news();
+        now.problems().stream()
+                .filter(note -> !note.isBlocking() && isVerbose && now.isWidespread(note))
+                .filter(note -> !news.contains(note))
+                .forEach(note -> print.accept(note.describe()));
+        news.stream()
+                .filter(note -> !note.isBlocking())
+                .forEach(note -> print.accept(!isVerbose && now.isWidespread(note) ? note.counted() : note.describe()));
         String shown = now.problems().stream()
                 .filter(problem -> !problem.isBlocking())
                 .flatMap(note -> note.cases().stream().map(Problem.Case::evidence))

@@ -50,7 +50,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * One run of {@code class update}: reads the course's files, grades what is new, and reports what has changed.
@@ -192,6 +191,9 @@ public record ClassUpdate(
             Term term = report.term();
             print.accept(Wording.count(report.printChanges(isVerbose, print), "final grade")
                     + (request.isDryRun() ? " would change; nothing was stored" : " changed"));
+            if (!request.isDryRun()) {
+                report.offerEarlierScores(print);
+            }
             FeedbackFolder feedback = new FeedbackFolder(request.course(), grades, say);
             for (String id : term.labs()) {
                 for (Assignment assignment : assignments) {
@@ -203,7 +205,7 @@ public record ClassUpdate(
             if (!request.isDryRun()) {
                 feedback.removeStale(term);
             }
-            report.printNotes(note -> print.accept("note: " + note));
+            report.printNotes(isVerbose, note -> print.accept("note: " + note));
             for (Assignment assignment : assignments) {
                 report.printForbiddenCalls(assignment.name(), note -> print.accept("note: " + note));
                 if (assignment.lab().manifest().setup().allowsAll()) {
@@ -446,23 +448,28 @@ public record ClassUpdate(
                 .filter(one -> one.isBlocking() && !skipped.contains(one.labId()))
                 .toList();
         for (Problem problem : blocking) {
-            print.accept("problem: " + problem.lines().getFirst());
-            problem.lines().stream().skip(1).forEach(print);
+            List<String> lines =
+                    !isVerbose && term.isWidespread(problem) ? List.of(problem.counted()) : problem.lines();
+            print.accept("problem: " + lines.getFirst());
+            lines.stream().skip(1).forEach(print);
         }
         if (!blocking.isEmpty()) {
             print.accept("%s withheld from exports and feedback. Fix each problem and run `assay class update` again."
                     .formatted(Wording.count(
                             term.marks().stream().filter(term::isWithheld).count(), "grade")));
-            String indirect = term.marks().stream()
+            List<String> indirect = term.marks().stream()
                     .filter(term::isWithheld)
                     .filter(mark -> !skipped.contains(mark.labId()))
                     .filter(mark -> blocking.stream()
                             .noneMatch(problem ->
                                     problem.labId().isEmpty() || problem.labId().equals(mark.labId())))
                     .map(mark -> mark.student().id() + " in " + mark.labId())
-                    .collect(Collectors.joining(", "));
+                    .toList();
             if (!indirect.isEmpty()) {
-                print.accept("That includes later grades whose free late days could change: " + indirect);
+                print.accept("That includes later grades whose free late days could change: "
+                        + (isVerbose || indirect.size() <= Term.MAX_LISTED
+                                ? String.join(", ", indirect)
+                                : Wording.count(indirect.size(), "grade")));
             }
             blocking.stream()
                     .filter(problem -> problem.type().isAcceptable())

@@ -1,0 +1,58 @@
+package dev.assay.grader.course.update;
+
+import dev.assay.grader.course.calculate.GradeChanges.Change;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Setting;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Remembers the test scores that a regrade has lowered, so that one command can keep them as corrections. */
+public record EarlierScores(Gradebook book) {
+    /** Records those behind the released grades that have fallen, and prints the command for each lab that has any. */
+    public void offer(Collection<Change> changes, Consumer<String> print) {
+        Map<String, Map<String, Integer>> byLab = new TreeMap<>();
+        changes.stream()
+                .filter(one -> !one.old().isUnreleased() && one.gain() <= 0)
+                .forEach(one -> byLab.computeIfAbsent(one.key().labId(), _ -> new HashMap<>())
+                        .putAll(one.old().testScore()));
+        byLab.keySet().retainAll(book.ledger().labs());
+        byLab.forEach((labId, scores) -> {
+            String words = lowered(labId, scores).entrySet().stream()
+                    .map(one -> one.getKey().fingerprint() + "=" + one.getValue())
+                    .collect(Collectors.joining(" "));
+            if (!words.isEmpty()) {
+                book.history().record(labId, Setting.EARLIER_SCORES, words);
+                print.accept(
+                        "To keep the earlier test scores where the regrade lowered a grade: assay class correct --lab "
+                                + labId + " --keep-scores --reason \"Your score from before the regrade is kept.\"");
+            }
+        });
+    }
+
+    /** The offered points in hundredths, for the attempts that still have fewer and were not corrected or repaired since. */
+    public Map<Attempt, Integer> offered(String labId) {
+        return lowered(
+                labId,
+                Setting.words(book.ledger().setting(labId, Setting.EARLIER_SCORES)).stream()
+                        .map(word -> word.split("=", 2))
+                        .collect(Collectors.toMap(pair -> pair[0], pair -> Integer.valueOf(pair[1]))));
+    }
+
+    private Map<Attempt, Integer> lowered(String labId, Map<String, Integer> scores) {
+        Map<String, Integer> remaining = new HashMap<>(scores);
+        Map<Attempt, Integer> lowered = new LinkedHashMap<>();
+        for (Attempt attempt : book.ledger().attempts(labId)) {
+            // One correction covers all of a student's attempts with the same sources.
+            Integer earlier = remaining.remove(attempt.fingerprint());
+            if (earlier != null && earlier > attempt.points()) {
+                lowered.put(attempt, earlier);
+            }
+        }
+        return lowered;
+    }
+}
