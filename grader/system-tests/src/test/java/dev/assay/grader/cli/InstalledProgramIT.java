@@ -102,6 +102,29 @@ class InstalledProgramIT {
         assertEquals(words(page), words(followed));
     }
 
+    @Test
+    @DisplayName("takes a JUnit project to the gradebook, as the instructors' tutorial shows")
+    void firstTerm() throws Exception {
+        Path start = Files.createDirectory(folder.toRealPath().resolve("term"));
+        Files.createSymbolicLink(start.resolve("assay"), installed.resolve("bin/assay"));
+        Files.createSymbolicLink(start.resolve("docs"), installed.resolve("share/docs"));
+
+        TutorialsIT.follow(
+                new TutorialReader(start, folder, "assay"),
+                "tutorials/first-term.md",
+                "report.html\nsources\n",
+                "--keep-scores",
+                "-75",
+                "student-1,CS 1,20\n",
+                "student-2,CS 1,18.4\n",
+                "student-3,CS 1,15\n",
+                "student-4,CS 1,15\n",
+                "student-5,CS 1,16\n",
+                "student-6,CS 1,\n");
+        assertTrue(Files.exists(start.resolve("my-course/returned/canvas.zip")));
+        assertFalse(Files.exists(start.resolve("my-assistant/class.db")));
+    }
+
     /** The installed program has a shorter name than a project's launcher, so its lines wrap elsewhere. */
     private static String words(String page) {
         return page.replace("./assay", "assay").replaceAll("\\s+", " ");

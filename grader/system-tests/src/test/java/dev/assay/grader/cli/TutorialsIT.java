@@ -57,20 +57,6 @@ class TutorialsIT {
     }
 
     @Test
-    @DisplayName("for instructors leads to a gradebook with two checkpoints, a late penalty and a correction")
-    void firstTerm() throws Exception {
-        follow(
-                "tutorials/first-term.md",
-                "Work <strong>alone</strong>",
-                "Continues Retries. New: step C",
-                "student-1,Tuesday,20,30\n",
-                "student-2,Thursday,15,\n",
-                "student-6,Thursday,18,\n",
-                "2 grades withheld",
-                "student-7,Tuesday,,\n");
-    }
-
-    @Test
     @DisplayName("for lab authors finds a gap in the tests, closes it and publishes the lab")
     void writeALab() throws Exception {
         follow(
@@ -116,11 +102,15 @@ class TutorialsIT {
                 "4 of 6 branches (66%); 90% needed. Missed: Shipping.java:7, 10");
     }
 
-    /** The milestones are what the page's prose relies on, so they must appear even when the page is rewritten. */
     private void follow(String name, String... milestones) throws Exception {
+        follow(new TutorialReader(clone, temporary, "./assay"), name, milestones);
+    }
+
+    /** The milestones are what the page's prose relies on, so they must appear even when the page is rewritten. */
+    static void follow(TutorialReader reader, String name, String... milestones) throws Exception {
         Path page = Checkout.root().resolve("docs").resolve(name);
         String text = Files.readString(page);
-        String followed = new TutorialReader(clone, temporary, "./assay").follow(text);
+        String followed = reader.follow(text);
         if ("write".equals(System.getProperty("assay.tutorials"))) {
             Files.writeString(page, followed);
         } else {
@@ -137,6 +127,6 @@ class TutorialsIT {
     /** Masks what changes with the machine or the build: durations, sizes and digests. */
     private static String normalized(String page) {
         return page.replaceAll("\\b\\d+(\\.\\d+)? (s|MB|files written)\\b", "N $2")
-                .replaceAll("\\b[0-9a-f]{12}\\b|(?<=\\[incomplete |--accept )[0-9a-f]{6}", "DIGEST");
+                .replaceAll("\\b[0-9a-f]{12}\\b|(?<=\\[incomplete |\\[stale |--accept )[0-9a-f]{6}", "DIGEST");
     }
 }
