@@ -260,7 +260,12 @@ final class CompilerMain {
                             isTooDeep ? Set.of() : SpareSources.in(units, order));
                 }
                 if (order.isOfJUnitLab()) {
-                    task.addTaskListener(new BrokenSpareCheck(units, order, said));
+                    // The other sources have to be compiled again without these, so analyzing them now would be wasted.
+                    List<Diagnostic> tests = SpareSources.missingJUnit(units, positions, files);
+                    Set<String> spare = tests.isEmpty() ? Set.of() : SpareSources.in(units, order);
+                    if (spare.size() < units.size() && tests.stream().anyMatch(one -> spare.contains(one.file()))) {
+                        return new Attempt(errors(tests.stream().filter(one -> spare.contains(one.file())).toList()), spare);
+                    }
                 }
                 task.analyze();
                 if (hasNoErrors(said) && order.compiled().isEmpty() && !order.isOfJUnitLab()) {
@@ -277,10 +282,6 @@ final class CompilerMain {
                     }
                 }
             } catch (RuntimeException | AssertionError e) {
-                if (e.getCause() instanceof BrokenSpareCheck.Found) {
-                    found.addAll(messages.ofMeaning(JavacMessages.missingJUnit(said.getDiagnostics()), _ -> false));
-                    return new Attempt(errors(found), SpareSources.in(units, order));
-                }
                 // A defect of the compiler. Memory and stack come wrapped now and then.
                 for (Throwable cause = e; cause != null; cause = cause.getCause()) {
                     if (cause instanceof OutOfMemoryError || cause instanceof StackOverflowError) {

@@ -111,15 +111,6 @@ final class JavacMessages {
                 .toList();
     }
 
-    /** The errors about a missing package of JUnit, which no Java release would avoid. */
-    static List<javax.tools.Diagnostic<? extends JavaFileObject>> missingJUnit(
-            List<javax.tools.Diagnostic<? extends JavaFileObject>> said) {
-        return said.stream()
-                .filter(one -> one.getCode().equals("compiler.err.doesnt.exist"))
-                .filter(one -> one.getMessage(Locale.ENGLISH).contains("junit"))
-                .toList();
-    }
-
     private String hint(Diagnostic error, Predicate<String> isClass) {
         Matcher noPackage = NO_PACKAGE.matcher(error.message());
         if (noPackage.find()) {

@@ -7,13 +7,20 @@ import com.sun.source.tree.ImportTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
+import dev.assay.grader.intake.Diagnostic;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.tools.JavaFileManager;
+import javax.tools.JavaFileObject;
+import javax.tools.StandardLocation;
 
 /**
  * Sources with which students try out their own: programs with a main method, and tests. Where no other source mentions
@@ -22,6 +29,8 @@ import java.util.regex.Pattern;
 final class SpareSources {
     static final Pattern TEST_LIBRARY = Pattern.compile(
             "(org\\.junit|junit\\.framework|org\\.assertj|org\\.hamcrest|org\\.mockito|org\\.testng|net\\.jqwik)\\..*");
+
+    private static final Pattern JUNIT_PACKAGE = Pattern.compile("org\\.junit\\b(\\.[a-z]\\w*)*");
 
     private SpareSources() {}
 
@@ -56,6 +65,25 @@ final class SpareSources {
         Set<String> paths = new TreeSet<>();
         spare.forEach(unit -> paths.add(unit.getSourceFile().getName()));
         return paths;
+    }
+
+    /** For each source, its first import from a package of JUnit that is not on the class path. */
+    static List<Diagnostic> missingJUnit(List<CompilationUnitTree> units, SourcePositions positions, JavaFileManager files)
+            throws IOException {
+        List<Diagnostic> errors = new ArrayList<>();
+        for (CompilationUnitTree unit : units) {
+            for (ImportTree one : unit.getImports()) {
+                Matcher name = JUNIT_PACKAGE.matcher(one.getQualifiedIdentifier().toString());
+                if (name.lookingAt() && !files.list(StandardLocation.CLASS_PATH, name.group(),
+                        Set.of(JavaFileObject.Kind.CLASS), false).iterator().hasNext()) {
+                    errors.add(Diagnostic.error(unit.getSourceFile().getName(),
+                            (int) unit.getLineMap().getLineNumber(positions.getStartPosition(unit, one)),
+                            "package %s does not exist".formatted(name.group())));
+                    break;
+                }
+            }
+        }
+        return errors;
     }
 
     private static boolean isForTrying(CompilationUnitTree unit) {
