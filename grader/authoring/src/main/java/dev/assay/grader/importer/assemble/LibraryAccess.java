@@ -10,6 +10,8 @@ import dev.assay.grader.pack.JUnitBuild;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,6 +41,9 @@ public final class LibraryAccess {
     private static final Pattern REFLECTION = Pattern.compile(
             "java/lang/reflect/(Field|Method|Constructor|AccessibleObject|Proxy)"
                     + "|java/io/Object(In|Out)putStream|java/net/URLClassLoader|java/beans/(XML|Expr|Statement).*|sun/.*|javax/script/.*");
+
+    private static final Pattern MEMBER =
+            Pattern.compile("java/lang/reflect/(Field|Method|Constructor|Executable|AccessibleObject)");
 
     /** These only compare their arguments. The other test libraries use reflection for their callers. */
     private static final Pattern ASSERTIONS = Pattern.compile(
@@ -149,7 +154,8 @@ public final class LibraryAccess {
         build.libraries().forEach((path, bytes) -> {
             if (path.endsWith(".class") && !path.startsWith("META-INF/")) {
                 String user = path.substring(0, path.lastIndexOf('.'));
-                ClassReferences.of(bytes)
+                ClassReferences.of(bytes).stream()
+                        .filter(name -> !MEMBER.matcher(name).matches() || findsOrUsesMembers(user))
                         .forEach(name -> users.computeIfAbsent(name, _ -> new ArrayList<>())
                                 .add(user));
             }
@@ -161,6 +167,22 @@ public final class LibraryAccess {
                     .filter(leadingToReflection::add)
                     .forEach(next::add);
         }
+    }
+
+    /** Reading the name and the types of a member that the caller passes in, as ASM does, gives no access to it. */
+    private boolean findsOrUsesMembers(String name) {
+        for (PoolEntry entry : parse(name).constantPool()) {
+            if (entry instanceof MemberRefEntry used
+                    && library.apply(used.owner().asInternalName()) == null) {
+                boolean describes = used.name().stringValue().matches("get(Name|Type|ReturnType|ParameterTypes)");
+                if (!describes
+                        && MEMBER.matcher(used.owner().asInternalName() + used.type())
+                                .find()) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** A library includes the jars that its class needs, and those that extend it, as Jackson's formats do. */

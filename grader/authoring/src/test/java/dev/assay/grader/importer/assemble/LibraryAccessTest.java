@@ -46,6 +46,13 @@ class LibraryAccessTest {
     }
 
     @Test
+    void describingAMethodIsNotReflection() throws Exception {
+        List<String> allowed = allowed(Optional.empty(), "org.objectweb.asm.ClassWriter");
+
+        assertTrue(allowed.contains("org.objectweb.asm.*"), allowed.toString());
+    }
+
+    @Test
     void onlyAClassThatReflectsForItsCallerOpensItsLibrary() throws Exception {
         List<String> allowed = allowed(Optional.empty(), GSON, STRINGS, ARRAYS);
         assertTrue(allowed.contains("com.google.gson.reflect.*"), allowed.toString());
