@@ -112,7 +112,7 @@ final class ClassScan {
         annotations(model.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
                 .flatMap(attribute -> attribute.annotations().stream()));
         attributes(model.attributes().stream());
-        simpleName().filter(name -> name.contains("$")).ifPresent(this::refuseName);
+        simpleName(model).filter(name -> name.contains("$")).ifPresent(this::refuseName);
         for (FieldModel field : model.fields()) {
             line = 0;
             own(field.fieldName().stringValue(), field.flags().has(AccessFlag.SYNTHETIC));
@@ -201,14 +201,14 @@ final class ClassScan {
     }
 
     /** The name that stands in the source; anonymous classes have none. */
-    private Optional<String> simpleName() {
+    static Optional<String> simpleName(ClassModel model) {
         Optional<InnerClassInfo> inner = model.findAttribute(Attributes.innerClasses()).stream()
                 .flatMap(attribute -> attribute.classes().stream())
                 .filter(one -> one.innerClass().equals(model.thisClass()))
                 .findFirst();
         return inner.isPresent()
                 ? inner.get().innerName().map(name -> name.stringValue())
-                : Optional.of(className.substring(className.lastIndexOf('.') + 1));
+                : Optional.of(model.thisClass().asSymbol().displayName());
     }
 
     private void own(String member, boolean isMadeByCompiler) {

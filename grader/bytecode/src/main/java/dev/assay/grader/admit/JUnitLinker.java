@@ -5,6 +5,7 @@ import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SourceOutline;
 import dev.assay.grader.junit.ClassReferences;
@@ -29,6 +30,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -204,6 +206,9 @@ public final class JUnitLinker {
             public Compiled.Classes select(Compiled.Classes compiled, RefusalCollector findings) {
                 SortedMap<String, byte[]> own = new TreeMap<>(compiled.bytes());
                 own.keySet().removeIf(name -> course.has(TestLinkage.outermost(ClassNameForms.internal(name))));
+                if (!allowsAll()) {
+                    removeReservedNames(own, compiled, findings);
+                }
                 Compiled.Classes selected = withoutCopiesOfTests(compiled.only(own));
                 course.refuseCapturedNames(selected, findings);
                 selected.bytes().keySet().stream()
@@ -300,6 +305,29 @@ public final class JUnitLinker {
                         text,
                         (other, _) -> (new String(other, StandardCharsets.UTF_8) + "\n" + file.text())
                                 .getBytes(StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    /**
+     * A top-level class with a dollar sign could pose as a nested or generated class, so it never reaches the test
+     * process. Its uses then become traps, like those of any unknown class.
+     */
+    private static void removeReservedNames(
+            Map<String, byte[]> own, Compiled.Classes compiled, RefusalCollector findings) {
+        for (String name : List.copyOf(own.keySet())) {
+            String simple = name.substring(name.lastIndexOf('.') + 1);
+            boolean isCandidate = simple.contains("$") && own.containsKey(name) && !compiled.isGiven(name);
+            if (isCandidate
+                    && ClassScan.simpleName(ClassFile.of().parse(own.get(name))).equals(Optional.of(simple))) {
+                own.keySet().removeIf(other -> (other + "$").startsWith(name + "$") && !compiled.isGiven(other));
+                findings.addTrapped(
+                        name,
+                        0,
+                        Refusal.Rule.UNLISTED,
+                        "the class %s was left out: its name contains a dollar sign"
+                                .formatted(PrintableText.line(simple, 200)),
+                        "a name without a dollar sign, if your solution needs this class");
             }
         }
     }

@@ -56,7 +56,8 @@ class SubstitutesTest {
             Map<String, String> trials = new TreeMap<>();
             for (Member member : compared(runtime)) {
                 String label = JdkCalls.label(member.type(), member.executable());
-                if (NOT_RUN.contains(member.executable().getName())) {
+                if (NOT_RUN.contains(member.executable().getName())
+                        || label.matches("File(Descriptor|OutputStream|Writer)\\..*")) {
                     differences.add("not run " + label);
                 } else if (labels.add(label)) {
                     trials.put(label, statements(member.type(), member.executable()));

@@ -78,6 +78,23 @@ class ConsoleCasesIT {
     }
 
     @Test
+    void aProgramMayWriteToTheFileDescriptors() throws Exception {
+        JUnitProject.write(folder, Map.of("fast/Half.java", """
+                void main() throws IOException {
+                    new FileOutputStream(FileDescriptor.err).write("debug".getBytes());
+                    try (var out = new PrintWriter(new BufferedWriter(new FileWriter(FileDescriptor.out)))) {
+                        out.print(Double.parseDouble(IO.readln()) / 2);
+                    }
+                }
+                """));
+
+        Program.Result graded =
+                new Program(folder).run("grade", "half", "fast", "--labs", "pack", "--fail-under", "100");
+
+        assertEquals(0, graded.exitCode(), graded.out() + graded.err());
+    }
+
+    @Test
     void onlyAVerdictNearTheHeapLimitDependsOnTheMachine() throws Exception {
         JUnitProject.write(folder, Map.of("large/Half.java", """
                 void main() {

@@ -11,6 +11,8 @@ public final class Names {
     private static final String LAMBDA = "$$Lambda";
     /** Classes that stand for others. */
     private static final Map<String, String> STAND_INS = Map.of(
+            "junit.FileOutputStream", "java.io.FileOutputStream",
+            "junit.FileWriter", "java.io.FileWriter",
             "InputStreamReader", "java.io.InputStreamReader",
             "OutputStreamWriter", "java.io.OutputStreamWriter",
             "junit.SecureRandom", "java.security.SecureRandom",

@@ -93,7 +93,11 @@ public final class Relocation {
 
     /** The name of the class that replaces this one only in JUnit labs, or null. */
     public static String inJUnitLabs(String name) {
-        return name.equals("java/security/SecureRandom") ? PREFIX + JOINING_JUNIT + "SecureRandom" : null;
+        return switch (name) {
+            case "java/security/SecureRandom", "java/io/FileDescriptor", "java/io/FileOutputStream", "java/io/FileWriter" ->
+                PREFIX + JOINING_JUNIT + name.substring(name.lastIndexOf('/') + 1);
+            default -> null;
+        };
     }
 
     /** Classes that are copied one by one. */

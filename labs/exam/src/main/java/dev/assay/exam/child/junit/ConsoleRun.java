@@ -76,6 +76,7 @@ public final class ConsoleRun {
             }
         };
         System.setOut(new PrintStream(new BufferedOutputStream(printed), true, StandardCharsets.UTF_8));
+        RunningTest.bindDescriptors();
         System.setIn(new BufferedInputStream(new ByteArrayInputStream(input)) {
             @Override
             public synchronized void reset() throws IOException {

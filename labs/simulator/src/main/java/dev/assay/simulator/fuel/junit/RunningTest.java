@@ -7,6 +7,7 @@ import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.KeyOrder;
 import dev.assay.simulator.fuel.LocaleCosts;
 import dev.assay.simulator.fuel.environment.TestLoggers;
+import java.io.PrintStream;
 import java.util.Optional;
 import java.util.Set;
 
@@ -24,6 +25,8 @@ public final class RunningTest {
     private static ClassLoader loader;
     private static Set<String> submitted = Set.of();
     private static Obstacle obstacle;
+    private static PrintStream out;
+    private static PrintStream err;
 
     /** Why a trap has stopped a test. */
     public record Obstacle(String reason, Rule rule) {}
@@ -45,6 +48,7 @@ public final class RunningTest {
     public static void begin(ClassLoader classes, Set<String> submittedClasses) {
         loader = classes;
         submitted = submittedClasses;
+        bindDescriptors();
         obstacle = null;
         KeyOrder.addLast(true);
         VirtualClock.restart();
@@ -54,6 +58,20 @@ public final class RunningTest {
         DefaultLocale.restart();
         LocaleCosts.restart();
         ConstructorArguments.restart();
+    }
+
+    /** Points the substitute for {@code FileDescriptor} at the current streams, whatever replaces them later. */
+    public static void bindDescriptors() {
+        out = System.out;
+        err = System.err;
+    }
+
+    public static PrintStream out() {
+        return out;
+    }
+
+    public static PrintStream err() {
+        return err;
     }
 
     /** Drops the reference to the test's classes. */
