@@ -138,8 +138,7 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
                 .formatted(
                         Wording.count(helped.size(), "test"),
                         left > 0
-                                ? " The options below skip %s."
-                                        .formatted(Wording.count((int) left, "other failing test"))
+                                ? " The options below skip %s.".formatted(Wording.count(left, "other failing test"))
                                 : "",
                         narrow,
                         options + JUnitSetup.ALL,

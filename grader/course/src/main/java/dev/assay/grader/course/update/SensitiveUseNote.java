@@ -19,11 +19,9 @@ public final class SensitiveUseNote {
                         .isEmpty())
                 .map(attempt -> attempt.student().id())
                 .toList();
-        String text = "%s: found uses of reflection, class loaders, native code or file descriptors that the solution"
-                + " does not have in %s (%s). This changes no grade; `assay grade --audience instructor` lists the places.";
-        return students.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Wording.oneLine(text.formatted(
-                        labId, Wording.count(students.size(), "submission"), String.join(", ", students))));
+        String text = ("%s: found uses of reflection, class loaders, native code or file descriptors that the solution"
+                        + " does not have in %s (%s). This changes no grade; `assay grade --audience instructor` lists the places.")
+                .formatted(labId, Wording.count(students.size(), "submission"), String.join(", ", students));
+        return students.isEmpty() ? Optional.empty() : Optional.of(Wording.oneLine(text));
     }
 }
