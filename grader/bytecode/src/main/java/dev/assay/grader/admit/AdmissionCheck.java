@@ -247,7 +247,8 @@ public final class AdmissionCheck {
             if (isTrusted.test(name)) {
                 traps.put(name, new Traps(model));
             } else {
-                ClassScan scan = new ClassScan(model, here, allowed, replacements, limits, supertypes, findings);
+                ClassScan scan = new ClassScan(model, here, allowed, replacements, limits, supertypes, findings)
+                        .keepingDeserializer(rewriting.trustsGivenCode());
                 traps.put(name, rewriting.allowsAll() ? scan.checkSizesOnly() : scan.run());
             }
         });

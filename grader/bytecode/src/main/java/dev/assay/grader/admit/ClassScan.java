@@ -78,6 +78,8 @@ final class ClassScan {
     /** What the class inherits that it may not use, if anything. It then never has an instance. */
     private Optional<Refusal> inherited = Optional.empty();
 
+    private boolean keepsDeserializer;
+
     private int line;
     /** Whether something forbidden has been found since this was last cleared. */
     private boolean isForbidden;
@@ -100,6 +102,12 @@ final class ClassScan {
         model.methods().forEach(method -> method.findAttribute(Attributes.code())
                 .ifPresent(code -> checkSize(method.methodName().stringValue(), code)));
         return traps;
+    }
+
+    /** Sets whether serializable lambdas can be read back, which is possible only where lambdas are not rewritten. */
+    ClassScan keepingDeserializer(boolean keeps) {
+        keepsDeserializer = keeps;
+        return this;
     }
 
     Traps run() {
@@ -239,9 +247,13 @@ final class ClassScan {
                 .map(table -> table.lineNumbers().getFirst().lineNumber())
                 .orElse(0);
         String name = method.methodName().stringValue();
-        if (name.equals("$deserializeLambda$") && method.flags().has(AccessFlag.SYNTHETIC)) {
-            // The compiler's companion to a serializable lambda. Nothing is ever deserialized.
-            traps.remove(method);
+        if (isDeserializer(method)) {
+            if (keepsDeserializer && code.isPresent()) {
+                checkSize(name, code.get());
+                code(method, code.get());
+            } else {
+                traps.remove(method);
+            }
             return;
         }
         own(name, method.flags().has(AccessFlag.SYNTHETIC));
@@ -273,6 +285,18 @@ final class ClassScan {
         }
     }
 
+    /** Whether this is the method that the compiler adds to a class with serializable lambdas. */
+    private static boolean isDeserializer(MethodModel method) {
+        return method.methodName().equalsString("$deserializeLambda$") && method.flags().has(AccessFlag.SYNTHETIC);
+    }
+
+    private static boolean readsSerializedLambda(MethodModel method, CodeElement element) {
+        return element instanceof InvokeInstruction call
+                && isDeserializer(method)
+                && call.owner().name().equalsString("java/lang/invoke/SerializedLambda")
+                && call.name().stringValue().startsWith("get");
+    }
+
     private void checkSize(String name, CodeAttribute code) {
         if (code.codeLength() > limits.methodBytes() || code.maxLocals() > limits.methodVariables()) {
             refuse(Refusal.Rule.SIZE, "%s has more than %d KB of bytecode or more than %d local variables"
@@ -298,7 +322,7 @@ final class ClassScan {
             isForbidden = false;
             if (element instanceof ExceptionCatch handler) {
                 handler(handler, code);
-            } else if (!LogFormatSetting.isAt(elements, index)) {
+            } else if (!LogFormatSetting.isAt(elements, index) && !readsSerializedLambda(method, element)) {
                 element(element);
             }
             if (isForbidden) {
