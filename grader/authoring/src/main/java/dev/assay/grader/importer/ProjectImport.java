@@ -273,7 +273,7 @@ public final class ProjectImport {
             Optional<CaseTests> cases, JUnitBuild build, Observed observed, LabManifest start, Path scratch)
             throws IOException {
         JUnitSources sources = observed.sources();
-        RuntimeChoice choice = new RuntimeChoice(program, compiler, examiner, description, progress, notes);
+        RuntimeChoice choice = new RuntimeChoice(program, compiler, examiner, description, progress, failures, notes);
         // Neither option may take a lab's guarantees away unless the instructor asks for it.
         boolean keepsRuntime = (description.is(Field.SKIP_FAILING)
                         && description.all(Field.ALLOW).isEmpty())

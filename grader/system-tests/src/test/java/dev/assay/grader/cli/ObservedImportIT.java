@@ -278,6 +278,7 @@ class ObservedImportIT {
             assertTrue(refusal.contains(part), part + "\n" + refusal);
         }
         assertEquals(1, refusal.lines().filter("TillTest#outdated"::equals).count(), refusal);
+        assertTrue(refusal.contains("TillTest#saves failed in a trial run"), refusal);
 
         Program.Result imported = importProject(project, all.split(" "));
         assertEquals(0, imported.exitCode(), imported.out() + imported.err());
@@ -308,6 +309,46 @@ class ObservedImportIT {
         Program.Result supplied = importProject(project, options.split(" "));
         assertEquals(0, supplied.exitCode(), supplied.out() + supplied.err());
         assertFalse(supplied.out().contains("earns"), supplied.out());
+    }
+
+    @Test
+    void aStudentsLambdasAreDeserializedAndStillChecked() throws Exception {
+        String till = """
+                //// src/Till.java
+                import java.io.*;
+                import java.util.function.*;
+                class Till {
+                    record Sum(Object get) implements Supplier<Object>, Serializable {}
+                    static Object sum(int a) { return new Sum(a); }
+                    static Object other() { return new Sum(0); }
+                    static Object restore(Object task) throws Exception {
+                        var bytes = new ByteArrayOutputStream();
+                        try (var out = new ObjectOutputStream(bytes)) { out.writeObject(task); }
+                        return ((Supplier<?>) new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject()).get();
+                    }
+                }
+                """;
+        Program.Result imported = importProject(
+                till + """
+                //// test/TillTest.java
+                class TillTest {
+                    @org.junit.jupiter.api.Test void sum() throws Exception { assert Till.restore(Till.sum(3)).equals(3); }
+                    @org.junit.jupiter.api.Test void other() throws Exception { assert Till.restore(Till.other()) != null; }
+                }
+                """, "--runtime", "standard", "--allow", "java.io.ObjectInputStream,java.io.ObjectOutputStream");
+        assertEquals(0, imported.exitCode(), imported.out() + imported.err());
+
+        String lambdas = till.replace("new Sum(a)", "(Supplier<Object> & Serializable) () -> a")
+                .replace("new Sum(0)", "(Supplier<Object> & Serializable) ProcessHandle::current");
+        JUnitProject.write(folder.resolve("student"), JUnitProject.files(lambdas));
+        Program.Result graded = new Program(folder).run("grade", "till", "student", "--labs", "pack");
+        assertEquals(
+                List.of("other"),
+                ScoreJson.read(Files.readAllBytes(folder.resolve("assay-out/score.json"))).tests().stream()
+                        .filter(Scorecard.TestScore::hasFailed)
+                        .map(Scorecard.TestScore::title)
+                        .toList(),
+                graded.out());
     }
 
     private JUnitSetup setup() throws IOException {

@@ -46,6 +46,8 @@ public record PlainEvent(Kind kind, String subject) {
         WORKING,
         /** The current test has used too much CPU time, so the process ends. */
         TOO_SLOW,
+        /** The run ends, because a test has waited without computing for as long as the subject says. */
+        IDLE,
         /** All classes have run. */
         DONE,
         /** The run has loaded the class with this internal name. These events come just before {@link #DONE}. */

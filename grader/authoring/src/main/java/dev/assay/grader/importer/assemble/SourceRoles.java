@@ -22,10 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Decides which files of a project are the solution, the starter code, the public tests and the hidden tests. */
 public final class SourceRoles {
+    /** The comment that a parser generator puts near the start of a file. */
+    private static final Pattern GENERATED =
+            Pattern.compile("(?is)\\A.{0,300}(//|/\\*) (The following code was )?generated (by|from)\\b");
+
     private final ProjectDescription description;
     private final ProjectFiles project;
     private final Surefire surefire;
@@ -338,10 +343,22 @@ public final class SourceRoles {
             }
             return List.of();
         }
+        List<Source> stubs = Stubs.of(reference);
+        List<JavaFile> emptied =
+                solution.stream().filter(file -> !stubs.contains(file.source())).toList();
         notes.add("The project has no starter code, so the skeleton is the solution without method bodies and private"
                 + " members. Its comments are kept; review them. Students have to write all of these files. If the course"
-                + " provides one, repeat the import with --update --supplied NAME: " + Notes.places(solution));
-        return Stubs.of(reference);
+                + " provides one, repeat the import with --update --supplied NAME: " + Notes.places(emptied));
+        List<String> generated = reference.stream()
+                .filter(source -> GENERATED.matcher(source.text()).find())
+                .map(Source::place)
+                .toList();
+        if (emptied.stream().anyMatch(file -> generated.contains(file.source().place()))) {
+            notes.add(
+                    "Warning: students would have to write files that are marked as generated. To provide them, repeat"
+                            + " the import with --update --supplied " + String.join(" --supplied ", generated));
+        }
+        return stubs;
     }
 
     private Split split(List<JavaFile> helpers) {

@@ -57,6 +57,12 @@ public record ImportReview(RuntimeChoice.Tried tried, Notes notes) {
                             + " reaches them. Change them, tell students to avoid them, or use --runtime standard:\n"
                             + String.join("\n", lab.unsupportedCourseCode));
         }
+        if (!lab.unsupportedLibraryCode.isEmpty()) {
+            notes.add(
+                    "These library methods cannot run in this runtime, so a test fails if a student's code reaches them."
+                            + " If students need them, use --runtime standard:\n"
+                            + String.join("\n", lab.unsupportedLibraryCode));
+        }
         if (lab.sources.setup().has(Capability.SIMULATED_THREADS)) {
             notes.add(
                     "Threads are simulated: a test that starts one runs under up to %d schedules. Tell students in the handout that data races are not allowed."

@@ -65,6 +65,9 @@ public final class Candidate {
     /** One line for each of the course's files and classes with parts that cannot run. */
     public final List<String> unsupportedCourseCode = new ArrayList<>();
 
+    /** The same for the library classes that students may use. */
+    public final List<String> unsupportedLibraryCode = new ArrayList<>();
+
     /** Whether the check of its classes keeps the solution from running at all. */
     boolean isRefused;
 
@@ -142,7 +145,8 @@ public final class Candidate {
             Collection<LabManifest.Test> suspects,
             ExaminationProgress progress) {
         // A trial that was given up may be taken up again.
-        Stream.of(obstacles, raceNotes, unsupportedCourseCode).forEach(List::clear);
+        Stream.of(obstacles, raceNotes, unsupportedCourseCode, unsupportedLibraryCode)
+                .forEach(List::clear);
         Compiled.Classes classes = compile(program, compiler);
         JUnitLinker linker = JUnitLinker.of(lab, program, compiler);
         Admission admission = AdmissionCheck.of(linker).admit(classes);
@@ -189,8 +193,10 @@ public final class Candidate {
                         test -> !skipsFailing && !plain.isOptional(test, tests)));
         ReferenceRun run = ReferenceRaces.tolerate(lab.manifest(), grade, raceNotes);
         // This takes seconds with large libraries, so it waits until the runtime can no longer be given up.
-        linker.unsupportedCourseMethods(admitted)
-                .forEach((type, methods) -> unsupportedCourseCode.add(type + ": " + String.join(", ", methods)));
+        linker.unsupportedCourseMethods(admitted).forEach((type, methods) -> {
+            boolean isLibrary = build.libraries().containsKey(type.replace('.', '/') + ".class");
+            (isLibrary ? unsupportedLibraryCode : unsupportedCourseCode).add(type + ": " + String.join(", ", methods));
+        });
         return Optional.of(run);
     }
 

@@ -125,8 +125,12 @@ public record Comparison(
             boolean canResume = results.unfinished.add(results.running) && !results.running.equals(results.type);
             left.subList(0, left.indexOf(results.type) + (canResume ? 0 : 1)).clear();
             if (omitted.isEmpty() && !results.slow.contains(results.running)) {
-                notes.addCause("JUnit's run of the unchanged project did not get past %s. Its process %s"
-                        .formatted(results.running, end.get()));
+                String cause = results.idle.containsKey(results.running)
+                        ? "Assay stopped it after %s of waiting. Check it for a deadlock or long sleeps."
+                                .formatted(results.idle.get(results.running))
+                        : "Its process " + end.get();
+                notes.addCause("JUnit's run of the unchanged project did not get past %s. %s"
+                        .formatted(results.running, cause));
             }
         }
         return results;

@@ -36,6 +36,9 @@ public final class PlainResults {
     /** The methods and classes in which the process ended. */
     final Set<String> unfinished = new TreeSet<>();
 
+    /** For each method or class that was stopped because it only waited, how long it had waited. */
+    final Map<String, String> idle = new TreeMap<>();
+
     /** By path in the private folder. */
     final Map<String, FileUse> files = new TreeMap<>();
 
@@ -89,6 +92,7 @@ public final class PlainResults {
             case SKIPPED -> skipped.add(subject);
             case UNSELECTED -> unselected.add(subject);
             case TOO_SLOW -> slow.add(running);
+            case IDLE -> idle.put(running, subject);
             case LOADED -> loaded.add(subject);
             case OPENED_BY_PATH -> standardUses.put(running, "uses files");
             case DEFINED -> standardUses.put(running, "uses a class loader of its own");

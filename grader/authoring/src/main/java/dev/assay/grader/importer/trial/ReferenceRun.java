@@ -14,6 +14,7 @@ import dev.assay.grader.lab.LabManifest.Test;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -97,7 +98,17 @@ public record ReferenceRun(
         List<Test> dependent = tests.stream()
                 .filter(test -> outcomes.get(test).status() == Outcome.Status.FAILED)
                 .filter(test -> !isConclusive(outcomes.get(test)))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (!isMetered) {
+            // If it passes on its own at the second try, it is flaky instead.
+            run(new Lab(lab.with(settings.with(fuel, withClass)), built.folder()), dependent, reference, examine)
+                    .forEach((test, again) -> {
+                        if (again.hasPassed()) {
+                            dependent.remove(test);
+                            outcomes.put(test, varying(outcomes.get(test)));
+                        }
+                    });
+        }
         Set<String> retried = Set.copyOf(dependent.stream().map(Test::id).toList());
         run(new Lab(lab.with(settings.with(fuel, retried)), built.folder()), dependent, reference, examine)
                 .forEach((test, outcome) -> {
@@ -117,10 +128,11 @@ public record ReferenceRun(
                             again,
                             (first, _) -> again.hasPassed()
                                     ? cost.applyAsLong(first) < cost.applyAsLong(again) ? first : again
-                                    : again.saying("The result varies between runs. " + again.message())));
+                                    : varying(again)));
         }
         Map<Test, Outcome> failures = new LinkedHashMap<>(outcomes);
         failures.values().removeIf(Outcome::hasPassed);
+        failures.keySet().forEach(test -> withClass.remove(test.id()));
         outcomes.forEach((test, outcome) -> {
             // The standard runtime counts nanoseconds, and its default limit is ample for a test of up to two seconds.
             boolean isCheap = !isMetered && cost.applyAsLong(outcome) < 2 * DEFAULT_FUEL;
@@ -141,6 +153,10 @@ public record ReferenceRun(
                         .filter(test -> !failures.containsKey(test))
                         .collect(Collectors.toMap(test -> test, outcomes::get)),
                 reference);
+    }
+
+    private static Outcome varying(Outcome failure) {
+        return failure.saying("The result varies between runs. " + failure.message());
     }
 
     /** By method, how many cases each passing test has. */

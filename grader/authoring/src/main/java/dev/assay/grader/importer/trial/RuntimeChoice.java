@@ -27,9 +27,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -46,11 +48,14 @@ public final class RuntimeChoice {
                     + "Use --runtime deterministic, and leave out or change the tests that need files or Mockito. Or move the"
                     + " efficiency assertions to classes of their own, and import those as another lab with --tests.";
 
+    private static final int MAX_EARLY_FAILURES = 5;
+
     private final Installation program;
     private final Compiler compiler;
     private final Examiner examiner;
     private final ProjectDescription description;
     private final Consumer<String> progress;
+    private final Consumer<String> failures;
     private final Notes notes;
 
     /** For each runtime that was given up, the test that it failed. */
@@ -154,7 +159,9 @@ public final class RuntimeChoice {
             Examiner examiner,
             ProjectDescription description,
             Consumer<String> progress,
+            Consumer<String> failures,
             Notes notes) {
+        this.failures = failures;
         this.progress = progress;
         this.program = program;
         this.compiler = compiler;
@@ -288,6 +295,8 @@ public final class RuntimeChoice {
             List<LabManifest.Test> tolerated) {
         Tried without = new Tried(candidate, Optional.empty(), plain);
         ExaminationProgress watcher = new TestProgress(candidate.runtime().word() + " runtime", progress) {
+            private final Set<LabManifest.Test> failed = new HashSet<>();
+
             @Override
             public void finished(LabManifest.Test test, Outcome outcome) {
                 if (hasAlternative && outcome.rule().equals("FUEL")) {
@@ -297,6 +306,22 @@ public final class RuntimeChoice {
                 if (hasAlternative && isDefeat && !tolerated.contains(test)) {
                     defeats.put(candidate.runtime(), test);
                     throw new GivenUp(test.method() + ": " + without.explanation(outcome));
+                }
+                // The standard runtime repeats the tests, so its full report can be minutes away.
+                boolean isNews = !candidate.sources.setup().has(Capability.METERING)
+                        && !outcome.hasPassed()
+                        && !without.isOptional(test);
+                if (isNews && failed.add(test) && failed.size() <= MAX_EARLY_FAILURES) {
+                    failures.accept("%s failed in a trial run: %s%s"
+                            .formatted(
+                                    test.method(),
+                                    without.explanation(outcome)
+                                            .lines()
+                                            .findFirst()
+                                            .orElse(outcome.rule()),
+                                    failed.size() == MAX_EARLY_FAILURES
+                                            ? "\nAny further failures are listed after the last run."
+                                            : ""));
                 }
             }
         };

@@ -28,6 +28,8 @@ class SourceRolesTest {
     @TempDir
     Path project;
 
+    private final Notes notes = new Notes();
+
     @BeforeEach
     void writeProject() throws IOException {
         write("src/Bag.java", """
@@ -40,6 +42,16 @@ class SourceRolesTest {
                 """);
         write("test/BagTest.java", test("BagTest", "\"/words.txt\", \"/cases/open\" + 1"));
         write("test/GradingTest.java", test("GradingTest", "\"/cases/\" + 1, \"large-%d.csv\""));
+    }
+
+    @Test
+    void theNotesNameOnlyEmptiedFilesAndOfferToSupplyGeneratedOnes() throws IOException {
+        write("src/Marker.java", "interface Marker {}\n");
+        write("src/Lexer.java", "// Generated from Bag.g4 by ANTLR\nclass Lexer { int next() { return 1; } }");
+        sources();
+        for (String end : List.of("NAME: src/Bag.java, src/Lexer.java", "--update --supplied src/Lexer.java")) {
+            assertTrue(notes.ofSuccess().stream().anyMatch(note -> note.endsWith(end)), notes.ofSuccess()::toString);
+        }
     }
 
     @Test
@@ -109,7 +121,7 @@ class SourceRolesTest {
                         Optional.empty()),
                 PomRepository.NONE);
         ProjectFiles files = new ProjectFiles(description);
-        JUnitSources lab = new SourceRoles(description, files, Surefire.ALL, EarlierImport.NONE, new Notes()).sources();
+        JUnitSources lab = new SourceRoles(description, files, Surefire.ALL, EarlierImport.NONE, notes).sources();
         return NamedFiles.in(lab, files).addTo(lab, files, description, EarlierImport.NONE, new Notes());
     }
 

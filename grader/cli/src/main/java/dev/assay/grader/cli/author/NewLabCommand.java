@@ -117,8 +117,8 @@ public final class NewLabCommand extends AssayCommand {
         if (existing.isPresent() != project.isUpdate()) {
             throw usage(project.isUpdate()
                     ? "--update: %s has no imported lab %s; remove the option".formatted(pack, id)
-                    : "%s already has the lab %s; add --update to import it again, or choose a different id"
-                            .formatted(pack, id));
+                    : ("%s already has the lab %s; add --update to import it again or to finish an interrupted import,"
+                            + " or choose a different id").formatted(pack, id));
         }
         LabManifest start = existing.isPresent()
                 ? existing.get()

@@ -87,13 +87,11 @@ public final class PlainRun implements TestExecutionListener {
         Measurements.use(Measurements.Mode.TRY);
         PlainRun run = new PlainRun(real.out());
         FileObserver.start(root, run::sendOnce);
-        run.watch(
-                Thread.ofPlatform()
-                        .name("main")
-                        .stackSize(ChildMain.STACK_BYTES)
-                        .uncaughtExceptionHandler((_, thrown) -> errors.println(thrown))
-                        .start(() -> run.execute(order, launchers)),
-                errors);
+        run.watch(Thread.ofPlatform()
+                .name("main")
+                .stackSize(ChildMain.STACK_BYTES)
+                .uncaughtExceptionHandler((_, thrown) -> errors.println(thrown))
+                .start(() -> run.execute(order, launchers)));
         Runtime.getRuntime().halt(0);
     }
 
@@ -169,7 +167,7 @@ public final class PlainRun implements TestExecutionListener {
     }
 
     /** Returns when the tests have ended, or one of them computes or waits for too long. */
-    private void watch(Thread tests, PrintStream errors) throws InterruptedException {
+    private void watch(Thread tests) throws InterruptedException {
         var system = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         Duration cpu = Duration.ZERO;
         Duration idle = Duration.ZERO;
@@ -185,7 +183,7 @@ public final class PlainRun implements TestExecutionListener {
                 return;
             }
             if (idle.compareTo(MAX_IDLE) >= 0) {
-                errors.println("the test waited for " + MAX_IDLE.toSeconds() + " seconds");
+                send(Kind.IDLE, MAX_IDLE.toSeconds() + " seconds");
                 return;
             }
             StandardDescriptors.trim();
