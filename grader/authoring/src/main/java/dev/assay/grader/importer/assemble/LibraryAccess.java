@@ -235,7 +235,7 @@ public final class LibraryAccess {
         if (!restricted.isEmpty()) {
             String line = lineWith(packages(restricted));
             notes.add(
-                    "Submissions compile against all of %s, but a test fails if it reaches a class that is not allowed. To allow all classes, including any that use reflection, %s"
+                    "Submissions compile against all of %s, but a test fails if it reaches a class that is not allowed. If a library has any class that uses reflection, an import limits it by what the tested solution uses. To allow the rest of these libraries, including such classes, %s"
                             .formatted(
                                     Notes.list(restricted),
                                     line.length() <= MAX_LINE_CHARACTERS

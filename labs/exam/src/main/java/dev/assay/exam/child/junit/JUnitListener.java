@@ -108,7 +108,7 @@ public final class JUnitListener implements TestExecutionListener {
             // JUnit 4 reports a parameterized class without cases as a test that has passed.
             boolean isCase = node.isTest()
                     && !node.getUniqueIdObject().getLastSegment().getType().equals("runner");
-            passedCases += isCase && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL ? 1 : 0;
+            passedCases += isCase && !isDecided && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL ? 1 : 0;
             result.getThrowable().ifPresent(thrown -> failed(thrown, invocation(node)));
             result.getThrowable().ifPresent(DiskWatch::noteFailure);
         }
