@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.GradeKey;
+import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.update.EarlierScores;
 import dev.assay.grader.course.update.UpdateReport;
@@ -112,6 +113,18 @@ class UpdateReportTest {
         assertEquals(Map.of(ada, 100_00), earlier.offered("kv"));
         course.book.correct("kv", ada, Optional.empty(), Optional.of(0), "Copied.");
         assertEquals(Map.of(), earlier.offered("kv"));
+    }
+
+    @Test
+    void aLoweredScoreIsOfferedAlthoughTheFinalGradeRises() throws Exception {
+        sevenStudents("2020-10-09 22:00");
+        Attempt bo = course.book.ledger().counted("kv", "bo").getFirst();
+        ReportedGrade before = new ReportedGrade("50", Map.of(), false, Map.of(bo.fingerprint(), 70_00));
+        EarlierScores earlier = new EarlierScores(course.book);
+
+        earlier.offer(List.of(Map.of(new ReportedGrade.Key("kv", "bo"), before)), _ -> {});
+
+        assertEquals(Map.of(bo, 70_00), earlier.offered("kv"));
     }
 
     @Test

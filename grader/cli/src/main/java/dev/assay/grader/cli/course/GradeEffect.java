@@ -51,7 +51,7 @@ final class GradeEffect {
         } else {
             lines.summarized(changes.values()).forEach(options::say);
         }
-        new EarlierScores(store).offer(changes.values(), options::say);
+        new EarlierScores(store).offer(List.of(before), options::say);
         return changes.keySet();
     }
 

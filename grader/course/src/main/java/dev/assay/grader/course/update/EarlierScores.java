@@ -1,11 +1,11 @@
 package dev.assay.grader.course.update;
 
-import dev.assay.grader.course.calculate.GradeChanges.Change;
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Setting;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -13,13 +13,22 @@ import java.util.stream.Collectors;
 
 /** Remembers the test scores that a regrade has lowered, so that one command can keep them as corrections. */
 public record EarlierScores(Gradebook book) {
-    /** Records those behind the released grades that have fallen, and prints the command for each lab that has any. */
-    public void offer(Collection<Change> changes, Consumer<String> print) {
+    /**
+     * Records the test scores of released grades that have fallen, and prints the command for each lab that has any.
+     * The final grade does not decide this, because new rubric points can hide a fall.
+     *
+     * @param before the grades at one or more earlier moments; the highest score of an attempt is offered
+     */
+    public void offer(List<Map<ReportedGrade.Key, ReportedGrade>> before, Consumer<String> print) {
         Map<String, Map<String, Integer>> byLab = new TreeMap<>();
-        changes.stream()
-                .filter(one -> !one.old().isUnreleased() && one.gain() <= 0)
-                .forEach(one -> byLab.computeIfAbsent(one.key().labId(), _ -> new HashMap<>())
-                        .putAll(one.old().testScore()));
+        for (Map<ReportedGrade.Key, ReportedGrade> grades : before) {
+            grades.forEach((key, grade) -> {
+                if (!grade.isUnreleased()) {
+                    Map<String, Integer> scores = byLab.computeIfAbsent(key.labId(), _ -> new HashMap<>());
+                    grade.testScore().forEach((attempt, points) -> scores.merge(attempt, points, Math::max));
+                }
+            });
+        }
         byLab.keySet().retainAll(book.ledger().labs());
         byLab.forEach((labId, scores) -> {
             String words = lowered(labId, scores).entrySet().stream()

@@ -28,7 +28,7 @@ public final class UpdateReport {
     private final List<String> changedByUpgrade;
     private Ledger ledger;
     private Term term;
-    private Collection<Change> printed = List.of();
+    private List<Map<ReportedGrade.Key, ReportedGrade>> earlierGrades = List.of();
 
     /** Remembers the grades before the update. */
     public UpdateReport(Gradebook book, Collection<String> installedLabs) {
@@ -72,7 +72,8 @@ public final class UpdateReport {
                 .forEach((key, own) ->
                         changes.merge(key, own, (earlier, _) -> own.isFirst() && !isVerbose ? earlier : own));
         ChangeLines lines = new ChangeLines(term);
-        printed = changes.values();
+        earlierGrades = List.of(reported, start);
+        Collection<Change> printed = changes.values();
         (isVerbose ? printed.stream().map(lines::details).toList() : lines.summarized(printed)).forEach(print);
         if (!reported.equals(now)) {
             book.store().reportedGrades().write(now);
@@ -80,9 +81,9 @@ public final class UpdateReport {
         return changes.size();
     }
 
-    /** Offers to keep the test scores that a regrade has lowered, among the changes that were printed. */
+    /** Offers to keep the test scores that a regrade has lowered. Call it after {@link #printChanges}. */
     public void offerEarlierScores(Consumer<String> print) {
-        new EarlierScores(book).offer(printed, print);
+        new EarlierScores(book).offer(earlierGrades, print);
     }
 
     /** Prints the forbidden calls that tests reached in the attempts that count for a lab. */
