@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Finds direct calls of the real clock, randomness and environment in the code that stands in for the JDK. It reads
+ * Finds direct calls of the real clock, randomness and environment in the code that replaces the JDK. It reads
  * class files, because in a source an inherited method of the JDK looks just like its substitute.
  */
 class RealMachineTest {

@@ -36,9 +36,8 @@ public record EarlierScores(Gradebook book) {
                     .collect(Collectors.joining(" "));
             if (!words.isEmpty()) {
                 book.history().record(labId, Setting.EARLIER_SCORES, words);
-                print.accept(
-                        "To keep the earlier test scores where the regrade lowered a grade: assay class correct --lab "
-                                + labId + " --keep-scores --reason \"Your score from before the regrade is kept.\"");
+                print.accept("To keep the earlier test scores that the regrade has lowered: assay class correct --lab "
+                        + labId + " --keep-scores --reason \"Your score from before the regrade is kept.\"");
             }
         });
     }

@@ -1,6 +1,6 @@
 package dev.assay.simulator.fuel.library.junit;
 
-/** Stands in for {@code java.io.FileDescriptor}, whose real constants carry the results of the test process. */
+/** Replaces {@code java.io.FileDescriptor}, whose real constants carry the results of the test process. */
 public final class FileDescriptor {
     public static final FileDescriptor in = new FileDescriptor();
     public static final FileDescriptor out = new FileDescriptor();
