@@ -35,7 +35,14 @@ public sealed interface GradeRequest {
      *
      * @param earlier the student's solution of an earlier lab, which replaces the supplied one
      * @param keepsProcess whether to reuse the test process until it crashes or a test exhausts a budget
+     * @param stepwise the order of a check that ends at a failure, whose scorecard has only the tests that ran; empty
+     *     to run all chosen tests
      */
-    record Check(Lab lab, TestChoice choice, Optional<EarlierSolution> earlier, boolean keepsProcess)
+    record Check(
+            Lab lab,
+            TestChoice choice,
+            Optional<EarlierSolution> earlier,
+            boolean keepsProcess,
+            Optional<StepwiseOrder> stepwise)
             implements GradeRequest {}
 }

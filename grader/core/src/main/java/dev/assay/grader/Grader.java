@@ -75,8 +75,9 @@ public final class Grader implements AutoCloseable {
             return switch (stages.build(sources, earlier)) {
                 case SubmissionBuild.Failed failed -> stages.ungradable(failed);
                 case SubmissionBuild.Ready program -> {
-                    Stages.Plan plan = stages.plan(program, earlier);
-                    Stages.Examined examined = stages.examine(program, plan);
+                    Stages.Plan whole = stages.plan(program, earlier);
+                    Stages.Examined examined = stages.examine(program, whole);
+                    Stages.Plan plan = stages.reached(whole, examined);
                     GoalGrading goals = stages.measureGoals(program, plan, examined);
                     yield stages.score(program, plan, examined, goals);
                 }

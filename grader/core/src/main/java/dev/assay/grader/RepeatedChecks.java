@@ -25,11 +25,17 @@ public final class RepeatedChecks {
             endProcess();
         }
         previousOwnTests = own;
+        return examine(request, progress);
+    }
+
+    /** Runs tests of the lab. */
+    synchronized ExaminationResult examine(ExaminationRequest request, ExaminationProgress progress) {
         return endingDamagedProcess(examiner.examine(request, progress));
     }
 
-    synchronized ExaminationResult replay(ExaminationRequest request, FailedRun.Replay run) {
-        return endingDamagedProcess(examiner.replay(request, run));
+    synchronized ExaminationResult replay(
+            ExaminationRequest request, FailedRun.Replay run, ExaminationProgress progress) {
+        return endingDamagedProcess(examiner.replay(request, run, progress));
     }
 
     /** Makes one run of a stress search. If another thread's run occupies the process, {@code overflow} makes it. */

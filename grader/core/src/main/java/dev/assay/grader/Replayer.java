@@ -4,6 +4,7 @@ import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.ReferenceSolution;
 import dev.assay.grader.examine.DebugSession;
+import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
@@ -88,7 +89,7 @@ public final class Replayer {
 
         @Override
         public ExaminationResult run(ExaminationRequest request, FailedRun.Replay replay) {
-            return process.replay(request, replay);
+            return process.replay(request, replay, ExaminationProgress.NONE);
         }
     }
 

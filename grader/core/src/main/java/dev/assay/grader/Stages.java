@@ -19,6 +19,7 @@ import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.junit.TestMethods;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.RunReport;
 import dev.assay.grader.score.Scorer;
 import dev.assay.grader.score.SensitiveUses;
@@ -85,7 +86,7 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
         List<SourceFile> files = program.compiled().files();
         UnwrittenCode unwritten = UnwrittenCode.in(lab, program.compiled(), files);
         var marked = StubMarks.addedTo(earlier.with(program.admitted()), unwritten.stubs());
-        ExaminationRequest all = ExaminationRequest.of(lab, marked)
+        ExaminationRequest all = ExaminationRequest.of(lab, SuppliedClasses.markedIn(marked, lab, program.compiled()))
                 .withReference(resources.builder.reference(lab))
                 .tracing(request.tracing());
         var tests = request.choice().apply(all, program.compiled(), resources.compiler, resources.installation);
@@ -110,6 +111,21 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted during the design review", e);
         }
+    }
+
+    /** The plan without the tests and goals that a stepwise check has not reached. */
+    Plan reached(Plan plan, Examined examined) {
+        ExaminationRequest all = plan.tests().request();
+        List<LabManifest.Test> ran = stepwise()
+                .map(order -> order.reached(all.tests(), lab.manifest().guidance(), examined.outcomes()))
+                .orElse(all.tests());
+        return ran.size() == all.tests().size()
+                ? plan
+                : new Plan(plan.tests().only(ran), plan.unwritten(), plan.trapped());
+    }
+
+    private Optional<StepwiseOrder> stepwise() {
+        return request instanceof Check check ? check.stepwise() : Optional.empty();
     }
 
     GoalGrading measureGoals(SubmissionBuild.Ready program, Plan plan, Examined examined) throws NoVerdict {
@@ -175,9 +191,13 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
     }
 
     private ExaminationResult runTests(ExaminationRequest tests) {
+        ExaminationRequest ordered = stepwise()
+                .map(order -> tests.withTests(
+                        order.chained(tests.tests(), lab.manifest().guidance())))
+                .orElse(tests);
         return request instanceof Check check && check.keepsProcess()
-                ? resources.repeatedChecks.examine(tests, check.choice().own(), watcher)
-                : resources.examiner.examine(tests, watcher);
+                ? resources.repeatedChecks.examine(ordered, check.choice().own(), watcher)
+                : resources.examiner.examine(ordered, watcher);
     }
 
     private RunReport report(Optional<SubmittedSources> sources, Optional<ExaminationResult> examined) {

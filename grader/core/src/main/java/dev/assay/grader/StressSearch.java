@@ -5,6 +5,7 @@ import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.score.WorkOrder;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,8 +48,9 @@ public record StressSearch(long seed, int runs, int atOnce, BooleanSupplier isCa
      * @param run its number, from 1
      * @param request what was examined in it
      * @param result its outcomes, of which at least one has not passed; or why there are none
+     * @param bugs the failures that {@link #searchInOrder} has found in any run, the latest first
      */
-    public record Stop(int run, ExaminationRequest request, ExaminationResult result) {}
+    public record Stop(int run, ExaminationRequest request, ExaminationResult result, List<StressFailure> bugs) {}
 
     /** The root seed of each run, in order. A search with more runs starts with the same seeds. */
     public List<Long> rootSeeds() {
@@ -86,6 +88,7 @@ public record StressSearch(long seed, int runs, int atOnce, BooleanSupplier isCa
         Map<String, Outcome> outcomes = new LinkedHashMap<>();
         Optional<Stop> found = Optional.empty();
         List<LabManifest.Test> tests = request.tests();
+        List<StressFailure> bugs = new ArrayList<>();
         int runsDone = 0;
         while (!tests.isEmpty()) {
             Optional<Stop> next = search(runsDone, limit, request.withTests(tests), examine, progress);
@@ -97,6 +100,13 @@ public record StressSearch(long seed, int runs, int atOnce, BooleanSupplier isCa
             }
             boolean isFirstBug = outcomes.values().stream().noneMatch(order::isBug);
             result.outcomes().forEach(outcome -> outcomes.put(outcome.testId(), outcome));
+            bugs.addAll(
+                    0,
+                    result.outcomes().stream()
+                            .filter(order::isBug)
+                            .map(outcome -> StressFailure.of(
+                                    outcome, next.get().request().rootSeed()))
+                            .toList());
             OptionalInt failedStep = result.outcomes().stream()
                     .filter(order::isBug)
                     .mapToInt(order::stepToFix)
@@ -109,7 +119,8 @@ public record StressSearch(long seed, int runs, int atOnce, BooleanSupplier isCa
                             List.copyOf(outcomes.values()),
                             result.printed(),
                             result.printedDroppedChars(),
-                            result.facts())));
+                            result.facts()),
+                    List.copyOf(bugs)));
             tests = tests.stream()
                     .filter(test -> outcomes.get(test.id()).hasPassed())
                     .filter(test -> order.stepIndex(test.id()) < failedStep.orElse(Integer.MAX_VALUE))
@@ -149,7 +160,7 @@ public record StressSearch(long seed, int runs, int atOnce, BooleanSupplier isCa
                         return Optional.empty();
                     }
                     firstStop.accumulateAndGet(index, Math::min);
-                    return Optional.of(new Stop(index + 1, seeded, result));
+                    return Optional.of(new Stop(index + 1, seeded, result, List.of()));
                 });
         return results.stream().flatMap(Optional::stream).findFirst().filter(stop -> stop.run() <= limit.allowed(runs));
     }

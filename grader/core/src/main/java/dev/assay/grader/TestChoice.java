@@ -47,7 +47,18 @@ public record TestChoice(OwnTests own, List<String> only, boolean showsPassed) {
      *
      * @param warnings what the student should know about edited tests, and about own tests that do not compile
      */
-    record Chosen(ExaminationRequest request, List<Diagnostic> warnings) {}
+    record Chosen(ExaminationRequest request, List<Diagnostic> warnings) {
+        /** The same with only these of its tests, and without goals. */
+        Chosen only(List<LabManifest.Test> tests) {
+            LabManifest manifest = request.lab()
+                    .manifest()
+                    .withGoals(List.of())
+                    .withTests(tests)
+                    .withPublicTests();
+            Lab lab = new Lab(manifest, request.lab().folder());
+            return new Chosen(ExaminationRequest.of(lab, request.submission()), warnings);
+        }
+    }
 
     /** Applies the choice to a request for all of a lab's tests. */
     Chosen apply(ExaminationRequest all, Compiled.Classes program, Compiler compiler, Installation installation) {

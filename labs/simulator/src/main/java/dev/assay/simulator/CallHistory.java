@@ -27,9 +27,11 @@ public final class CallHistory {
 
     private final List<MethodCall> calls;
     private final int maxLines;
+    private final Predicate<MethodCall> isOwn;
     private final NavigableSet<MethodCall> picked = new TreeSet<>(Comparator.comparingInt(MethodCall::number));
 
-    private CallHistory(List<MethodCall> calls, int maxLines) {
+    private CallHistory(List<MethodCall> calls, int maxLines, Predicate<MethodCall> isOwn) {
+        this.isOwn = isOwn;
         this.calls = calls;
         this.maxLines = maxLines;
     }
@@ -39,14 +41,21 @@ public final class CallHistory {
      *
      * @param violation empty if the test failed with an exception
      * @param maxLines about how many lines of a terminal the text may take
+     * @param isSupplied whether the course wrote a class; its methods are listed only if a test reached the student's through them
      */
-    public static List<String> of(List<MethodCall> calls, Optional<Violation> violation, int maxLines) {
-        List<MethodCall> made =
-                calls.stream().filter(call -> !call.name().equals("new")).toList();
+    public static List<String> of(
+            List<MethodCall> calls, Optional<Violation> violation, int maxLines, Predicate<Class<?>> isSupplied) {
+        Map<Class<?>, Boolean> supplied = new HashMap<>();
+        Predicate<MethodCall> isOwn =
+                call -> !supplied.computeIfAbsent(call.receiver().type(), isSupplied::test);
+        List<MethodCall> made = calls.stream()
+                .filter(call -> !call.name().equals("new"))
+                .filter(call -> isOwn.test(call) || call.inner().stream().anyMatch(isOwn))
+                .toList();
         if (made.isEmpty() || violation.filter(Violation::hasOwnHistory).isPresent()) {
             return List.of();
         }
-        return new CallHistory(made, maxLines)
+        return new CallHistory(made, maxLines, isOwn)
                 .folded(violation.map(Violation::subject).orElse(Subject.NONE));
     }
 
@@ -146,7 +155,10 @@ public final class CallHistory {
                             Collectors.mapping(input -> Long.toString(input.number()), Collectors.joining(", "))))
                     .forEach((source, numbers) -> lines.add(lines.removeLast() + "; " + source + " gave " + numbers));
             text.inner(
-                            call.inner().stream().filter(latest::containsValue).toList(),
+                            call.inner().stream()
+                                    .filter(isOwn)
+                                    .filter(latest::containsValue)
+                                    .toList(),
                             call.receiver().typeName())
                     .ifPresent(line -> lines.add("    " + line));
         }

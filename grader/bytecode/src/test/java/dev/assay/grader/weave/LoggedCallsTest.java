@@ -40,6 +40,10 @@ class LoggedCallsTest {
     private record Run(List<String> lines, long fuel) {}
 
     private static Run run(String loaderName, boolean isLogged) throws Exception {
+        return run(loaderName, isLogged, false);
+    }
+
+    private static Run run(String loaderName, boolean isLogged, boolean isSupplied) throws Exception {
         try (var loader =
                 new URLClassLoader(loaderName, new URL[] {woven.toUri().toURL()}, Fuel.class.getClassLoader())) {
             Object sums = loader.loadClass("Sums").getConstructor().newInstance();
@@ -50,7 +54,7 @@ class LoggedCallsTest {
             sums.getClass()
                     .getMethod("add", Object.class, int[].class)
                     .invoke(sums, List.of(sums, Set.of("c", "a\n", "b")), new int[] {4});
-            return new Run(CallHistory.of(CallLog.stop(), Optional.empty(), 30), Fuel.spent());
+            return new Run(CallHistory.of(CallLog.stop(), Optional.empty(), 30, _ -> isSupplied), Fuel.spent());
         }
     }
 
@@ -61,6 +65,11 @@ class LoggedCallsTest {
                         "  Sums.add([Sums, [\"a\\n\", \"b\", \"c\"]], [4]) = 8",
                         "    ran Sums.share(0) threw ArithmeticException, twice(4) = 8"),
                 run("submission", true).lines());
+    }
+
+    @Test
+    void suppliedCodeIsNotListed() throws Exception {
+        assertEquals(List.of(), run("submission", true, true).lines());
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,6 +21,9 @@ import java.util.zip.CRC32;
 public record SuppliedTests(Map<String, String> checksums) {
     /** The name of the list in a lab's folder of a student package. */
     public static final String FILE = "supplied-tests.txt";
+
+    /** The name of the same kind of list for the skeleton's sources, with paths relative to {@code src/main/java}. */
+    public static final String SKELETON_FILE = "supplied-sources.txt";
 
     /** Copies the map. */
     public SuppliedTests {
@@ -54,6 +58,22 @@ public record SuppliedTests(Map<String, String> checksums) {
         }
         read(sources.get()).forEach((path, text) -> checksums.put(path, checksum(text)));
         return Optional.of(new SuppliedTests(checksums));
+    }
+
+    /**
+     * The sources of a lab's skeleton: from the list in a student package, or else from the lab itself.
+     *
+     * @throws InvalidLab if they cannot be read
+     */
+    public static SuppliedTests ofSkeleton(Lab lab) {
+        Path list = lab.folder().resolve(SKELETON_FILE);
+        try {
+            Map<String, String> sources = new TreeMap<>(lab.skeleton());
+            sources.replaceAll((_, text) -> checksum(text));
+            return Files.exists(list) ? readList(list) : new SuppliedTests(sources);
+        } catch (IOException e) {
+            throw new InvalidLab(List.of("%s cannot be read (%s); update the project".formatted(list, e)));
+        }
     }
 
     /** Reads a file with the text of {@link #list}. */

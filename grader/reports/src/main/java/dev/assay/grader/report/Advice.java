@@ -70,10 +70,19 @@ public final class Advice {
     /** The summary of a run in which this many tests have passed and none has failed. */
     public static String allPassed(Scorecard card, int count) {
         boolean hasOwn = card.tests().stream().anyMatch(test -> test.id().startsWith(ExaminationOrder.OWN_PREFIX));
-        String kind = card.tests().stream().anyMatch(TestScore::isHidden) ? "" : hasOwn ? "public and own " : "public ";
+        // Where public tests carry no points, a test with points is a graded test that the project includes.
+        boolean hasGraded = card.tests().stream().anyMatch(TestScore::isHidden)
+                || (card.max() > 0 && !card.lab().has(Capability.PUBLIC_POINTS));
+        String kind = hasGraded ? "" : hasOwn ? "public and own " : "public ";
         return card.isSelection()
                 ? "%d of %d selected tests passed.".formatted(count, count)
                 : "All %d %stests passed.".formatted(count, kind);
+    }
+
+    /** Whether the student should write the next step's code before looking at this failure of a later step. */
+    static boolean canWait(Scorecard card, TestScore test) {
+        return NotStarted.of(card).isPresent()
+                && card.nextStep().filter(step -> !step.tests().contains(test.id())).isPresent();
     }
 
     /** The next step's failure, or else the method that its tests need. */

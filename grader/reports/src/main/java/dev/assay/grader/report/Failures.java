@@ -4,6 +4,7 @@ import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.score.StepProgress;
 import dev.assay.grader.trace.TraceFile;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -66,9 +67,18 @@ public final class Failures {
         return Stream.concat(of(card).stream(), lost).distinct().toList();
     }
 
-    /** The first failure whose trace can be rerun, given the traces by test id. */
-    public static Optional<TestScore> firstReplayable(Scorecard card, Map<String, TraceFile> traces) {
+    /** The failures of {@link #of}, without those that may only be due to an unfinished earlier step. */
+    public static List<TestScore> toFixNow(Scorecard card) {
         return of(card).stream()
+                .filter(test -> card.stepOf(test)
+                        .filter(step -> step.state() == StepProgress.State.WAITING)
+                        .isEmpty())
+                .toList();
+    }
+
+    /** The first failure to fix whose trace can be rerun, given the traces by test id. */
+    public static Optional<TestScore> firstReplayable(Scorecard card, Map<String, TraceFile> traces) {
+        return toFixNow(card).stream()
                 .filter(test -> test.trace().isPresent() && traces.containsKey(test.id()))
                 .filter(test -> traces.get(test.id()).run().replay().isPresent())
                 .findFirst();

@@ -90,8 +90,13 @@ public record NotStarted(List<UnwrittenMethod> methods, List<TestScore> tests, U
                 .filter(test -> card.stepOf(test).equals(step))
                 .flatMap(test -> test.stub().stream())
                 .toList();
+        // A stress test calls the methods in any order, so the one that it reaches says nothing about the order of
+        // work.
+        boolean followsHandout = step.filter(one -> one.state() == StepProgress.State.NOT_STARTED)
+                        .isPresent()
+                || StressSummary.isStress(tests.getFirst());
         return firstOfStep
-                .filter(_ -> step.orElseThrow().state() == StepProgress.State.NOT_STARTED)
+                .filter(_ -> followsHandout)
                 .or(() -> card.unwritten().stream().filter(reached::contains).findFirst())
                 .or(() -> firstOfStep)
                 .orElse(card.unwritten().getFirst());

@@ -87,6 +87,11 @@ public final class TerminalCard {
             return new Style(colour, width, isPlain, results, subject, program, on, packs, isShown);
         }
 
+        /** The same style for a window of this many cells. */
+        public Style inWidth(int cells) {
+            return new Style(colour, cells, isPlain, results, subject, program, on, packs, hasMenu);
+        }
+
         /** Advice to type these keys if there is a menu, or else the equivalent for a shell. */
         public String keysOr(String keys, String command) {
             return hasMenu ? "type " + keys : command;
@@ -94,7 +99,7 @@ public final class TerminalCard {
 
         /** Introduces a shell command for which the menu has no equivalent. */
         public String inShell(String purpose, String command) {
-            return purpose + (hasMenu ? " (in another terminal): " : ": ") + command;
+            return purpose + (hasMenu ? " (in another terminal):\n  " : ": ") + command;
         }
 
         private String options() {
@@ -151,11 +156,11 @@ public final class TerminalCard {
     private final int width;
     private final TerminalPage page;
 
-    private TerminalCard(Scorecard card, Style style, List<SourceFile> sources) {
+    private TerminalCard(Scorecard card, TerminalPage page, List<SourceFile> sources) {
         this.sources = sources;
         this.card = card;
-        this.style = style;
-        this.page = new TerminalPage(style);
+        this.style = page.style();
+        this.page = page;
         this.width = page.width();
     }
 
@@ -172,7 +177,7 @@ public final class TerminalCard {
     private static String render(
             Scorecard card, Style style, Optional<Detail> ofCheck, List<PlotTable> plots, List<SourceFile> sources,
             Map<String, TraceFile> traces) {
-        TerminalCard terminal = new TerminalCard(card, style, sources);
+        TerminalCard terminal = new TerminalCard(card, new TerminalPage(style), sources);
         terminal.title();
         if (card.status() == Scorecard.Status.UNGRADABLE) {
             terminal.ungradable();
@@ -210,7 +215,7 @@ public final class TerminalCard {
         if (card.steps().isEmpty()) {
             return render(card, style, Optional.of(detail), plots, sources, traces);
         }
-        TerminalCard terminal = new TerminalCard(card, style, sources);
+        TerminalCard terminal = new TerminalCard(card, new TerminalPage(style), sources);
         TerminalProgress progress = new TerminalProgress(card, terminal.page);
         terminal.title();
         progress.steps();
@@ -224,6 +229,24 @@ public final class TerminalCard {
         terminal.passed();
         terminal.next();
         return terminal.page.text();
+    }
+
+    /** Writes what a check reports besides its tests: compile errors, warnings and forbidden uses. */
+    static void problems(Scorecard card, List<SourceFile> sources, TerminalPage page) {
+        TerminalCard terminal = new TerminalCard(card, page, sources);
+        if (card.status() == Scorecard.Status.UNGRADABLE) {
+            terminal.ungradable();
+        } else {
+            terminal.diagnostics();
+            terminal.trapped(Optional.of(Detail.FIRST_FAILURE));
+        }
+    }
+
+    /** The title of a failure, its calls to the student's code, and its hint. */
+    public static String leads(Scorecard card, TestScore test, Style style, Map<String, TraceFile> traces) {
+        TerminalPage page = new TerminalPage(style);
+        new TerminalFailure(card, page, traces, Optional.of(Detail.FIRST_FAILURE)).leads(test);
+        return page.text();
     }
 
     /** Hundredths as people write points: 4, 2.5, 0.25. */

@@ -42,10 +42,6 @@ final class TerminalFailure {
      * its message refers to the earlier failure.
      */
     void all() {
-        if (style.hasMenu() && ofCheck.equals(Optional.of(TerminalCard.Detail.FIRST_FAILURE))) {
-            Failures.of(card).stream().findFirst().ifPresent(this::withCountOfOthers);
-            return;
-        }
         for (List<TestScore> sameCause : Failures.byCause(card)) {
             TestScore first = sameCause.getFirst();
             if (!card.steps().isEmpty()) {
@@ -63,31 +59,32 @@ final class TerminalFailure {
         }
     }
 
-    /** Explains one failure and only counts the others, so that the explanation stays on the screen. */
-    void withCountOfOthers(TestScore test) {
-        inFull(List.of(test));
-        int others = Failures.of(card).size() - 1;
-        if (others > 0) {
-            String count = others == 1 ? "1 more test" : others + " more tests";
-            page.line(page.paint(Colour.DIM, "Also failing: %s; type a for the details.".formatted(count)));
-        }
-    }
-
     /** Explains the first of several failures with one cause, and lists the others. */
     void inFull(List<TestScore> sameCause) {
         TestScore first = sameCause.getFirst();
         heading(first);
         details(first, first.message().map(Finished::withoutCalls), first.hint());
-        int maxCallLines = ofCheck.equals(Optional.of(TerminalCard.Detail.EVERYTHING))
-                ? Integer.MAX_VALUE
-                : Sentences.MAX_CALL_LINES;
-        String more = ofCheck.isPresent() ? style.keysOr("a for more", "--all shows more") : "shortened";
-        block("calls", Sentences.calls(first, textWidth(), maxCallLines, more));
+        calls(first);
         Set<String> shownHints = new HashSet<>(first.hint().stream().toList());
         for (TestScore test : sameCause.subList(1, sameCause.size())) {
             oneLine(test, "same failure as " + safe(first.id()));
             test.hint().filter(shownHints::add).ifPresent(hint -> page.indented("hint", hint, Colour.YELLOW));
         }
+    }
+
+    /** What the screen of {@code check --watch} leaves out. The hint comes last, so that it stays in view. */
+    void leads(TestScore test) {
+        heading(test);
+        calls(test);
+        page.indented("hint", test.hint().orElse("This test has no hint."), Colour.YELLOW);
+    }
+
+    private void calls(TestScore test) {
+        int maxCallLines = ofCheck.equals(Optional.of(TerminalCard.Detail.EVERYTHING))
+                ? Integer.MAX_VALUE
+                : Sentences.MAX_CALL_LINES;
+        String more = ofCheck.isPresent() ? style.keysOr("a for more", "--all shows more") : "shortened";
+        block("calls", Sentences.calls(test, textWidth(), maxCallLines, more));
     }
 
     /** The test's title, cut to leave room for a note and the points. */
@@ -102,6 +99,10 @@ final class TerminalFailure {
 
     private void heading(TestScore test) {
         page.line("");
+        title(test);
+    }
+
+    void title(TestScore test) {
         String worth = worth(test);
         List<String> heading = Cells.wrap(name(test), page.width() - 3 - Cells.width(worth));
         String cut = heading.getFirst();
@@ -115,19 +116,21 @@ final class TerminalFailure {
             page.indented("", Sentences.NO_MORE, Colour.DIM);
         }
         message.ifPresent(text -> page.indented("why", text, Colour.RED));
-        Failures.placeBesides(message.orElse(""), test).ifPresent(place -> page.indented("at", place, Colour.CYAN));
+        place(test, message.orElse(""));
         if (test.schedule().orElse(0) > 0 && !StressSummary.isStress(test)) {
             int number = test.schedule().getAsInt() + 1;
             page.indented(
                     "when", "schedule %d of %d was the first to fail".formatted(number, test.schedules()), Colour.DIM);
         }
-        Failures.todo(test).ifPresent(todo -> page.indented("todo", todo, Colour.YELLOW));
         hint.ifPresent(text -> page.indented("hint", text, Colour.YELLOW));
         if (traces.containsKey(test.id())) {
-            block("trace", TraceText.failingStep(traces.get(test.id()).run(), style, textWidth()));
+            failingStep(test);
         } else if (test.status() == TestStatus.SPENT && StressSummary.isStress(test)) {
             page.indented(
                     "trace", "There is no trace, because a run that exceeds a budget is not recorded.", Colour.DIM);
+        } else if (StressSummary.isStress(test)
+                && message.filter(Finished::explainsMissingTrace).isEmpty()) {
+            page.indented("trace", "There is no trace, because this test recorded no simulated steps.", Colour.DIM);
         }
         output(test);
         // Students cannot rerun a hidden test. A stress failure without a trace is repeated by its search.
@@ -140,6 +143,19 @@ final class TerminalFailure {
                     test.isHidden() ? style.stepsOf(trace) : style.replayOf(trace));
         } else if (!test.isHidden() && !test.part().equals(Guidance.STRESS.id())) {
             command("rerun", style.keysOr("c", style.checkOf(test.id())));
+        }
+    }
+
+    /** The student's line unless the message has it, and a stub that the test ran through. */
+    void place(TestScore test, String message) {
+        Failures.placeBesides(message, test).ifPresent(place -> page.indented("at", place, Colour.CYAN));
+        Failures.todo(test).ifPresent(todo -> page.indented("todo", todo, Colour.YELLOW));
+    }
+
+    /** Writes nothing if the test has no trace, or if its rule names no step. */
+    void failingStep(TestScore test) {
+        if (traces.containsKey(test.id())) {
+            block("trace", TraceText.failingStep(traces.get(test.id()).run(), style, textWidth()));
         }
     }
 

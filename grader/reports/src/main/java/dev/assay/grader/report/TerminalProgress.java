@@ -2,11 +2,12 @@ package dev.assay.grader.report;
 
 import static dev.assay.grader.report.TerminalPage.safe;
 
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Step;
 import dev.assay.grader.report.TerminalPage.Colour;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.StepProgress;
-import dev.assay.grader.score.StepProgress.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,59 @@ final class TerminalProgress {
     private record Row(String mark, String id, String title, String tests, String result, Colour colour) {}
 
     void steps() {
-        List<Row> rows = new ArrayList<>(card.steps().stream().map(this::row).toList());
+        table(card.steps().stream().map(this::row).toList());
+    }
+
+    /** A line for each step of a lab, including those that did not run. */
+    void stepsOf(LabManifest lab) {
+        table(withTests(lab).stream()
+                .map(step -> progress(step)
+                        .map(this::row)
+                        .orElse(new Row(" ", safe(step.id()), safe(step.title()), "", "not run", Colour.DIM)))
+                .toList());
+    }
+
+    /** The progress in a sentence or two, which are complete without the lines of the steps. */
+    void summaryOf(LabManifest lab) {
+        long notRun = lab.entries().stream()
+                .filter(entry ->
+                        card.tests().stream().noneMatch(test -> test.id().equals(entry.id())))
+                .count();
+        List<String> steps = withTests(lab).stream()
+                .filter(step -> progress(step).isEmpty())
+                .map(step -> safe(step.id()))
+                .toList();
+        String text = card.nextStep()
+                        .map(step -> "You are on step %s. ".formatted(safe(step.id())))
+                        .orElse("")
+                + Sentences.passed(card)
+                + (card.max() == 0 || notRun > 0 ? "" : " Points: %s.".formatted(Sentences.total(card)))
+                + (notRun == 0
+                        ? ""
+                        : " %d not run".formatted(notRun)
+                                + (steps.isEmpty()
+                                        ? "."
+                                        : " (%s %s)."
+                                                .formatted(
+                                                        steps.size() == 1 ? "step" : "steps",
+                                                        String.join(", ", steps))));
+        boolean hasPassed = notRun == 0 && Sentences.allPassed(card) && Sentences.passedCount(card) > 0;
+        Cells.wrap(text, page.width())
+                .forEach(line -> page.line(page.paint(hasPassed ? Colour.GREEN : Colour.BOLD, line)));
+    }
+
+    private static List<Step> withTests(LabManifest lab) {
+        return lab.guidance().steps().stream()
+                .filter(step -> lab.tests().stream().anyMatch(step::has))
+                .toList();
+    }
+
+    private Optional<StepProgress> progress(Step step) {
+        return card.steps().stream().filter(one -> one.id().equals(step.id())).findFirst();
+    }
+
+    private void table(List<Row> ofSteps) {
+        List<Row> rows = new ArrayList<>(ofSteps);
         List<TestScore> others = card.tests().stream()
                 .filter(test -> card.stepOf(test).isEmpty())
                 .toList();
@@ -65,16 +118,8 @@ final class TerminalProgress {
                     .forEach(test -> writer.inFull(List.of(test)));
             return;
         }
-        List<TestScore> failures = Failures.of(card).stream()
-                .filter(test -> card.stepOf(test)
-                        .filter(step -> step.state() == State.WAITING)
-                        .isEmpty())
-                .toList();
+        List<TestScore> failures = Failures.toFixNow(card);
         if (failures.isEmpty()) {
-            return;
-        }
-        if (page.style().hasMenu()) {
-            writer.withCountOfOthers(failures.getFirst());
             return;
         }
         writer.inFull(failures.subList(0, 1));

@@ -67,10 +67,11 @@ public final class TraceText {
         this.nameWidth = names.values().stream().mapToInt(Cells::width).max().orElse(0);
     }
 
-    /** The {@link #failingStep} as a paragraph above the steps; empty if there is none. */
+    /** The {@link #failingStep} and a summary of the messages, as paragraphs above the steps; either may be absent. */
     public static String opening(FailedRun run, Style style) {
         List<String> lines = failingStep(run, style, Math.clamp(style.width(), LEAST_WIDTH, MOST_WIDTH));
-        return lines.isEmpty() ? "" : WorkflowCommands.inert(String.join("\n", lines) + "\n\n" + messageCounts(run, style));
+        String headline = lines.isEmpty() ? "" : String.join("\n", lines) + "\n\n";
+        return run.hasPassed() ? "" : WorkflowCommands.inert(headline + messageCounts(run, style));
     }
 
     /** Summarizes the traffic in a cluster's long trace, the commonest type of message first. */
@@ -88,27 +89,20 @@ public final class TraceText {
         return String.join("\n", Cells.wrap(sentence, Math.clamp(style.width(), LEAST_WIDTH, MOST_WIDTH))) + "\n\n";
     }
 
-    /** The step in which a run failed, or else its last. If only its node's step just before has a source line, both. */
+    /** The step that the violated rule names, if any. If only its node's step just before has a source line, both. */
     static List<String> failingStep(FailedRun run, Style style, int width) {
-        if (run.hasPassed() || run.events().isEmpty()) {
+        Event event = run.event(run.verdict().event().orElse(-1)).orElse(null);
+        if (run.hasPassed() || event == null) {
             return List.of();
         }
-        Optional<Event> failing = run.event(run.verdict().event().orElse(-1));
-        Event event = failing.or(() -> run.events().reversed().stream().filter(one -> !isInTestCode(one)).findFirst())
-                .orElse(run.events().getLast());
         Event previous = run.events().get(Math.max(0, run.events().indexOf(event) - 1));
         TraceText steps = new TraceText(run, style);
         boolean showsBoth = !isLocated(event) && isLocated(previous) && steps.actor(previous).equals(steps.actor(event));
-        List<String> lines = new ArrayList<>(List.of("The test failed %s %s:".formatted(
-                failing.isPresent() ? "in" : "after", showsBoth ? "the second of these steps" : "this step")));
+        List<String> lines = new ArrayList<>(
+                List.of(showsBoth ? "The test failed in the second of these steps:" : "The test failed in this step:"));
         lines.addAll(showsBoth ? steps.brief(previous, width) : List.of());
         lines.addAll(steps.brief(event, width));
         return lines;
-    }
-
-    /** A journal has the student's lines in brackets, and those of a test in parentheses. */
-    private static boolean isInTestCode(Event event) {
-        return isLocated(event) && event.journal().stream().noneMatch(line -> line.matches("(?s).*\\.java:\\d+(]| <).*"));
     }
 
     private static boolean isLocated(Event event) {
@@ -133,6 +127,15 @@ public final class TraceText {
 
     private static String printed(String remark) {
         return "prints \"" + safe(remark) + '"';
+    }
+
+    /** The lines of a run's output that its {@linkplain #render steps} do not show. */
+    public static List<String> otherOutput(List<String> output, FailedRun run) {
+        List<String> others = new ArrayList<>(output);
+        // Both the steps and the output keep their ends, so equal lines are matched from the end.
+        run.events().stream().flatMap(event -> event.remarks().stream()).map(TraceText::safe).forEach(remark ->
+                others.reversed().stream().filter(line -> safe(line).equals(remark)).findFirst().ifPresent(others.reversed()::remove));
+        return others;
     }
 
     /** The test that failed, and its message. */

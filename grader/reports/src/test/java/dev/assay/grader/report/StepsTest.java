@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Observations;
+import dev.assay.exam.protocol.TestOutput;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.JUnitSettings;
@@ -31,6 +32,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -639,6 +642,82 @@ class StepsTest {
         assertTrue(
                 text.contains("hint.\n    trace The test failed in this step:\n            S0 RequestVote from S3"),
                 text);
+    }
+
+    private static List<String> watched(Scorecard card, int rows) {
+        var content = new WatchScreen.Content(card, Optional.of(LAB.withPublicTests()), List.of(), Map.of(), List.of());
+        return WatchScreen.render(content, new TerminalCard.Style(false, 60, true), rows);
+    }
+
+    /** A check that ran only P4, which printed a hundred lines. */
+    private static Scorecard partialCheck() {
+        String printed =
+                IntStream.rangeClosed(1, 100).mapToObj(i -> "print " + i).collect(Collectors.joining("\n"));
+        Outcome failure = new Outcome(
+                "P4",
+                Outcome.Status.FAILED,
+                "owner",
+                "The reason.",
+                "s/Ring.java",
+                9,
+                0,
+                1,
+                5,
+                "",
+                Optional.empty(),
+                "",
+                "",
+                Observations.NONE.printing(new TestOutput(printed, 0)));
+        LabManifest whole = LAB.withPublicTests();
+        return card(whole.withTests(List.of(whole.test("P4").orElseThrow())), List.of(), failure)
+                .asSelectionOf(whole);
+    }
+
+    @Test
+    void aSmallWindowKeepsTheReasonTheLineAndTheLatestPrints() {
+        assertEquals(
+                List.of(
+                        "You are on step B. 0 of 1 tests passed. 3 not run (steps A,",
+                        "x P4  Title of P4",
+                        "    why   The reason.",
+                        "    at    s/Ring.java:9",
+                        "          ... type a for more",
+                        "        | print 99",
+                        "        | print 100"),
+                watched(partialCheck(), 7));
+    }
+
+    @Test
+    void theScreenNeverExceedsItsWindowAndLeavesOutTheHint() {
+        for (int rows = 0; rows < 120; rows++) {
+            List<String> screen = watched(partialCheck(), rows);
+            assertTrue(screen.size() <= rows, screen::toString);
+            assertTrue(
+                    screen.stream().allMatch(line -> line.length() <= 60 && !line.contains("hint")), screen::toString);
+        }
+        assertTrue(watched(partialCheck(), 120).getFirst().matches("  A  Add nodes +not run"));
+    }
+
+    @Test
+    void aFailureOfAWaitingStepIsNotOfferedForReplay() {
+        var trace = SampleTraces.of("two-step-save-D2");
+        Scorecard card = check(
+                List.of(ADD_CASE),
+                failed("P2", "owner"),
+                passed("P3"),
+                failed("P4", "owner").with(trace.run()),
+                passed("P1"));
+        assertEquals(State.WAITING, card.steps().get(1).state());
+        assertEquals(Optional.empty(), Failures.firstReplayable(card, Map.of("P4", trace)));
+    }
+
+    @Test
+    void gradedTestsAreNotCalledPublic() {
+        LabManifest open = LAB.opening(
+                        LAB.tests().stream().filter(LabManifest.Test::isHidden).toList())
+                .withPublicTests();
+        Outcome[] all = open.tests().stream().map(test -> passed(test.id())).toArray(Outcome[]::new);
+        assertEquals("All 6 tests passed.", Sentences.passed(card(open, List.of(), all)));
     }
 
     @Test

@@ -99,6 +99,28 @@ class TraceTextTest {
     }
 
     @Test
+    @DisplayName("has no headline if its rule names no step")
+    void noHeadline() throws Exception {
+        String json = new String(SampleTraces.bytes("two-step-save-D2"), StandardCharsets.UTF_8);
+        FailedRun named = TraceJson.read(json.getBytes(StandardCharsets.UTF_8)).run();
+        FailedRun unnamed = TraceJson.read(json.replaceFirst("\"event\": ?\\d+", "\"event\": null").getBytes(StandardCharsets.UTF_8)).run();
+
+        assertTrue(TraceText.opening(named, WIDE).startsWith("The test failed in this step:"));
+        assertEquals("", TraceText.opening(unnamed, WIDE));
+    }
+
+    @Test
+    @DisplayName("leaves only those printed lines to the output that its steps do not show")
+    void otherOutput() {
+        FailedRun sample = SampleTraces.of("two-step-save-D2").run();
+        Traced.Event prints = new Traced.Event(
+                0, 0, OptionalInt.of(0), Traced.EventKind.BOOT, "", OptionalInt.empty(), List.of(), List.of("a", "b\tc"), List.of(), false);
+        FailedRun run = new FailedRun(sample.verdict(), sample.lanes(), List.of(), List.of(prints), 0, Optional.empty());
+
+        assertEquals(List.of("a", "early"), TraceText.otherOutput(List.of("a", "early", "a", "b\tc"), run));
+    }
+
+    @Test
     @DisplayName("numbers its steps if time goes backwards")
     void reordered() throws Exception {
         String json = new String(SampleTraces.bytes("two-step-save-D2"), StandardCharsets.UTF_8)

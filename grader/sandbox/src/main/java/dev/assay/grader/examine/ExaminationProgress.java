@@ -25,6 +25,14 @@ public interface ExaminationProgress {
      */
     default void again(String why) {}
 
+    /**
+     * Whether the results are no longer wanted. The examination then ends with a {@link
+     * java.util.concurrent.CancellationException}. Another thread calls this about ten times a second.
+     */
+    default boolean isCancelled() {
+        return false;
+    }
+
     /** Reports to {@code whole} for a process that continues after so many tests. */
     static ExaminationProgress after(int done, ExaminationProgress whole) {
         return new ExaminationProgress() {
@@ -41,6 +49,11 @@ public interface ExaminationProgress {
             @Override
             public void again(String why) {
                 whole.again(why);
+            }
+
+            @Override
+            public boolean isCancelled() {
+                return whole.isCancelled();
             }
         };
     }

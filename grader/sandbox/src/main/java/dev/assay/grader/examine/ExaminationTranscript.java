@@ -1,5 +1,6 @@
 package dev.assay.grader.examine;
 
+import dev.assay.exam.protocol.Cancel;
 import dev.assay.exam.protocol.ChildFailed;
 import dev.assay.exam.protocol.Discovered;
 import dev.assay.exam.protocol.Done;
@@ -129,6 +130,7 @@ final class ExaminationTranscript {
                 }
                 isDone = true;
             }
+            case Cancel other -> throw nonsense(frame);
             case Discovered other -> throw nonsense(frame);
             case ExaminationOrder other -> throw nonsense(frame);
         }

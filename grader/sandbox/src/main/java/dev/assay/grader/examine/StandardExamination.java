@@ -36,6 +36,7 @@ final class StandardExamination {
     private static final Set<Integer> KILLED = Set.of(129, 130, 137, 143, 152);
 
     private final ExaminationRequest request;
+    private final ExaminationProgress progress;
     private final ExaminationTranscript transcript;
     private final StringBuilder printed = new StringBuilder();
     private long droppedChars;
@@ -45,6 +46,7 @@ final class StandardExamination {
 
     StandardExamination(ExaminationRequest request, ExaminationProgress progress) {
         this.request = request;
+        this.progress = progress;
         transcript = new ExaminationTranscript(request.tests(), ExaminationTranscript.Recorded.NOTHING, progress);
     }
 
@@ -55,8 +57,8 @@ final class StandardExamination {
             while (transcript.outcomes().size() < request.tests().size()) {
                 int before = transcript.outcomes().size();
                 try (ChildProcess child = children.start(request.lab(), isRetry);
-                        SilenceTimeout silence = new SilenceTimeout(patience, Duration.ofHours(1), child::kill)) {
-
+                        SilenceTimeout silence = new SilenceTimeout(patience, Duration.ofHours(1), child::kill);
+                        var _ = new Cancellation(progress, child, Duration.ZERO)) {
                     converse(child, silence);
                 }
                 requireEnoughMemory(transcript.outcomes().stream().skip(before).toList());

@@ -174,7 +174,7 @@ class GoalsIT {
             """;
         Grader.Graded.Verdict graded = grade(methods);
         Scorecard card = graded.card();
-        var check = new GradeRequest.Check(lab, TestChoice.ALL, Optional.empty(), false);
+        var check = new GradeRequest.Check(lab, TestChoice.ALL, Optional.empty(), false, Optional.empty());
         Scorecard checked = verdict(grader.grade(check, submission(methods), Grader.Watcher.NOBODY))
                 .card();
 

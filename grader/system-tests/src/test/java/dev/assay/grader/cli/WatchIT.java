@@ -50,20 +50,24 @@ class WatchIT {
     void aStudentFindsAndFixesABugWithoutLeavingTheSession() throws Exception {
         start("exec %s");
         String first = readUntil(MENU);
-        assertContains("5 more tests; type a for the details.", first);
-        assertContains("type r", first);
-        assertFalse(first.contains("same failure as"), first);
+        assertContains("You are on step 3.", first);
+        assertContains("not run (steps 4, 5)", first);
+        assertFalse(first.replace("[h] hint", "").contains("hint"), first);
         assertContains("explains all failures", type("help", MENU));
+        assertContains("hint", type("h", MENU).replace("[h] hint", ""));
         List<ProcessHandle> warm = terminal.descendants().sorted().toList();
         assertContains("REPRODUCED", type("r", MENU));
+        assertContains("13 of 19 tests passed.", type("c", MENU));
         assertTrue(
                 type("a", MENU).lines().filter(line -> line.contains("rerun ")).count() > 1);
-        assertContains("found this failure", type("s", MENU));
+        assertContains("Each save now starts with X", type("s", MENU));
         assertContains("REPRODUCED", type("R", MENU));
         assertTrue(warm.stream().allMatch(ProcessHandle::isAlive), "the processes are kept");
 
         project.edited(ALL, MAJORITY);
-        assertContains("\n[s] stress  [p] pick step  [c] check", readUntil(MENU));
+        String fixed = readUntil(MENU);
+        assertContains("passed the run that had failed, and", fixed);
+        assertContains("[a] all  [s] stress  [p] pick step  [c] check all", fixed);
         assertContains("there is no failure to show", type("replay", MENU));
         assertContains("not a command", type("x", MENU));
         type("p", "for all tests:");
@@ -79,30 +83,71 @@ class WatchIT {
 
         type("s", "searching with seed 1");
         project.edited(MAJORITY, ALL);
-        assertContains("the search was interrupted", readUntil("13 of 19 tests passed."));
+        assertContains("the search was interrupted", readUntil("You are on step 3."));
         type("quit", "quit");
         assertEquals(1, terminal.waitFor());
     }
 
     @Test
-    void anInterruptedSearchKeepsTheBugThatItFound() throws Exception {
+    void aStressFailureSurvivesAnInterruptionAPrintAndACompileErrorUntilItIsDismissed() throws Exception {
         // This lab has stress tests in several steps, so the search continues after a failure.
         Path reference = Checkout.root().resolve("solutions/key-value-server/reference");
         String clerk = "src/main/java/keyvalue/Clerk.java";
-        project = StudentProject.copyOf(reference, folder.resolve("key-value"))
-                .file(clerk, Files.readString(reference.resolve(clerk)).replace(".MAYBE", ".REFUSED"));
+        String buggy = Files.readString(reference.resolve(clerk)).replace(".MAYBE", ".REFUSED");
+        project = StudentProject.copyOf(reference, folder.resolve("key-value")).file(clerk, buggy);
         start("exec %s");
         readUntil(MENU);
         type("s", "Searching the earlier steps");
-        assertContains("found this failure. Type s", type("", MENU));
+        assertContains("Each save now starts with X", type("", MENU));
         assertTrue(Files.exists(folder.resolve("assay-out/stress.html")));
-        assertContains("REPRODUCED", type("r", "More detail"));
+
+        project.file(clerk, buggy + "broken");
+        assertContains("could not be run again", readUntil(MENU));
+        project.file(clerk, buggy.replaceAll("(?m)^( +)while \\(", "$1System.out.println(\"my print\");$0"));
+        String again = readUntil(MENU);
+        assertContains(" still fails.", again);
+        assertContains("my print", again);
+        String replay = type("r", MENU);
+        assertContains("REPRODUCED", replay);
+        assertContains("prints \"my print\"", replay);
+        assertFalse(replay.contains("Output of this run"), replay);
+        assertFalse(type("d", MENU).contains("[d]"));
     }
 
     @Test
-    void aNarrowMenuWrapsBetweenCommandsAndExplainsThoseThatItOmits() throws Exception {
-        start("JDK_JAVA_OPTIONS=-Dassay.columns=72 exec %s");
-        assertContains("[c] check\n" + MENU, readUntil(MENU));
+    void aSaveOrACommandCancelsACheckAndAnUncheckedSaveNeverPasses() throws Exception {
+        project.edited(ALL, MAJORITY);
+        start("exec %s");
+        readUntil(MENU);
+        String endless = "java.util.stream.LongStream.iterate(0, i -> i + 1).anyMatch(i -> i < 0)";
+        project.edited(MAJORITY, endless);
+        readUntil("saved ");
+        project.edited(endless, MAJORITY);
+        String next = readUntil(MENU);
+        assertContains("All 19 public tests passed.", next);
+        assertFalse(next.contains("why "), next);
+
+        project.edited(MAJORITY, endless);
+        readUntil("saved ");
+        assertContains("cancelled; press Enter to check your current code", type("?", MENU));
+        type("q", "q");
+        assertEquals(1, terminal.waitFor());
+    }
+
+    @Test
+    void theScreenFollowsTheWindowAndTheMenuExplainsWhatItOmits() throws Exception {
+        start("tty > tty; stty rows 40 cols 100; exec %s");
+        assertContains("[r] replay P8", readUntil(MENU));
+        String device = Files.readString(folder.resolve("tty")).strip();
+        assertEquals(
+                0,
+                new ProcessBuilder("stty", "-F", device, "rows", "10", "cols", "70")
+                        .start()
+                        .waitFor());
+        String small = readUntil(MENU).replaceAll("\\e\\[[0-9;]*[A-Za-z]", "");
+        assertContains("why ", small);
+        assertTrue(small.lines().count() < 10 && small.lines().allMatch(line -> line.length() <= 70), small);
+
         project.edited(ALL, "undefined");
         readUntil(MENU);
         assertContains("could not run your code", type("s", MENU));
@@ -113,10 +158,11 @@ class WatchIT {
 
     @Test
     void unwrittenCodeOffersNoReplay() throws Exception {
-        project = StudentProject.copyOf(Checkout.root().resolve("skeletons/hotel-booking"), folder.resolve("hotel"));
+        project = StudentProject.copyOf(Checkout.root().resolve("skeletons/primary-backup"), folder.resolve("backup"));
         start("exec %s");
         assertFalse(readUntil(MENU).contains("[r]"));
-        assertContains("type c to see what to do next", type("r", MENU));
+        assertFalse(type("c", MENU).contains("[r]"));
+        assertContains("there is no failure to show", type("r", MENU));
     }
 
     @Test

@@ -87,6 +87,9 @@ final class Examination {
         Function<ExaminationOrder.Test, TestResult> runner = runner();
         Set<String> passed = new HashSet<>();
         for (ExaminationOrder.Test test : order.tests()) {
+            if (channel.isCancelled()) {
+                return;
+            }
             Optional<String> unmet =
                     test.needs().stream().filter(need -> !passed.contains(need)).findFirst();
             if (unmet.isPresent()) {
@@ -209,7 +212,7 @@ final class Examination {
         if (result.traced().isEmpty() && cost.isEmpty() && !hasStoppedAtStub(failed.context())) {
             List<MethodCall> calls = tracer.shrunk().isPresent() ? tracer.calls() : repeatedCalls(test, parent, failed);
             List<String> lines = CallHistory.of(calls, tracer.shrunk().or(failed.context()::violation),
-                    order.traces().shrinksWorkloads() ? MAX_CALL_LINES : MAX_GRADED_CALL_LINES);
+                    order.traces().shrinksWorkloads() ? MAX_CALL_LINES : MAX_GRADED_CALL_LINES, order::isGiven);
             message += lines.isEmpty() ? "" : Finished.CALLS_HEADING + "\n" + String.join("\n", lines);
         }
         return new TestResult(result.finished().saying(message), result.traced());

@@ -83,7 +83,7 @@ public record ExaminationOrder(
     /** In a JUnit lab, marks an empty entry with the name of a class that the course supplies. */
     public static final String SUPPLIED_CLASS = "supplied:";
 
-    /** In a console lab, the prefix of an empty entry for each class that the course wrote, and not the student. */
+    /** The prefix of an empty entry for each class that the course wrote, and not the student. */
     public static final String GIVEN_CLASS = "given:";
 
     /** In a JUnit lab, marks a test class that cannot be used with this submission. Its bytes say why, in UTF-8. */
@@ -132,11 +132,16 @@ public record ExaminationOrder(
     public SortedMap<String, byte[]> classesFor(Test test) {
         SortedMap<String, byte[]> classes = new TreeMap<>();
         submission.forEach((name, bytes) -> {
-            if (test.isOwn() || !name.startsWith(OWN_CLASS)) {
+            if (!name.startsWith(GIVEN_CLASS) && (test.isOwn() || !name.startsWith(OWN_CLASS))) {
                 classes.putIfAbsent(name.substring(name.indexOf(':') + 1), bytes);
             }
         });
         return classes;
+    }
+
+    /** Whether the course wrote a class of the submission. A lambda counts as part of its class. */
+    public boolean isGiven(Class<?> type) {
+        return submission.containsKey(GIVEN_CLASS + type.getName().replaceFirst("\\$\\$.*", ""));
     }
 
     /** Whether the tests are ordinary JUnit tests, which call the submission directly and travel with it. */

@@ -100,6 +100,11 @@ public record Finished(
         return message.split(CALLS_HEADING, 2)[0];
     }
 
+    /** Whether a message says why its failure has no trace. */
+    public static boolean explainsMissingTrace(String message) {
+        return message.contains(TRACE_MISSING) || message.contains(TOO_LARGE) || message.contains(NOT_REPEATED);
+    }
+
     /** The same verdict with changed observations. */
     public Finished observing(UnaryOperator<Observations> change) {
         return new Finished(

@@ -1,9 +1,9 @@
 package dev.assay.exam.protocol;
 
 /**
- * One message between the grader and a child. The grader sends one {@link ExaminationOrder} and then only listens; the child
+ * One message between the grader and a child. The grader sends one {@link ExaminationOrder} and at most a {@link Cancel}; the child
  * answers with the others, {@link Ready} first and {@link Done} last.
  */
 public sealed interface Frame
         permits ExaminationOrder, Ready, Started, Finished, Traced, Skipped, Printed, Discovered, ChildFailed, Done,
-                Overrun, Working {}
+                Overrun, Working, Cancel {}

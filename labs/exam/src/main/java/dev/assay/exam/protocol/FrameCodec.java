@@ -37,6 +37,7 @@ public final class FrameCodec {
     private static final int OVERRUN = 11;
     private static final int COMPUTING = 12;
     private static final int TRACING = 13;
+    private static final int CANCEL = 14;
 
     private static final int MAX_WRITERS = 16;
 
@@ -89,6 +90,7 @@ public final class FrameCodec {
             case Discovered discovered -> discovered(sink, discovered);
             case ChildFailed trouble -> sink.type(TROUBLE).text(trouble.text(), MOST_MESSAGE_CHARS);
             case Done done -> sink.type(DONE);
+            case Cancel cancel -> sink.type(CANCEL);
             case Working working -> sink.type(working == Working.TRACING ? TRACING : COMPUTING);
             case Overrun overrun -> output(
                     sink.type(OVERRUN).text(overrun.file(), MOST_NAME_CHARS).count(overrun.line()), overrun.output());
@@ -255,6 +257,7 @@ public final class FrameCodec {
             case COMPUTING -> Working.COMPUTING;
             case TRACING -> Working.TRACING;
             case DONE -> new Done();
+            case CANCEL -> new Cancel();
             case OVERRUN -> new Overrun(source.text(MOST_NAME_CHARS), source.count(), output(source));
             case TRACED -> traced(source);
             default -> throw new MalformedFrame("there is no frame of type " + type);

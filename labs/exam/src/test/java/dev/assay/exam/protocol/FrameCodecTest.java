@@ -101,6 +101,7 @@ class FrameCodecTest {
                             List.of("walk"))),
                     List.of("a problem"), List.of()),
             new ChildFailed("no lab"),
+            new Cancel(),
             new Done());
 
     private static byte[] encoded(Frame frame) throws IOException {

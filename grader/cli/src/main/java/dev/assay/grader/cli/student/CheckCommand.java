@@ -10,12 +10,16 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.support.PossiblePath;
 import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.cli.terminal.TypedLines;
+import dev.assay.grader.cli.terminal.WindowSize;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.report.TerminalCard;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -82,11 +86,12 @@ public final class CheckCommand extends LabCommand {
 
     @Option(
             names = "--watch",
-            description = "Run the tests again whenever you save a source file. In a terminal, type a letter and Enter:"
-                    + " `r` replays the first failure that has a trace, `s` runs the stress tests, `a` shows all"
-                    + " failures, `p` picks a step, `c` checks again, and `q` quits with the exit code of the last"
-                    + " check. A save or a command interrupts a stress search. After a search that finds nothing, `s`"
-                    + " uses the next seed.")
+            description = "Run the tests again whenever you save a source file. In a terminal, a save starts with the"
+                    + " tests that just failed, stops after the first step with a failure, and shows one failure. Type a"
+                    + " letter and Enter: `h` shows its hint, `r` replays it, `a` shows all failures, `s` runs the stress"
+                    + " tests, `d` dismisses their failures, `p` picks a step, `c` runs all tests, and `q` quits with the"
+                    + " exit code of the last completed check. A save or a command cancels the running tests. After a"
+                    + " search that finds nothing, `s` uses the next seed.")
     private boolean watch;
 
     @Option(names = "--verbose", description = "Print each step on standard error.")
@@ -108,14 +113,17 @@ public final class CheckCommand extends LabCommand {
         }
         selection.explainPart(named.lab().manifest()).ifPresent(terminal::say);
         OutputFolder folder = OutputFolder.asked(spec, out);
-        ProgressLine line = new ProgressLine(terminal, verbose);
+        Optional<Supplier<WindowSize>> window =
+                watch ? Optional.of(WindowSize.ofStandardOutput(terminal.columns())) : Optional.empty();
+        Terminal screen = window.map(size -> terminal.following(() -> size.get().columns())).orElse(terminal);
+        ProgressLine line = new ProgressLine(screen, verbose);
         try (Grader grader = grader(program, AotCaches.postponedIn(program.cache(), line::announce), line::announce)) {
             TerminalCard.Style style = style().of(subject.path(), out.toString())
                     .runOn(subject.earlier().map(EarlierSolution::path).orElse(""));
-            ProjectRuns runs = new ProjectRuns(terminal, spec, style, line, grader, subject, project, folder);
+            ProjectRuns runs = new ProjectRuns(screen, spec, style, line, grader, subject, project, folder);
             if (watch) {
                 try (SourceWatch sources = SourceWatch.of(Path.of(subject.path()))) {
-                    return new WatchSession(runs, sources, TypedLines.ofThisProcess(terminal), selection)
+                    return new WatchSession(runs, sources, TypedLines.ofThisProcess(screen), window.orElseThrow(), selection)
                             .run(() -> prepareStarts(grader, installed, subject, line));
                 }
             }

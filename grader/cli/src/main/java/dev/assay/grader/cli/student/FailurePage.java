@@ -47,12 +47,13 @@ record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String na
             } else {
                 folder.forget(name);
             }
-            if (hasDiagram || hasOutput) {
+            // The screen of check --watch has no room for the page's path, which its help gives instead.
+            if (!origin.hasMenu() && (hasDiagram || hasOutput)) {
                 String what = !hasOutput ? "a diagram" : hasDiagram ? "the output and a diagram" : "the output";
                 String subject = shownTests.stream().allMatch(Scorecard.TestScore::hasFailed) ? "failure" : "test";
                 String also = plots.isEmpty() ? "" : ", and plots of the measurements";
                 terminal.say("open %s to see %s of each %s%s".formatted(shown.resolve(name), what, subject, also));
-            } else if (!plots.isEmpty()) {
+            } else if (!plots.isEmpty() && (!origin.hasMenu() || shownTests.isEmpty())) {
                 terminal.say("open %s to see plots of the measurements".formatted(shown.resolve(name)));
             }
         } catch (IOException e) {

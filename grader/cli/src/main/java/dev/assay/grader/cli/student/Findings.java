@@ -5,6 +5,7 @@ import dev.assay.grader.report.Failures;
 import dev.assay.grader.report.PlotTable;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.report.TerminalCard.Detail;
+import dev.assay.grader.report.WatchScreen;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.trace.TraceFile;
 import java.util.List;
@@ -17,13 +18,26 @@ record Findings(
         TerminalCard.Style style,
         List<PlotTable> plots,
         List<SourceFile> sources,
-        SortedMap<String, TraceFile> traces) {
+        SortedMap<String, TraceFile> traces,
+        Origin origin) {
+    /** What has run the tests. */
+    enum Origin {
+        CHECK,
+        STRESS
+    }
+
+    /** The same findings for a window of this many cells. */
+    Findings inWidth(int columns) {
+        return new Findings(card, style.inWidth(columns), plots, sources, traces, origin);
+    }
+
     String render(Detail detail) {
         return TerminalCard.progress(card, style, detail, plots, sources, traces);
     }
 
-    boolean hasFailures() {
-        return !Failures.of(card).isEmpty();
+    /** The failure that {@code check --watch} explains. */
+    Optional<Scorecard.TestScore> shownFailure() {
+        return WatchScreen.shownFailure(card);
     }
 
     /** The first failure that has a trace which can be rerun. */

@@ -7,6 +7,7 @@ import dev.assay.grader.Grader.Graded;
 import dev.assay.grader.OwnTests;
 import dev.assay.grader.ReplayResult;
 import dev.assay.grader.Replayer;
+import dev.assay.grader.StepwiseOrder;
 import dev.assay.grader.StressSearch;
 import dev.assay.grader.TestChoice;
 import dev.assay.grader.WorkLimit;
@@ -58,18 +59,50 @@ record ProjectRuns(
 
     /** The same runs, whose advice names the menu's keys if it is shown. */
     ProjectRuns withMenu(boolean isShown) {
-        return new ProjectRuns(terminal, spec, style.withMenu(isShown), line, grader, subject, project, folder);
+        return new ProjectRuns(
+                terminal,
+                spec,
+                style.withMenu(isShown).inWidth(terminal.columns()),
+                line,
+                grader,
+                subject,
+                project,
+                folder);
+    }
+
+    /** The same runs, which print on another terminal. */
+    ProjectRuns printingOn(Terminal other) {
+        return new ProjectRuns(other, spec, style, line, grader, subject, project, folder);
     }
 
     /** Runs the selected tests, and prints the result. */
     RunResult check(SelectionOptions selection, boolean keepsProcess) throws IOException, Rejected {
+        return check(selection, keepsProcess, Optional.empty(), () -> false);
+    }
+
+    /**
+     * Runs the selected tests in the warm process. With a menu, it prints only what the findings do not say.
+     *
+     * @throws java.util.concurrent.CancellationException if the check is cancelled
+     */
+    RunResult checkAgain(SelectionOptions selection, Optional<StepwiseOrder> order, BooleanSupplier isCancelled)
+            throws IOException, Rejected {
+        return check(selection, /* keepsProcess= */ true, order, isCancelled);
+    }
+
+    private RunResult check(
+            SelectionOptions selection,
+            boolean keepsProcess,
+            Optional<StepwiseOrder> order,
+            BooleanSupplier isCancelled)
+            throws IOException, Rejected {
         Graded graded;
         OwnTests own;
         try {
             own = project.ownTests(subject.path(), subject.program(), subject.lab());
             var request = new GradeRequest.Check(
-                    subject.lab(), choice(own, subject.lab(), selection), subject.earlier(), keepsProcess);
-            graded = grader.grade(request, subject.path(), line.watcher());
+                    subject.lab(), choice(own, subject.lab(), selection), subject.earlier(), keepsProcess, order);
+            graded = grader.grade(request, subject.path(), line.watcher(isCancelled));
         } finally {
             line.clear();
         }
@@ -82,14 +115,18 @@ record ProjectRuns(
                 yield RunResult.of(ExitCode.TROUBLE);
             }
             case Graded.Verdict verdict -> {
-                requireNamedTests(verdict.card(), subject.lab(), selection);
+                if (order.isEmpty() || exitCode(verdict.card()) == ExitCode.HOLDS) {
+                    requireNamedTests(verdict.card(), subject.lab(), selection);
+                }
                 List<PlotTable> plots = plots(verdict);
                 List<SourceFile> sources = new ArrayList<>(verdict.sources());
                 own.sources().forEach(test -> sources.add(SourceFile.of("src/test/java/" + test.path(), test.text())));
                 Scorecard card =
                         verdict.card().asSelectionOf(subject.lab().manifest().withPublicTests());
-                Findings findings = new Findings(card, style, plots, sources, verdict.traces());
-                terminal.out().print(findings.render(selection.detail()));
+                Findings findings = new Findings(card, style, plots, sources, verdict.traces(), Findings.Origin.CHECK);
+                if (!style.hasMenu()) {
+                    terminal.out().print(findings.render(selection.detail()));
+                }
                 advise(card, selection);
                 ContractEdits.warning(subject.path()).ifPresent(terminal::say);
                 new FailurePage(terminal, folder, Path.of(style.results()), "check.html")
@@ -164,7 +201,8 @@ record ProjectRuns(
     private void advise(Scorecard card, SelectionOptions selection) throws IOException {
         subject.notice().besideVerdict(terminal);
         ProjectLab.omittedTests(subject.program(), subject.lab()).ifPresent(terminal.out()::println);
-        if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
+        boolean showsPoints = card.max() > 0 && (!style.hasMenu() || !card.isSelection());
+        if (showsPoints && card.status() == Scorecard.Status.GRADED) {
             terminal.out()
                     .println(
                             subject.lab().manifest().has(Capability.PUBLIC_POINTS)

@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.student;
 
+import dev.assay.exam.protocol.TestOutput;
 import dev.assay.grader.ReplayResult;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.Terminal;
@@ -13,6 +14,8 @@ import dev.assay.grader.trace.RunFingerprint;
 import dev.assay.grader.trace.TraceFile;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -66,7 +69,8 @@ record ReplayOutput(
                     terminal.out()
                             .println(WorkflowCommands.inert(answer.answer().message()));
                 }
-                if (steps || !answer.answer().rule().isEmpty()) {
+                boolean showsSteps = steps || !answer.answer().rule().isEmpty();
+                if (showsSteps) {
                     terminal.out().println();
                     answer.run()
                             .ifPresentOrElse(
@@ -75,12 +79,8 @@ record ReplayOutput(
                                             .println(
                                                     "There is no trace, because this run ended before its first step or is too large to record."));
                 }
-                if (!answer.output().isEmpty()
-                        && (!steps || debug || answer.run().isEmpty())) {
-                    terminal.out().println();
-                    terminal.out().println("Output of this run:");
-                    OutputText.all(answer.output())
-                            .forEach(line -> terminal.out().println(WorkflowCommands.inert("  " + line)));
+                if (!steps || debug || answer.run().isEmpty()) {
+                    output(answer.output(), answer.run().filter(_ -> showsSteps));
                 }
                 if (!allSteps
                         && !answer.answer().rule().isEmpty()
@@ -90,6 +90,17 @@ record ReplayOutput(
                 yield answer.answer().rule().isEmpty() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
             }
         };
+    }
+
+    /** Prints what the run has printed, except for the lines that its steps have shown. */
+    private void output(TestOutput output, Optional<FailedRun> shown) {
+        List<String> all = OutputText.all(output);
+        List<String> lines = shown.map(run -> TraceText.otherOutput(all, run)).orElse(all);
+        if (!lines.isEmpty()) {
+            terminal.out()
+                    .println(lines.size() == all.size() ? "\nOutput of this run:" : "\nOther output of this run:");
+            lines.forEach(line -> terminal.out().println(WorkflowCommands.inert("  " + line)));
+        }
     }
 
     private void offerAllSteps() {

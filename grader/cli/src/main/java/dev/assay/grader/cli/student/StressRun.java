@@ -1,12 +1,11 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.exam.protocol.Finished;
-import dev.assay.exam.protocol.Tracing;
+import dev.assay.grader.StressFailure;
 import dev.assay.grader.StressSearch;
 import dev.assay.grader.SubmissionBuild;
 import dev.assay.grader.SubmissionBuilder;
 import dev.assay.grader.WorkLimit;
-import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.terminal.ProgressLine;
@@ -21,18 +20,14 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.TerminalCard;
-import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.score.Scorecard;
-import dev.assay.grader.score.Scorer;
-import dev.assay.grader.score.UnwrittenCode;
 import dev.assay.grader.score.WorkOrder;
-import dev.assay.grader.stub.StubMarks;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,17 +74,15 @@ record StressRun(
             line.clear();
             return Optional.empty();
         }
-        if (!(build instanceof SubmissionBuild.Ready(var sources, var classes, var fit))) {
+        if (!(build instanceof SubmissionBuild.Ready ready)) {
             line.clear();
             return Optional.of(explainUnfit(program, named.lab(), (SubmissionBuild.Failed) build));
         }
-        UnwrittenCode unwritten = UnwrittenCode.in(lab, classes, sources.files());
-        WorkOrder order = new WorkOrder(selected, unwritten);
+        StressedCode code = StressedCode.of(lab, selected, ready);
+        WorkOrder order = code.order();
         line.show("starting up to %d runs".formatted(search.runs()));
         Optional<StressSearch.Stop> stop = search.searchInOrder(
-                ExaminationRequest.of(lab, StubMarks.addedTo(fit.classes(), unwritten.stubs()))
-                        .withTests(selected.tests())
-                        .tracing(Tracing.SHRUNK_WORKLOADS),
+                code.request(),
                 order,
                 limit,
                 examine,
@@ -111,14 +104,7 @@ record StressRun(
         return Optional.of(
                 stop.isEmpty()
                         ? reportNothing(limit.allowed(search.runs()), selected, page)
-                        : report(
-                                stop.get(),
-                                scorer(program, lab, selected),
-                                order,
-                                sources,
-                                fit.trapped(),
-                                unwritten,
-                                page));
+                        : report(stop.get(), program, code, page));
     }
 
     /** The manifest with only the tests that the options select. */
@@ -155,21 +141,29 @@ record StressRun(
         return RunResult.of(ExitCode.HOLDS);
     }
 
-    private RunResult report(
-            StressSearch.Stop stop,
-            Scorer scorer,
-            WorkOrder order,
-            SubmittedSources sources,
-            List<Refusal> trapped,
-            UnwrittenCode unwritten,
-            FailurePage page) {
+    private RunResult report(StressSearch.Stop stop, Installation program, StressedCode code, FailurePage page) {
         if (!(stop.result() instanceof ExaminationResult.Outcomes outcomes)) {
             terminal.say("internal error in run %d (not a problem with your code): %s"
                     .formatted(stop.run(), ((ExaminationResult.Trouble) stop.result()).message()));
             return RunResult.of(ExitCode.TROUBLE);
         }
-        var card = scorer.graded(sources, List.of(), trapped, unwritten, outcomes);
-        Findings findings = new Findings(card, style, List.of(), List.of(), scorer.traces(outcomes));
+        Findings findings = code.findings(program, outcomes, style);
+        Scorecard card = findings.card();
+        if (!style.hasMenu()) {
+            print(findings, stop, code.order());
+        } else if (stop.bugs().isEmpty()) {
+            terminal.out().println("No bug was found, but some stress tests need code that you have not written yet.");
+        }
+        page.write(card, code.build().sources().files(), findings.traces(), style, List.of());
+        Optional<String> shown = findings.shownFailure().map(Scorecard.TestScore::id);
+        List<StressFailure> bugs = stop.bugs().stream()
+                .sorted(Comparator.comparing(bug -> !shown.equals(Optional.of(bug.testId()))))
+                .toList();
+        return new RunResult(ExitCode.DOES_NOT_HOLD, Optional.of(findings), bugs);
+    }
+
+    private void print(Findings findings, StressSearch.Stop stop, WorkOrder order) {
+        Scorecard card = findings.card();
         terminal.out().print(findings.render(selection.detail()));
         card.tests().stream()
                 .filter(Scorecard.TestScore::startHere)
@@ -177,27 +171,21 @@ record StressRun(
                         .println("Run %d found this failure. %s".formatted(stop.run(), howToRepeat(stop, card, test))));
         if (!card.steps().isEmpty()
                 && card.tests().stream().anyMatch(test -> test.startHere() && order.stepIndex(test.id()) > 0)) {
-            String advice = style.hasMenu()
-                    ? "Type p to check those first."
-                    : "If `%s` fails, fix that first.".formatted(style.onProject("check", ""));
-            terminal.out().println("Stress tests run the code of earlier steps too. " + advice);
+            terminal.out()
+                    .println("Stress tests run the code of earlier steps too. If `%s` fails, fix that first."
+                            .formatted(style.onProject("check", "")));
         }
         terminal.out().flush();
-        page.write(card, sources.files(), findings.traces(), style, List.of());
-        return new RunResult(ExitCode.DOES_NOT_HOLD, Optional.of(findings));
     }
 
     private String howToRepeat(StressSearch.Stop stop, Scorecard card, Scorecard.TestScore test) {
-        if (style.hasMenu()) {
-            return "Type s to repeat the search.";
-        }
         String only = card.steps().isEmpty() && selection.namedTests().isEmpty() ? "" : " --test " + test.id();
         return "`%s stress%s%s --seed %d --runs %d` repeats the search up to that run."
                 .formatted(Terminal.program(), projectArguments(), only, search.seed(), stop.run());
     }
 
     private RunResult explainUnfit(Installation program, Lab lab, SubmissionBuild.Failed failed) {
-        var card = scorer(program, lab, lab.manifest())
+        var card = StressedCode.scorer(program, lab, lab.manifest())
                 .ungradable(failed.sources(), failed.diagnostics(), failed.refusals());
         terminal.out()
                 .print(TerminalCard.render(
@@ -206,13 +194,6 @@ record StressRun(
                         failed.sources().map(SubmittedSources::files).orElse(List.of()),
                         Map.of()));
         return RunResult.of(ExitCode.UNGRADABLE);
-    }
-
-    /** A trace carries its own seed, so it names the lab as every other run does. */
-    private static Scorer scorer(Installation program, Lab lab, LabManifest selected) {
-        ExaminationRequest standard =
-                ExaminationRequest.of(lab, new TreeMap<>()).withSeed(ExaminationRequest.STANDARD_ROOT_SEED, 1);
-        return new Scorer(selected, GradeInputs.of(GradeInputs.graderVersion(program), standard), 1);
     }
 
     /** The lab, the path and the packs as they were given, quoted for a shell. */

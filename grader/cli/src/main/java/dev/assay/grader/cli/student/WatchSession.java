@@ -1,135 +1,173 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.StressSearch;
+import dev.assay.grader.cli.student.WatchMenu.Action;
+import dev.assay.grader.cli.student.WatchMenu.Item;
+import dev.assay.grader.cli.student.WatchResults.Scope;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.cli.terminal.TypedLines;
+import dev.assay.grader.cli.terminal.WindowSize;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.report.TerminalCard.Detail;
+import dev.assay.grader.report.WatchScreen;
+import dev.assay.grader.score.Scorecard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import picocli.CommandLine.ParameterException;
 
 /** The loop of {@code check --watch}: checks after every save, and runs the commands that the student types. */
 final class WatchSession {
     private static final String CLEAR_SCREEN = "\033[H\033[2J\033[3J";
-    private static final Set<String> HELP_WORDS = Set.of("h", "help", "?");
+    private static final Set<String> HELP_WORDS = Set.of("help", "?");
     private static final String HELP = """
+            Type a letter and Enter. Enter alone shows the last result again.
+            h  shows the failure's hint, and the test's calls to your code
             r  replays the first failure that has a trace
-            s  searches for bugs with the stress tests; Enter or a save interrupts it
             a  explains all failures
+            s  searches for bugs with the stress tests; Enter or a save interrupts it
+            d  dismisses the failures that the stress tests found
             p  asks which step or part to check
-            c  checks again, as saving a source file does
+            c  runs all tests; a save stops at the first step with a failure
             q  quits
             """;
+
+    /** The menu, and the row of the cursor below it. */
+    private static final int PROMPT_ROWS = 2;
 
     private final ProjectRuns runs;
     private final Terminal terminal;
     private final LabManifest lab;
     private final SourceWatch sources;
     private final TypedLines input;
-    private final MenuItem quit = new MenuItem("quit", Optional.empty(), () -> this.mode = Mode.QUIT);
+    private final Supplier<WindowSize> window;
+    private final WatchResults results = new WatchResults();
+    private final Item quit = new Item("quit", Optional.empty(), () -> this.mode = Mode.QUIT);
     private SelectionOptions selection;
     private SourceWatch.State checked;
-    private Optional<Findings> findings = Optional.empty();
     private long seed = StressSearch.DEFAULT_SEED;
-    private int exitCode = ExitCode.TROUBLE;
     private Mode mode = Mode.MENU;
+    private boolean isFirstScreen = true;
 
     private enum Mode {
+        /** The results are to be drawn above the menu, and again when the window's size changes. */
+        SCREEN,
+        /** The menu follows the output of a command. */
         MENU,
         PICKING,
         QUIT
     }
 
-    private interface Action {
-        void run() throws IOException, Rejected;
-    }
-
-    /** A command, which is typed as the first letter or the first word of its label. */
-    private record MenuItem(String label, Optional<String> whyUnavailable, Action action) {
-        String key() {
-            return label.substring(0, 1);
-        }
-
-        boolean matches(String typed) {
-            return typed.equalsIgnoreCase(key()) || typed.equalsIgnoreCase(label.split(" ", 2)[0]);
-        }
-    }
-
-    WatchSession(ProjectRuns runs, SourceWatch sources, TypedLines input, SelectionOptions selection) {
+    WatchSession(
+            ProjectRuns runs,
+            SourceWatch sources,
+            TypedLines input,
+            Supplier<WindowSize> window,
+            SelectionOptions selection) {
         this.runs = runs;
         this.terminal = runs.terminal();
         this.lab = runs.subject().lab().manifest();
         this.sources = sources;
         this.input = input;
+        this.window = window;
         this.selection = selection;
     }
 
-    /** Runs until the student quits, and returns the exit code of the last check. An update ends it with code 2. */
+    /** Runs until the student quits, and returns the exit code of the last completed check. An update ends it with code 2. */
     int run(Runnable afterFirstCheck) throws IOException, InterruptedException {
         var subject = runs.subject();
         UpdateWatch update = new UpdateWatch(subject.program(), subject.lab(), subject.path());
         checked = sources.look();
-        attempt(this::check);
+        attempt(() -> check(Scope.UNTIL_FAILURE));
         afterFirstCheck.run();
-        terminal.say("watching for changes; save a source file to check again"
-                + (input.isAvailable() ? "" : ", or press Ctrl-C to stop"));
+        if (!input.isAvailable()) {
+            terminal.say("watching for changes; save a source file to check again, or press Ctrl-C to stop");
+        }
         while (mode != Mode.QUIT) {
             boolean hasPrompt = input.isAvailable();
-            if (hasPrompt && !input.hasLine()) {
-                terminal.out().println("\n" + prompt());
+            WindowSize size = window.get();
+            if (hasPrompt && !input.hasLine() && !hasUncheckedSave()) {
+                prompt(size);
             }
             terminal.out().flush();
+            BooleanSupplier isResized =
+                    () -> hasPrompt && mode == Mode.SCREEN && !window.get().equals(size);
             SourceWatch.State current = sources.awaitChange(
-                    checked, () -> input.hasLine() || input.isAvailable() != hasPrompt || update.poll());
+                    checked,
+                    () -> input.hasLine()
+                            || input.isAvailable() != hasPrompt
+                            || isResized.getAsBoolean()
+                            || update.poll());
             if (update.hasChanged()) {
                 terminal.say("the lab or Assay has been updated or removed, so start check --watch again");
                 return ExitCode.USAGE;
             }
             List<String> changed = current.changedSince(checked);
             checked = current;
-            if (changed.isEmpty()) {
-                input.poll().ifPresent(this::execute);
-            } else {
+            if (!changed.isEmpty()) {
                 afterSave(changed);
+            } else if (input.hasLine()) {
+                execute(input.poll().orElseThrow());
+            } else if (isResized.getAsBoolean()) {
+                clearScreen();
             }
         }
-        return exitCode;
+        return results.exitCode();
     }
 
-    private String prompt() {
+    private void prompt(WindowSize size) {
         if (mode == Mode.PICKING) {
-            return SelectionOptions.choices(lab) + "\nType an id and Enter, or only Enter for all tests:";
+            terminal.out()
+                    .println("\n" + SelectionOptions.choices(lab)
+                            + "\nType an id and Enter, or only Enter for all tests:");
+            return;
         }
-        StringBuilder text = new StringBuilder("Type a letter and Enter:\n");
-        menu().stream().filter(item -> item.whyUnavailable().isEmpty()).forEach(item -> {
-            String entry = "[%s] %s".formatted(item.key(), item.label());
-            int column = text.length() - text.lastIndexOf("\n") - 1;
-            if (column > 0) {
-                text.append(column + 2 + entry.length() > runs.style().width() ? "\n" : "  ");
-            }
-            text.append(entry);
-        });
-        return text.toString();
+        List<String> lines = mode == Mode.SCREEN ? screen(size) : List.of();
+        lines.forEach(terminal.out()::println);
+        boolean hasRoomForGap = lines.size() + PROMPT_ROWS < size.rows();
+        terminal.out().println((hasRoomForGap ? "\n" : "") + menu().line(size.columns()));
     }
 
-    private List<MenuItem> menu() {
+    private List<String> screen(WindowSize size) {
+        List<String> notes = new ArrayList<>(results.notes());
+        if (isFirstScreen) {
+            notes.add("Save a source file to check again, or type a letter and Enter.");
+            isFirstScreen = false;
+        }
+        return results.shown()
+                .map(found -> WatchScreen.render(
+                        new WatchScreen.Content(
+                                found.card(),
+                                Optional.of(lab.withPublicTests()).filter(_ -> found.origin() == Findings.Origin.CHECK),
+                                found.sources(),
+                                found.traces(),
+                                notes),
+                        found.style().withMenu(true).inWidth(size.columns()),
+                        size.rows() - PROMPT_ROWS))
+                .orElse(notes);
+    }
+
+    private WatchMenu menu() {
+        Optional<Findings> findings = results.shown().map(found -> found.inWidth(terminal.columns()));
         Optional<String> notRun = unless(
-                exitCode == ExitCode.HOLDS || exitCode == ExitCode.DOES_NOT_HOLD,
+                results.exitCode() == ExitCode.HOLDS || results.exitCode() == ExitCode.DOES_NOT_HOLD,
                 "the last check could not run your code; fix what it reported, then save");
-        Optional<String> noFailure = notRun.or(() -> unless(
-                findings.filter(Findings::hasFailures).isPresent(),
-                "there is no failure to show; type c to see what to do next"));
+        Optional<Scorecard.TestScore> failure = findings.flatMap(Findings::shownFailure);
+        Optional<String> noFailure =
+                notRun.or(() -> unless(failure.isPresent(), "there is no failure to show; type ? for help"));
         Optional<String> replay = findings.flatMap(Findings::firstReplayable).map(test -> "replay " + test.id());
         Optional<String> noTrace = noFailure.or(() ->
-                unless(replay.isPresent(), "no failure has a trace that can be replayed; type a for the details"));
+                unless(replay.isPresent(), "no failure has a trace that can be replayed; type h for the test's calls"));
         Optional<String> noStress = unless(
                         runs.hasStressTests(selection.selecting(Optional.empty())),
                         "this project has no stress tests; type c to run its other tests")
@@ -140,21 +178,33 @@ final class WatchSession {
         Optional<String> noChoice = unless(
                 hasSteps || lab.parts().size() > 1 || !selection.namedTests().isEmpty(),
                 "this lab has only one part; type c to check it");
-        return List.of(
-                new MenuItem(
-                        replay.orElse("replay"), noTrace, () -> currentRuns().replay(findings.orElseThrow())),
-                new MenuItem("stress", noStress, this::stress),
-                new MenuItem(
-                        "all failures",
-                        noFailure,
+        StressFailures kept = results.stressFailures();
+        return new WatchMenu(List.of(
+                new Item("hint", noFailure, () -> printLeads(findings.orElseThrow(), failure.orElseThrow())),
+                new Item(replay.orElse("replay"), noTrace, () -> currentRuns().replay(findings.orElseThrow())),
+                new Item(
+                        "all",
+                        unless(findings.isPresent(), "there are no results yet; type c to run the tests"),
                         () -> terminal.out().print(findings.orElseThrow().render(Detail.EVERYTHING))),
-                new MenuItem(hasSteps ? "pick step" : "pick part", noChoice, () -> mode = Mode.PICKING),
-                new MenuItem("check", Optional.empty(), this::checkAgain),
-                quit);
+                new Item("stress", noStress, this::stress),
+                new Item(
+                        "dismiss " + kept.ids(),
+                        unless(!kept.isEmpty(), "there is no stress failure to dismiss"),
+                        () -> {
+                            kept.dismiss();
+                            checkAgain(Scope.UNTIL_FAILURE);
+                        }),
+                new Item(hasSteps ? "pick step" : "pick part", noChoice, () -> mode = Mode.PICKING),
+                new Item("check all", Optional.empty(), () -> checkAgain(Scope.EVERYTHING)),
+                quit));
     }
 
     private static Optional<String> unless(boolean isAvailable, String reason) {
         return isAvailable ? Optional.empty() : Optional.of(reason);
+    }
+
+    private void printLeads(Findings found, Scorecard.TestScore failure) {
+        terminal.out().print(TerminalCard.leads(found.card(), failure, found.style(), found.traces()));
     }
 
     /** The menu comes and goes as the job moves between the foreground and the background. */
@@ -163,27 +213,40 @@ final class WatchSession {
     }
 
     private void execute(String typed) {
+        boolean isPicking = mode == Mode.PICKING;
+        mode = Mode.MENU;
         try {
-            if (mode == Mode.PICKING) {
+            Optional<Item> command = menu().find(typed);
+            boolean hasNoHint = typed.equalsIgnoreCase("h")
+                    && command.flatMap(Item::whyUnavailable).isPresent();
+            if (isPicking) {
                 attempt(() -> pick(typed));
-            } else if (HELP_WORDS.contains(typed.toLowerCase(Locale.ROOT))) {
-                terminal.out().print(HELP);
-            } else if (!typed.isEmpty()) {
-                menu().stream()
-                        .filter(item -> item.matches(typed))
-                        .findFirst()
-                        .ifPresentOrElse(
-                                item -> item.whyUnavailable()
-                                        .ifPresentOrElse(terminal::say, () -> attempt(item.action())),
-                                () -> terminal.say("that is not a command; type h for help"));
+            } else if (HELP_WORDS.contains(typed.toLowerCase(Locale.ROOT)) || hasNoHint) {
+                terminal.out()
+                        .println(HELP + "To see diagrams, open check.html or stress.html in "
+                                + runs.style().results());
+            } else if (typed.isEmpty()) {
+                attempt(this::showResults);
+            } else {
+                command.ifPresentOrElse(
+                        item -> item.whyUnavailable().ifPresentOrElse(terminal::say, () -> attempt(item.action())),
+                        () -> terminal.say("that is not a command; type ? for help"));
             }
         } catch (ParameterException e) {
             terminal.say(e.getMessage());
         }
     }
 
+    private void showResults() throws IOException, Rejected {
+        if (results.isCurrent()) {
+            clearScreen();
+            mode = Mode.SCREEN;
+        } else {
+            checkAgain(Scope.UNTIL_FAILURE);
+        }
+    }
+
     private void pick(String typed) throws IOException, Rejected {
-        mode = Mode.MENU;
         Optional<String> id = SelectionOptions.ids(lab)
                 .filter(typed::equals)
                 .findFirst()
@@ -201,57 +264,80 @@ final class WatchSession {
         SelectionOptions picked = selection.selecting(id);
         picked.testIds(lab); // Throws if it selects no test, which keeps the previous selection.
         selection = picked;
-        checkAgain();
+        results.outdate();
+        checkAgain(Scope.UNTIL_FAILURE);
     }
 
     private void afterSave(List<String> changed) {
         clearScreen();
+        results.outdate();
         if (checked.isEmpty()) {
-            accept(RunResult.of(ExitCode.UNGRADABLE));
+            mode = Mode.MENU;
+            results.accept(RunResult.of(ExitCode.UNGRADABLE));
             terminal.say("%s no longer contains any source files; waiting for changes"
                     .formatted(runs.subject().path()));
         } else {
             int more = changed.size() - 1;
             terminal.say("saved " + changed.getFirst() + (more == 0 ? "" : " and %d more".formatted(more)));
-            attempt(this::check);
+            attempt(() -> check(Scope.UNTIL_FAILURE));
         }
     }
 
-    private void checkAgain() throws IOException, Rejected {
+    private void checkAgain(Scope scope) throws IOException, Rejected {
         clearScreen();
-        check();
+        check(scope);
     }
 
-    private void check() throws IOException, Rejected {
-        // If the check throws, the previous result must not count for the changed code.
-        accept(RunResult.of(ExitCode.TROUBLE));
-        accept(currentRuns().check(selection, /* keepsProcess= */ true));
-    }
-
-    private void accept(RunResult check) {
-        exitCode = check.exitCode();
-        findings = check.findings();
+    private void check(Scope scope) throws IOException, Rejected {
+        ProjectRuns current = currentRuns();
+        mode = Mode.MENU;
+        try {
+            if (!current.style().hasMenu()) {
+                results.accept(current.check(selection, /* keepsProcess= */ true));
+            } else if (results.check(current, selection, scope, interruption(input::hasCommand))) {
+                mode = Mode.SCREEN;
+            } else if (!hasUncheckedSave()) {
+                terminal.say("the check was cancelled; "
+                        + (results.isCurrent()
+                                ? "the previous results still apply"
+                                : "press Enter to check your current code"));
+            }
+        } catch (IOException | UncheckedIOException | Rejected e) {
+            // The previous result must not count for the changed code.
+            results.accept(RunResult.of(ExitCode.TROUBLE));
+            throw e;
+        }
     }
 
     private void stress() throws IOException, Rejected {
         terminal.say("searching with seed %d; save a source file or press Enter to interrupt".formatted(seed));
-        AtomicBoolean isInterrupted = new AtomicBoolean();
-        Optional<RunResult> result = currentRuns().stress(selection, seed, () -> {
-            if (!isInterrupted.get() && (input.hasLine() || hasUncheckedSave())) {
-                isInterrupted.set(true);
-            }
-            return isInterrupted.get();
-        });
+        Optional<RunResult> result = results.stress(currentRuns(), selection, seed, interruption(input::hasLine));
+        // The empty line that interrupted the search must not replace its result with the screen.
+        if (input.hasLine() && !input.hasCommand()) {
+            input.poll();
+        }
         if (result.isEmpty()) {
             terminal.say("the search was interrupted, so it has no result");
         } else if (result.get().exitCode() == ExitCode.HOLDS) {
             seed++;
-        } else {
-            findings = result.get().findings();
+        } else if (!result.get().stressFailures().isEmpty()) {
+            clearScreen();
+            mode = Mode.SCREEN;
         }
     }
 
-    /** Synchronized because all threads of a stress search call it. */
+    /** Becomes true when the student has typed or saved something, and then stays true. */
+    private BooleanSupplier interruption(BooleanSupplier hasTyped) {
+        AtomicBoolean isInterrupted = new AtomicBoolean();
+        return () -> {
+            if (!isInterrupted.get() && (hasTyped.getAsBoolean() || hasUncheckedSave())) {
+                isInterrupted.set(true);
+            }
+            return isInterrupted.get();
+        };
+    }
+
+    /** Synchronized because the threads of a check or a stress search call it. */
     private synchronized boolean hasUncheckedSave() {
         try {
             return !sources.look().changedSince(checked).isEmpty();

@@ -32,12 +32,12 @@ final class JobControl {
         return (int) call(tcgetpgrp, STDIN_FILENO) == processGroup;
     }
 
-    private static MethodHandle function(String name, FunctionDescriptor type) {
+    static MethodHandle function(String name, FunctionDescriptor type, Linker.Option... options) {
         Linker linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type);
+        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type, options);
     }
 
-    private static Object call(MethodHandle function, Object... arguments) {
+    static Object call(MethodHandle function, Object... arguments) {
         try {
             return function.invokeWithArguments(arguments);
         } catch (RuntimeException | Error e) {

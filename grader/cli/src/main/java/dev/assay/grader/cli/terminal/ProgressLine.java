@@ -6,6 +6,7 @@ import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.WorkflowCommands;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -26,6 +27,7 @@ public final class ProgressLine {
     /** What the line says; null while there is none. */
     private String shown;
     private long sinceNanos;
+    private boolean isExiting;
 
     public ProgressLine(Terminal terminal, boolean verbose) {
         this(terminal, verbose, System::nanoTime);
@@ -42,7 +44,7 @@ public final class ProgressLine {
     public synchronized void show(String text) {
         if (verbose) {
             terminal.err().println(WorkflowCommands.inert(text));
-        } else if (terminal.live()) {
+        } else if (terminal.live() && !isExiting) {
             if (shown == null) {
                 sinceNanos = nanoTime.getAsLong();
             }
@@ -50,8 +52,15 @@ public final class ProgressLine {
             paint();
             if (clock == null) {
                 clock = Thread.ofPlatform().daemon().name("progress").start(this::paintEachSecond);
+                Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::clearForExit));
             }
         }
+    }
+
+    /** Ctrl-C also ends the test process, which must not be left on the screen as if it had crashed. */
+    synchronized void clearForExit() {
+        isExiting = true;
+        clear();
     }
 
     /** Paints the line again, for time has passed. */
@@ -110,7 +119,17 @@ public final class ProgressLine {
 
     /** Shows the steps of a grading run on this line. */
     public Grader.Watcher watcher() {
+        return watcher(() -> false);
+    }
+
+    /** The same for a run that can be cancelled. */
+    public Grader.Watcher watcher(BooleanSupplier isCancelled) {
         return new Grader.Watcher() {
+            @Override
+            public boolean isCancelled() {
+                return isCancelled.getAsBoolean();
+            }
+
             @Override
             public void enters(String room) {
                 show(room);

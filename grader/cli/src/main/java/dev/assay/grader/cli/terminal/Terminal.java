@@ -11,6 +11,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Where the command line prints: results on {@code out}, all else on {@code err}.
@@ -18,10 +20,10 @@ import java.util.Map;
  * @param out standard output
  * @param err standard error
  * @param colour whether results may be coloured
- * @param columns how many characters of a result fit into a line
+ * @param width how many characters of a result fit into a line at the moment
  * @param live whether a line on standard error can be overwritten, because a person watches it
  */
-public record Terminal(PrintStream out, PrintStream err, boolean colour, int columns, boolean live) {
+public record Terminal(PrintStream out, PrintStream err, boolean colour, IntSupplier width, boolean live) {
     /** How wide lines are in a file, or where nobody knows. */
     private static final int STANDARD_COLUMNS = 100;
 
@@ -29,6 +31,16 @@ public record Terminal(PrintStream out, PrintStream err, boolean colour, int col
     static final String MARKS = "─█░✓✗◌○★☆…⋮→·";
 
     private static final List<String> CI_VARIABLES = List.of("CI", "GITHUB_ACTIONS", "TF_BUILD", "TEAMCITY_VERSION");
+
+    /** A terminal whose width does not change. */
+    public Terminal(PrintStream out, PrintStream err, boolean colour, int columns, boolean live) {
+        this(out, err, colour, () -> columns, live);
+    }
+
+    /** How many characters of a result fit into a line. */
+    public int columns() {
+        return width.getAsInt();
+    }
 
     /**
      * This process's own streams, which also replace {@link System#out} and {@link System#err}. Standard error is always
@@ -63,7 +75,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean colour, int col
             if (terminals == null && isWindows()) {
                 WindowsConsole out = WindowsConsole.of(WindowsConsole.STANDARD_OUTPUT);
                 WindowsConsole err = WindowsConsole.of(WindowsConsole.STANDARD_ERROR);
-                return new Watched(out.obeysEscapes(), err.obeysEscapes(), out.columns().orElse(STANDARD_COLUMNS));
+                return new Watched(out.obeysEscapes(), err.obeysEscapes(), out.size().map(WindowSize::columns).orElse(STANDARD_COLUMNS));
             }
             if (terminals == null) {
                 Console console = System.console();
@@ -79,8 +91,15 @@ public record Terminal(PrintStream out, PrintStream err, boolean colour, int col
     /** The same terminal with long lines broken to fit its window. Files and pipes get their lines unchanged. */
     public Terminal wrapping() {
         Watched watched = Watched.now();
-        PrintStream messages = watched.err() ? new WrappingStream(err, columns) : err;
-        return watched.out() ? new Terminal(new WrappingStream(out, columns), messages, colour, columns, live) : this;
+        PrintStream messages = watched.err() ? new WrappingStream(err, width) : err;
+        return watched.out() ? new Terminal(new WrappingStream(out, width), messages, colour, width, live) : this;
+    }
+
+    /** The same terminal, whose lines follow a changing width. */
+    public Terminal following(IntSupplier columns) {
+        UnaryOperator<PrintStream> follow =
+                stream -> stream instanceof WrappingStream old ? new WrappingStream(old.target, columns) : stream;
+        return new Terminal(follow.apply(out), follow.apply(err), colour, columns, live);
     }
 
     /** Says something on standard error, on a line of its own or several; no build system obeys any of it. */
@@ -101,7 +120,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean colour, int col
 
     /** How a scorecard is to look on standard output. */
     public TerminalCard.Style style() {
-        return new TerminalCard.Style(colour, columns, isPlain(out)).startedAs(System.getProperty("assay.name", "assay"));
+        return new TerminalCard.Style(colour, columns(), isPlain(out)).startedAs(System.getProperty("assay.name", "assay"));
     }
 
     /** What the reader types to start Assay: {@code assay}, or the launcher in a student's project. */

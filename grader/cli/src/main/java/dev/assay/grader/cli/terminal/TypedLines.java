@@ -45,6 +45,11 @@ public final class TypedLines {
         return !lines.isEmpty();
     }
 
+    /** Whether a line that is not empty is waiting. */
+    public boolean hasCommand() {
+        return lines.stream().anyMatch(line -> !line.isEmpty());
+    }
+
     /** Takes the next line, without surrounding white space. Never waits. */
     public Optional<String> poll() {
         return Optional.ofNullable(lines.poll());

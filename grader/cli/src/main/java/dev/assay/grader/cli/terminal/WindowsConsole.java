@@ -8,33 +8,35 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
-import java.util.OptionalInt;
+import java.util.Optional;
 
 /**
  * The console of Windows behind a standard stream. An older one prints escape sequences instead of obeying them, until
  * a program asks it to.
  *
  * @param obeysEscapes whether colours and lines that overwrite themselves work; false for a file and a pipe too
- * @param columns how many characters fit into a line of its window
+ * @param size the size of its window; empty for a file or a pipe
  */
 @SuppressWarnings("restricted")
-record WindowsConsole(boolean obeysEscapes, OptionalInt columns) {
+record WindowsConsole(boolean obeysEscapes, Optional<WindowSize> size) {
     /** What GetStdHandle calls standard output. */
     static final int STANDARD_OUTPUT = -11;
 
     /** What GetStdHandle calls standard error. */
     static final int STANDARD_ERROR = -12;
 
-    static final WindowsConsole NONE = new WindowsConsole(false, OptionalInt.empty());
+    static final WindowsConsole NONE = new WindowsConsole(false, Optional.empty());
 
     private static final int ENABLE_PROCESSED_OUTPUT = 1;
     private static final int ENABLE_VIRTUAL_TERMINAL_PROCESSING = 4;
 
-    /** CONSOLE_SCREEN_BUFFER_INFO: eleven numbers of 16 bits; two are the left and the right edge of the window. */
+    /** CONSOLE_SCREEN_BUFFER_INFO: eleven numbers of 16 bits; four are the edges of the window. */
     private static final MemoryLayout BUFFER_INFO = MemoryLayout.sequenceLayout(11, ValueLayout.JAVA_SHORT);
 
     private static final int LEFT = 5;
+    private static final int TOP = 6;
     private static final int RIGHT = 7;
+    private static final int BOTTOM = 8;
 
     /** Asks the console behind a stream of this process to obey escape sequences, and says what it is like. */
     static WindowsConsole of(int stream) {
@@ -67,12 +69,13 @@ record WindowsConsole(boolean obeysEscapes, OptionalInt columns) {
             boolean obeys = (int) setMode.invokeExact(handle, wanted) != 0;
             MemorySegment info = arena.allocate(BUFFER_INFO);
             if ((int) getInfo.invokeExact(handle, info) == 0) {
-                return new WindowsConsole(obeys, OptionalInt.empty());
+                return new WindowsConsole(obeys, Optional.empty());
             }
             // One less than the window has: after a full line this console would begin another.
             int columns =
                     info.getAtIndex(ValueLayout.JAVA_SHORT, RIGHT) - info.getAtIndex(ValueLayout.JAVA_SHORT, LEFT);
-            return new WindowsConsole(obeys, OptionalInt.of(columns));
+            int rows = info.getAtIndex(ValueLayout.JAVA_SHORT, BOTTOM) - info.getAtIndex(ValueLayout.JAVA_SHORT, TOP) + 1;
+            return new WindowsConsole(obeys, Optional.of(new WindowSize(columns, rows)));
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {

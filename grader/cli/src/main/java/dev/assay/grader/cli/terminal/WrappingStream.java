@@ -3,6 +3,7 @@ package dev.assay.grader.cli.terminal;
 import dev.assay.grader.report.Cells;
 import dev.assay.grader.report.WorkflowCommands;
 import java.io.PrintStream;
+import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,22 +23,23 @@ final class WrappingStream extends PrintStream {
     private static final int MIN_COLUMNS = 40;
 
     final PrintStream target;
-    private final int columns;
+    private final IntSupplier window;
 
-    WrappingStream(PrintStream target, int columns) {
+    WrappingStream(PrintStream target, IntSupplier window) {
         super(target, true, target.charset());
         this.target = target;
-        this.columns = Math.max(MIN_COLUMNS, columns);
+        this.window = window;
     }
 
     @Override
     public void print(String text) {
+        int columns = Math.max(MIN_COLUMNS, window.getAsInt());
         super.print(Stream.of(String.valueOf(text).split("\n", -1))
-                .map(line -> line.startsWith("\r") || width(line) <= columns ? line : wrap(line))
+                .map(line -> line.startsWith("\r") || width(line) <= columns ? line : wrap(line, columns))
                 .collect(Collectors.joining("\n")));
     }
 
-    private String wrap(String line) {
+    private static String wrap(String line, int columns) {
         String margin = line.replaceFirst(MARGIN, "$1");
         Matcher word = Pattern.compile("\\s*+(%s|%s|\\S{1,%d})".formatted(COMMAND, PATH, columns - width(margin)))
                 .matcher(line.substring(margin.length()));

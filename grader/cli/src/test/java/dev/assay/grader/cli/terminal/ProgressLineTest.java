@@ -47,6 +47,15 @@ class ProgressLineTest {
     }
 
     @Test
+    void nothingIsLeftOrShownOnceTheProgramExits() {
+        ProgressLine line = line(true, false);
+        line.show("one");
+        line.clearForExit();
+        line.show("the test process exited with code 137; retrying");
+        assertEquals("\r\033[Kone\r\033[K", text());
+    }
+
+    @Test
     void aLogFileGetsNothing() {
         ProgressLine line = line(false, false);
         line.show("one");

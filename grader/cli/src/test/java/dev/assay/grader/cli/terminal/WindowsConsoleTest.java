@@ -12,7 +12,6 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +26,7 @@ class WindowsConsoleTest {
     void console() throws Exception {
         try (Arena arena = Arena.ofConfined()) {
             WindowsConsole out = WindowsConsole.of(WindowsConsole.STANDARD_OUTPUT, kernel32.in(arena));
-            assertEquals(new WindowsConsole(true, OptionalInt.of(119)), out);
+            assertEquals(new WindowsConsole(true, Optional.of(new WindowSize(119, 30))), out);
             assertEquals(2 | 1 | 4, kernel32.mode);
         }
     }
@@ -48,7 +47,7 @@ class WindowsConsoleTest {
         try (Arena arena = Arena.ofConfined()) {
             kernel32.isOld = true;
             WindowsConsole out = WindowsConsole.of(WindowsConsole.STANDARD_OUTPUT, kernel32.in(arena));
-            assertEquals(new WindowsConsole(false, OptionalInt.of(119)), out);
+            assertEquals(new WindowsConsole(false, Optional.of(new WindowSize(119, 30))), out);
         }
     }
 

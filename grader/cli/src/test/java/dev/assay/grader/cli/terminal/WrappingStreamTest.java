@@ -45,7 +45,7 @@ class WrappingStreamTest {
 
     private static List<String> printed(String line) {
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
-        new WrappingStream(new PrintStream(shown, true, UTF_8), 40).println(line);
+        new WrappingStream(new PrintStream(shown, true, UTF_8), () -> 40).println(line);
         return shown.toString(UTF_8).lines().toList();
     }
 }

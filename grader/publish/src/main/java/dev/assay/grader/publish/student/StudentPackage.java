@@ -4,6 +4,7 @@ import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.admit.AllowedPage;
 import dev.assay.grader.checkstyle.CheckstyleRun;
 import dev.assay.grader.io.Resources;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -277,6 +278,11 @@ public final class StudentPackage {
         bundle.add(
                 "%s/labs/%s/%s".formatted(HOME, lab.manifest().id(), SuppliedTests.FILE),
                 SuppliedTests.list(below(bundle, TESTS)));
+        if (lab.manifest().has(Capability.CONTRACT)) {
+            bundle.add(
+                    "%s/labs/%s/%s".formatted(HOME, lab.manifest().id(), SuppliedTests.SKELETON_FILE),
+                    SuppliedTests.list(below(bundle, "src/main/java/")));
+        }
         bundle.add(HOME + "/LICENSE", Files.readString(installation.checkout().resolve("LICENSE")));
     }
 

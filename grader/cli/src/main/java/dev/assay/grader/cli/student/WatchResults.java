@@ -1,0 +1,157 @@
+package dev.assay.grader.cli.student;
+
+import dev.assay.grader.StepwiseOrder;
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.report.Failures;
+import dev.assay.grader.report.WatchScreen;
+import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.score.Scorecard.TestScore;
+import dev.assay.grader.score.StepProgress;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** What a watch session knows about the student's code, and which tests it therefore runs next. */
+final class WatchResults {
+    private final StressFailures stressFailures = new StressFailures();
+    private RunResult lastCheck = RunResult.of(ExitCode.DOES_NOT_HOLD);
+    private boolean isCurrent;
+    private List<String> justFailed = List.of();
+    private Optional<Findings> shown = Optional.empty();
+    private List<String> notes = List.of();
+
+    /** Which tests a check runs. */
+    enum Scope {
+        /** Those that just failed, and then the steps up to the first with a failure. */
+        UNTIL_FAILURE,
+        EVERYTHING
+    }
+
+    /** The findings of the last completed check or search; empty if it had none. */
+    Optional<Findings> shown() {
+        return shown;
+    }
+
+    /** What the run behind {@link #shown} has said besides its findings. */
+    List<String> notes() {
+        return notes;
+    }
+
+    StressFailures stressFailures() {
+        return stressFailures;
+    }
+
+    /** Whether a check has completed since the code or the selection last changed. */
+    boolean isCurrent() {
+        return isCurrent;
+    }
+
+    /** The code or the selection has changed. */
+    void outdate() {
+        isCurrent = false;
+    }
+
+    /** That of the last completed check. A success does not count for code that has changed since. */
+    int exitCode() {
+        return !isCurrent && lastCheck.exitCode() == ExitCode.HOLDS ? ExitCode.DOES_NOT_HOLD : lastCheck.exitCode();
+    }
+
+    /** Replaces the results, for a check that has printed its own report or could not start. */
+    void accept(RunResult check) {
+        lastCheck = check;
+        isCurrent = true;
+        shown = check.findings();
+        notes = List.of();
+    }
+
+    /** Checks the code without printing anything. Returns false and keeps the results if the check is cancelled. */
+    boolean check(ProjectRuns printing, SelectionOptions selection, Scope scope, BooleanSupplier isCancelled)
+            throws IOException, Rejected {
+        Said ofStress = new Said();
+        Said ofCheck = new Said();
+        try {
+            Optional<RunResult> stress = stressFailures.retry(
+                    ofStress.collectedFrom(printing), printing.line().watcher(isCancelled));
+            if (stress.isPresent() && scope == Scope.UNTIL_FAILURE) {
+                accept(stress.get(), ofStress, List.of("No other tests were run. Type c to run them."));
+                return true;
+            }
+            var order = Optional.of(new StepwiseOrder(justFailed)).filter(_ -> scope == Scope.UNTIL_FAILURE);
+            RunResult check = ofCheck.collectedFrom(printing).checkAgain(selection, order, isCancelled);
+            check.findings()
+                    .map(Findings::card)
+                    .filter(card -> card.status() == Scorecard.Status.GRADED)
+                    .ifPresent(card -> justFailed = toRunFirst(card));
+            if (stress.isPresent() && check.exitCode() == ExitCode.HOLDS) {
+                accept(stress.get(), ofStress, List.of("The other tests that ran have passed."));
+            } else {
+                accept(check, ofStress, ofCheck.lines());
+            }
+            return true;
+        } catch (CancellationException _) {
+            printing.line().clear();
+            ofStress.lines().forEach(printing.terminal().out()::println);
+            return false;
+        } finally {
+            printing.line().clear();
+        }
+    }
+
+    private void accept(RunResult result, Said ofStress, List<String> others) {
+        accept(result);
+        notes = Stream.concat(ofStress.lines().stream(), others.stream()).toList();
+    }
+
+    /**
+     * The failures of the first unfinished step. While an example fails, graded tests are left out, because they take much
+     * longer. If the step only lacks code, all its tests are included, so that the screen counts those that pass.
+     */
+    private static List<String> toRunFirst(Scorecard card) {
+        return WatchScreen.shownFailure(card)
+                .map(first -> Failures.toFixNow(card).stream()
+                        .filter(test -> card.stepOf(test).equals(card.stepOf(first)))
+                        .filter(test -> test.max() == 0 || first.max() > 0)
+                        .map(TestScore::id)
+                        .toList())
+                .or(() -> card.nextStep().map(StepProgress::tests))
+                .orElse(List.of());
+    }
+
+    /** Runs a stress search. Its findings are shown and kept only if it has found a bug. Empty if it was interrupted. */
+    Optional<RunResult> stress(ProjectRuns runs, SelectionOptions selection, long seed, BooleanSupplier isCancelled)
+            throws IOException, Rejected {
+        Optional<RunResult> result = runs.stress(selection, seed, isCancelled);
+        result.filter(found -> !found.stressFailures().isEmpty()).ifPresent(found -> {
+            stressFailures.add(found.stressFailures());
+            shown = found.findings();
+            notes = List.of("Each save now starts with %s. Type d to dismiss.".formatted(stressFailures.ids()));
+        });
+        return result;
+    }
+
+    /** Collects what runs print, so that it can be placed on the screen. */
+    private static final class Said {
+        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        private final PrintStream stream = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+
+        ProjectRuns collectedFrom(ProjectRuns runs) {
+            return runs.printingOn(
+                    new Terminal(stream, stream, false, runs.terminal().columns(), false));
+        }
+
+        List<String> lines() {
+            return bytes.toString(stream.charset())
+                    .lines()
+                    .filter(line -> !line.isBlank())
+                    .toList();
+        }
+    }
+}

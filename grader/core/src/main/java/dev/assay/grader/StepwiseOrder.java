@@ -1,0 +1,66 @@
+package dev.assay.grader;
+
+import dev.assay.grader.examine.ExaminationResult.Outcomes;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.Guidance;
+import dev.assay.grader.lab.LabManifest.Test;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The order of a check that ends early. Tests run in groups: first the given tests, and then each step's other tests.
+ * No group runs after one with a failure.
+ *
+ * @param first ids of the tests that run first; unknown ids are ignored
+ */
+public record StepwiseOrder(List<String> first) {
+    /** Copies the list. */
+    public StepwiseOrder {
+        first = List.copyOf(first);
+    }
+
+    /** The tests in this order. Each needs those of the previous group, so the test process skips it after a failure. */
+    List<Test> chained(List<Test> tests, Guidance guidance) {
+        List<Test> chain = new ArrayList<>();
+        Set<String> earlier = new HashSet<>();
+        List<String> previous = List.of();
+        for (List<Test> group : groups(tests, guidance)) {
+            for (Test test : group) {
+                Stream<String> own = test.needs().stream().filter(earlier::contains);
+                chain.add(test.withNeeds(
+                        Stream.concat(own, previous.stream()).distinct().toList()));
+                earlier.add(test.id());
+            }
+            previous = group.stream().map(Test::id).toList();
+        }
+        return chain;
+    }
+
+    /** The tests of the groups that ran, in their original order. */
+    List<Test> reached(List<Test> tests, Guidance guidance, Outcomes outcomes) {
+        Set<Test> reached = new HashSet<>();
+        for (List<Test> group : groups(tests, guidance)) {
+            reached.addAll(group);
+            if (!group.stream()
+                    .allMatch(test ->
+                            outcomes.of(test.id()).filter(Outcome::hasPassed).isPresent())) {
+                break;
+            }
+        }
+        return tests.stream().filter(reached::contains).toList();
+    }
+
+    private Iterable<List<Test>> groups(List<Test> tests, Guidance guidance) {
+        return tests.stream()
+                .collect(Collectors.groupingBy(
+                        test -> first.contains(test.id()) ? -1 : guidance.stepIndex(test),
+                        TreeMap::new,
+                        Collectors.toList()))
+                .values();
+    }
+}
