@@ -81,7 +81,8 @@ class PrintedOutputIT {
         assertFalse(steps.contains("##[") || steps.contains("\u001b"), steps);
 
         String earlier = run(1, "replay silent/traces/P6.json").out();
-        assertTrue(earlier.contains("REPRODUCED") && earlier.contains("  S0 is asked by S2\n"), earlier);
+        assertTrue(earlier.contains("REPRODUCED") && earlier.contains("prints \"S0 is asked by S2\""), earlier);
+        assertEquals(earlier.indexOf("S0 is asked by S2"), earlier.lastIndexOf("S0 is asked by S2"), earlier);
     }
 
     @Test
