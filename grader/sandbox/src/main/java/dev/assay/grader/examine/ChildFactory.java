@@ -77,7 +77,8 @@ final class ChildFactory implements ChildProcess.Source {
             return startMetered(lab, isPlain, List.of());
         }
         CacheUse cache = cacheUse(lab, isPlain);
-        return JvmChildProcess.startWriting(sandbox, confinement(), standard(lab), cache);
+        Optional<Path> libraries = Optional.of(lab.librariesJar().toAbsolutePath()).filter(Files::exists);
+        return JvmChildProcess.startWriting(sandbox, confinement(), standard(lab), cache, libraries);
     }
 
     @Override
@@ -105,8 +106,7 @@ final class ChildFactory implements ChildProcess.Source {
         JvmStart usual = start(lab);
         List<String> flags = standardFlags(usual.flags(), TestLibraries.neededBy(lab, installation));
         flags.addAll(NativeAccess.denials(lab));
-        return new JvmStart(flags,
-                Stream.concat(usual.classPath().stream(), Stream.of(lab.librariesJar()).filter(Files::exists)).toList(), MAIN);
+        return new JvmStart(flags, usual.classPath(), MAIN);
     }
 
     @Override
@@ -118,7 +118,7 @@ final class ChildFactory implements ChildProcess.Source {
         flags.add("-javaagent:" + agent.toAbsolutePath());
         List<Path> classPath = Stream.concat(installation.childJars().stream(), installation.testLibraries().stream()).toList();
         return JvmChildProcess.startWriting(sandbox, Optional.of(confinement().orElseThrow()),
-                new JvmStart(flags, classPath, PLAIN_MAIN), CacheUse.none("different class path"));
+                new JvmStart(flags, classPath, PLAIN_MAIN), CacheUse.none("different class path"), Optional.empty());
     }
 
     private static List<String> standardFlags(List<String> usual, List<Path> testLibraries) {
@@ -176,7 +176,7 @@ final class ChildFactory implements ChildProcess.Source {
     @Override
     public Optional<String> tryPrivateFolder() {
         JvmStart trial = new JvmStart(JvmChildProcess.FLAGS, installation.childJars(), FOLDER_TRIAL_MAIN);
-        try (JvmChildProcess child = JvmChildProcess.startWriting(sandbox, confinement(), trial, CacheUse.none("trial"))) {
+        try (JvmChildProcess child = JvmChildProcess.startWriting(sandbox, confinement(), trial, CacheUse.none("trial"), Optional.empty())) {
             return child.succeedsWithin(Duration.ofMinutes(1))
                     ? Optional.empty()
                     : Optional.of("the test process %s: %s".formatted(child.fate(), child.errors().lines().findFirst().orElse("no message")));

@@ -208,6 +208,71 @@ class StandardRuntimeIT {
         assertTrue(report.contains("twice: 21"), report);
     }
 
+    @Test
+    void aLibraryFindsTheRunningTestsClassesAndResources() throws Exception {
+        Path library = JUnitProject.write(folder.resolve("library"), JUnitProject.files("""
+                //// Plugins.java
+                package course;
+                import java.io.*;
+                import java.util.*;
+                public class Plugins {
+                    private static final ClassLoader OWN = Plugins.class.getClassLoader();
+                    public static Class<?> named(String name) throws Exception { return Class.forName(name); }
+                    public static Class<?> inContext(String name) throws Exception { return Thread.currentThread().getContextClassLoader().loadClass(name); }
+                    public static Object service() { return ServiceLoader.load(Runnable.class, OWN).findFirst().orElseThrow(); }
+                    public static String setting() throws Exception { return new String(Plugins.class.getResourceAsStream("/setting.txt").readAllBytes()); }
+                    public static Object copy(Object value) throws Exception {
+                        var bytes = new ByteArrayOutputStream();
+                        try (var out = new ObjectOutputStream(bytes)) { out.writeObject(value); }
+                        return new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
+                    }
+                    public static Object registered() {
+                        var root = java.util.logging.Logger.getLogger("");
+                        if (root.getFilter() == null) { root.setFilter(new Filter()); }
+                        return (Filter) root.getFilter();
+                    }
+                    static class Filter implements java.util.logging.Filter { public boolean isLoggable(java.util.logging.LogRecord record) { return true; } }
+                }
+                //// classes/setting.txt
+                library
+                """));
+        JUnitProject.run("javac", "-d", library + "/classes", library + "/Plugins.java");
+        Path jar = Files.createDirectories(folder.resolve("project/lib")).resolve("course.jar");
+        JUnitProject.run("jar", "--create", "--file", jar.toString(), "-C", library + "/classes", ".");
+
+        String out = importNotes("""
+                //// src/main/java/Job.java
+                public class Job implements Runnable, java.io.Serializable {
+                    static int runs;
+                    public void run() { runs++; }
+                    static Object named(String name) throws Exception { return course.Plugins.named(name); }
+                }
+                //// src/test/resources/META-INF/services/java.lang.Runnable
+                Job
+                //// src/test/resources/setting.txt
+                project
+                //// src/test/java/PluginTest.java
+                import course.Plugins;
+                import org.junit.jupiter.api.Test;
+                class PluginTest {
+                    @Test void byName() throws Exception { assert Job.named("Job") == Job.class && Plugins.inContext("Job") == Job.class; }
+                    @Test void service() { ((Job) Plugins.service()).run(); assert Job.runs > 0; }
+                    @Test void copy() throws Exception { assert Plugins.copy(new Job()) instanceof Job; }
+                    @Test void resource() throws Exception {
+                        assert Plugins.setting().startsWith("project");
+                        assert Job.class.getClassLoader().resources("setting.txt").count() == 2;
+                    }
+                    @Test void registers() throws Exception { Plugins.registered(); byName(); }
+                    @Test void registersAgain() throws Exception { registers(); }
+                }
+                """);
+
+        assertTrue(out.contains("6 public tests"), out);
+        Path job = folder.resolve("project/src/main/java/Job.java");
+        Files.writeString(job, Files.readString(job).replace("runs++;", ""));
+        assertEquals(Set.of("service"), failures(grade()).keySet());
+    }
+
     private String importNotes(String more) throws Exception {
         JUnitProject.write(folder.resolve("project"), JUnitProject.files(PROJECT + more));
         Program.Result result = new Program(folder)

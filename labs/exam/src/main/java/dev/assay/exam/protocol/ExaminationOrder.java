@@ -74,6 +74,9 @@ public record ExaminationOrder(
     /** In a JUnit lab, marks a system property of the tests, by its name. Its bytes are the value, in UTF-8. */
     public static final String PROPERTY = "property:";
 
+    /** In the standard runtime, the system property of the test process that names the jar with the lab's libraries. */
+    public static final String LIBRARIES_PROPERTY = "assay.libraries";
+
     /** In a JUnit lab, an empty entry that says that the submission is the reference solution of an import. */
     public static final String IS_REFERENCE = "reference:";
 

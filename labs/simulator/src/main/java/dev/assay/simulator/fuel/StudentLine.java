@@ -97,7 +97,7 @@ final class StudentLine {
 
     static boolean isStudents(Class<?> type) {
         ClassLoader loader = type.getClassLoader();
-        return loader != null && !isAncestor(loader);
+        return loader != null && !isAncestor(loader) && !"libraries".equals(loader.getName());
     }
 
     private static boolean isAncestor(ClassLoader loader) {

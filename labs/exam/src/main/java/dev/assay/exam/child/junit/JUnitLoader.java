@@ -43,8 +43,12 @@ final class JUnitLoader extends ClassLoader {
      * @param withOwnTests whether the student's own tests are visible
      * @param folder where the resources are in the standard runtime
      */
-    JUnitLoader(SortedMap<String, byte[]> entries, boolean withOwnTests, Optional<PrivateFolder> folder) {
-        super(SolutionLoader.SUBMISSION, JUnitLoader.class.getClassLoader());
+    JUnitLoader(
+            SortedMap<String, byte[]> entries,
+            boolean withOwnTests,
+            Optional<PrivateFolder> folder,
+            ClassLoader parent) {
+        super(SolutionLoader.SUBMISSION, parent);
         this.entries = entries;
         this.folder = folder;
         this.prefixes = withOwnTests
@@ -81,6 +85,10 @@ final class JUnitLoader extends ClassLoader {
         return getParent().loadClass(name);
     }
 
+    boolean defines(String name) {
+        return classFile(name).isPresent();
+    }
+
     private Optional<byte[]> classFile(String name) {
         return prefixes.stream()
                 .filter(prefix -> entries.containsKey(prefix + name))
@@ -115,8 +123,9 @@ final class JUnitLoader extends ClassLoader {
 
     @Override
     protected Enumeration<URL> findResources(String name) {
-        return Collections.enumeration(
-                Optional.ofNullable(findResource(name)).stream().toList());
+        // The libraries' loader has listed this loader's resource already.
+        URL own = getParent() instanceof LibraryLoader ? null : findResource(name);
+        return Collections.enumeration(Optional.ofNullable(own).stream().toList());
     }
 
     private static URL url(String name, byte[] bytes) {

@@ -81,6 +81,7 @@ public final class JUnitTests {
     private long extraFuel = 60_000_000_000L;
 
     private int fullHeaps;
+    private Optional<LibraryLoader> libraries = LibraryLoader.first();
 
     /** That of the latest run, or null if only its budget limited memory. */
     private HeapLimit heapLimit;
@@ -183,7 +184,13 @@ public final class JUnitTests {
     }
 
     JUnitLoader loader(ExaminationOrder.Test test) {
-        return new JUnitLoader(classes.entriesFor(test), test.isOwn(), folder);
+        ClassLoader parent = libraries.isPresent() ? libraries.get() : JUnitTests.class.getClassLoader();
+        return new JUnitLoader(classes.entriesFor(test), test.isOwn(), folder, parent);
+    }
+
+    /** Whether the next test would meet two copies of the libraries. */
+    boolean hasStaleLibraries() {
+        return libraries.filter(LibraryLoader::hasLivePredecessor).isPresent();
     }
 
     /** Runs a test's whole lifecycle once, and calls {@code onDecided} as soon as its result is certain. */
@@ -248,7 +255,8 @@ public final class JUnitTests {
     }
 
     /** Lets the collector free what the test's static fields hold, which may be the whole heap. */
-    private static void releaseClasses() {
+    private void releaseClasses() {
+        libraries = libraries.map(LibraryLoader::endTest);
         DefaultLoaders.set(JUnitTests.class.getClassLoader());
         RunningTest.end();
         Measurements.use(Measurements.Mode.SKIP);
@@ -257,6 +265,7 @@ public final class JUnitTests {
     private void launch(ExaminationOrder.Test test, JUnitListener listener, JUnitLoader loader)
             throws ReflectiveOperationException, IOException {
         DefaultLoaders.set(loader);
+        libraries.ifPresent(shared -> shared.beginTest(loader));
         listener.refill();
         RunningTest.begin(loader, order.submission().keySet());
         boolean isReference = order.submission().containsKey(ExaminationOrder.IS_REFERENCE);

@@ -75,7 +75,8 @@ public final class StandardTests {
             if (finished.status() == Finished.Status.TROUBLE
                     || !hasSpareDescriptors(SPARE_DESCRIPTORS)
                     || !StandardDescriptors.areOpen()
-                    || hasOtherThreads()) {
+                    || hasOtherThreads()
+                    || junit.hasStaleLibraries()) {
                 return;
             }
         }
