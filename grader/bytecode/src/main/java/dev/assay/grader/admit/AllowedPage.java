@@ -53,7 +53,7 @@ public final class AllowedPage {
                   needs. Calls may nest 9,000 deep. A run may allocate 256 MB in total, garbage included. If your code exceeds a budget,
                   the test fails and reports the line.
                 - **Simulated time does not advance while your code runs**, except while it waits for something that your lab provides.
-                - **Class names with a dollar sign** are reserved for the compiler.
+                - **Class names with a dollar sign** are reserved for the compiler. A nested class may have single ones inside its name.
                 """ + LIBRARY + NO_THREADS + """
 
                 ## Allowed

@@ -120,7 +120,7 @@ final class ClassScan {
         annotations(model.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
                 .flatMap(attribute -> attribute.annotations().stream()));
         attributes(model.attributes().stream());
-        simpleName(model).filter(name -> name.contains("$")).ifPresent(this::refuseName);
+        reservedName(model).ifPresent(this::refuseName);
         for (FieldModel field : model.fields()) {
             line = 0;
             own(field.fieldName().stringValue(), field.flags().has(AccessFlag.SYNTHETIC));
@@ -208,15 +208,18 @@ final class ClassScan {
         isForbidden = wasForbidden || ClassNameForms.classOf(type).filter(name -> world.shape(name).isEmpty()).isPresent();
     }
 
-    /** The name that stands in the source; anonymous classes have none. */
-    static Optional<String> simpleName(ClassModel model) {
+    /**
+     * The name in the source, if it is reserved. A top-level class with a dollar sign could pose as a nested class. A nested
+     * class could pose only as a generated one, whose binary name has two dollar signs in a row.
+     */
+    static Optional<String> reservedName(ClassModel model) {
         Optional<InnerClassInfo> inner = model.findAttribute(Attributes.innerClasses()).stream()
                 .flatMap(attribute -> attribute.classes().stream())
                 .filter(one -> one.innerClass().equals(model.thisClass()))
                 .findFirst();
         return inner.isPresent()
-                ? inner.get().innerName().map(name -> name.stringValue())
-                : Optional.of(model.thisClass().asSymbol().displayName());
+                ? inner.get().innerName().map(name -> name.stringValue()).filter(name -> ("$" + name + "$").contains("$$"))
+                : Optional.of(model.thisClass().asSymbol().displayName()).filter(name -> name.contains("$"));
     }
 
     private void own(String member, boolean isMadeByCompiler) {

@@ -310,23 +310,23 @@ public final class JUnitLinker {
     }
 
     /**
-     * A top-level class with a dollar sign could pose as a nested or generated class, so it never reaches the test
-     * process. Its uses then become traps, like those of any unknown class.
+     * A class with a {@linkplain ClassScan#reservedName reserved name} never reaches the test process. Its uses then
+     * become traps, like those of any unknown class.
      */
     private static void removeReservedNames(
             Map<String, byte[]> own, Compiled.Classes compiled, RefusalCollector findings) {
         for (String name : List.copyOf(own.keySet())) {
-            String simple = name.substring(name.lastIndexOf('.') + 1);
-            boolean isCandidate = simple.contains("$") && own.containsKey(name) && !compiled.isGiven(name);
-            if (isCandidate
-                    && ClassScan.simpleName(ClassFile.of().parse(own.get(name))).equals(Optional.of(simple))) {
+            Optional<String> simple = name.contains("$") && own.containsKey(name) && !compiled.isGiven(name)
+                    ? ClassScan.reservedName(ClassFile.of().parse(own.get(name)))
+                    : Optional.empty();
+            if (simple.isPresent()) {
                 own.keySet().removeIf(other -> (other + "$").startsWith(name + "$") && !compiled.isGiven(other));
                 findings.addTrapped(
                         name,
                         0,
                         Refusal.Rule.UNLISTED,
                         "the class %s was left out: its name contains a dollar sign"
-                                .formatted(PrintableText.line(simple, 200)),
+                                .formatted(PrintableText.line(simple.get(), 200)),
                         "a name without a dollar sign, if your solution needs this class");
             }
         }
