@@ -99,8 +99,8 @@ public record ReferenceRun(
                 .filter(test -> outcomes.get(test).status() == Outcome.Status.FAILED)
                 .filter(test -> !isConclusive(outcomes.get(test)))
                 .collect(Collectors.toCollection(ArrayList::new));
-        if (!isMetered) {
-            // If it passes on its own at the second try, it is flaky instead.
+        for (int run = 1; !isMetered && run < STANDARD_RUNS; run++) {
+            // If it ever passes on its own, it is flaky instead. So it must fail as often as it then has to pass.
             run(new Lab(lab.with(settings.with(fuel, withClass)), built.folder()), dependent, reference, examine)
                     .forEach((test, again) -> {
                         if (again.hasPassed()) {
@@ -178,8 +178,10 @@ public record ReferenceRun(
     }
 
     /**
-     * The result of a request, if these runs have passed its tests with the same classes and files. A metered runtime
-     * has none, because it ran once, with larger budgets of instructions and memory than the lab now has.
+     * The result of a request, if these runs have passed its tests with the same classes, files and seeds. The lab's
+     * budgets are smaller than those of these runs, but at least {@link #MIN_SLACK} times what a test has spent. That also
+     * covers its memory, because allocating costs instructions. With simulated threads, the clock speeds up late in a
+     * budget, so a test that came that far has to run again.
      */
     public Optional<ExaminationResult> resultOf(ExaminationRequest request) {
         SortedMap<String, byte[]> ran = new TreeMap<>(classes);
@@ -190,9 +192,12 @@ public record ReferenceRun(
         Map<String, Outcome> byMethod = passes.keySet().stream().collect(Collectors.toMap(Test::method, passes::get));
         List<Outcome> known = request.tests().stream()
                 .flatMap(test -> Stream.ofNullable(byMethod.get(test.method()))
-                        .filter(pass -> pass.testId().equals(test.id())))
+                        .filter(pass -> pass.testId().equals(test.id()) && pass.fuelSpent() < MAX_FUEL / 4 * 3))
                 .toList();
-        return isSameProgram && known.size() == request.tests().size() && !manifest.has(Capability.METERING)
+        boolean isSameRun = request.rootSeed() == ExaminationRequest.STANDARD_ROOT_SEED
+                && request.seedFactor() == 1
+                && request.lab().manifest().fuelPerTest() >= NEGLIGIBLE_FUEL;
+        return isSameProgram && isSameRun && known.size() == request.tests().size()
                 ? Optional.of(new ExaminationResult.Outcomes(known, "", 0, new ExaminationResult.Facts("", 1, 0, "")))
                 : Optional.empty();
     }
