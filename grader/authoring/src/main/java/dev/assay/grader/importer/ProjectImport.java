@@ -288,6 +288,14 @@ public final class ProjectImport {
                     sources.libraries(),
                     sources.setup().with(sources.setup().project().allowingExit()));
         }
+        // An update keeps the compiler, because the choice affects how much fits into a test's CPU time.
+        if (start.tests().isEmpty()
+                ? observed.plain().filter(PlainResults::computesLong).isPresent()
+                : start.setup().project().computesLong()) {
+            sources = sources.with(
+                    sources.libraries(),
+                    sources.setup().with(sources.setup().project().computingLong()));
+        }
         runtimes = sources.setup().has(Capability.CONSOLE_PROGRAM) ? metered(runtimes) : runtimes;
         JUnitSettings old = start.junit().orElseThrow();
         List<String> skipped = Stream.concat(observed.leftOut().stream(), old.skipped().stream())

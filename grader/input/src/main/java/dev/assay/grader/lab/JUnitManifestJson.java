@@ -49,6 +49,7 @@ final class JUnitManifestJson {
                 "usesTestLibraries",
                 "mainLibraries",
                 "allowsExit",
+                "computesLong",
                 "properties",
                 "sourceFolders",
                 "schedules",
@@ -154,7 +155,8 @@ final class JUnitManifestJson {
                         lab.get("sourceFolders"), folder -> folder.string(FOLDER, "a folder such as src/main/java")),
                 lab.get("usesTestLibraries").ifPresent().map(JsonValue::bool).orElse(false),
                 strings(lab.get("mainLibraries")),
-                lab.get("allowsExit").ifPresent().map(JsonValue::bool).orElse(false));
+                lab.get("allowsExit").ifPresent().map(JsonValue::bool).orElse(false),
+                lab.get("computesLong").ifPresent().map(JsonValue::bool).orElse(false));
     }
 
     private static Part part(JsonValue part) {
@@ -244,6 +246,9 @@ final class JUnitManifestJson {
         }
         if (setup.project().allowsExit()) {
             json.addProperty("allowsExit", true);
+        }
+        if (setup.project().computesLong() && !setup.has(Capability.METERING)) {
+            json.addProperty("computesLong", true);
         }
         if (!setup.project().properties().isEmpty()) {
             json.add(

@@ -13,13 +13,15 @@ import java.util.TreeMap;
  * @param usesTestLibraries whether submissions are compiled with JUnit and the other libraries that come with Assay
  * @param mainLibraries file names of the lab's jars that submissions are compiled with even if the solution does not use them
  * @param allowsExit whether submissions may call {@code System.exit}; only in a metered runtime
+ * @param computesLong whether the tests run long enough for the JVM's optimizing compiler to pay; only in the standard runtime
  */
 public record ProjectSettings(
         SortedMap<String, String> properties,
         List<String> sourceFolders,
         boolean usesTestLibraries,
         List<String> mainLibraries,
-        boolean allowsExit) {
+        boolean allowsExit,
+        boolean computesLong) {
     /** The settings of a lab whose manifest states none. */
     public static final ProjectSettings NONE = new ProjectSettings(new TreeMap<>(), List.of(), false, List.of());
 
@@ -36,11 +38,16 @@ public record ProjectSettings(
             List<String> sourceFolders,
             boolean usesTestLibraries,
             List<String> mainLibraries) {
-        this(properties, sourceFolders, usesTestLibraries, mainLibraries, false);
+        this(properties, sourceFolders, usesTestLibraries, mainLibraries, false, false);
     }
 
     /** The same settings, but submissions may call {@code System.exit}. */
     public ProjectSettings allowingExit() {
-        return new ProjectSettings(properties, sourceFolders, usesTestLibraries, mainLibraries, true);
+        return new ProjectSettings(properties, sourceFolders, usesTestLibraries, mainLibraries, true, computesLong);
+    }
+
+    /** The same settings, for tests that compute for a long time. */
+    public ProjectSettings computingLong() {
+        return new ProjectSettings(properties, sourceFolders, usesTestLibraries, mainLibraries, allowsExit, true);
     }
 }

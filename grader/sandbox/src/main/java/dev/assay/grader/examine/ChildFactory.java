@@ -106,6 +106,7 @@ final class ChildFactory implements ChildProcess.Source {
         JvmStart usual = start(lab);
         List<String> flags = standardFlags(usual.flags(), TestLibraries.neededBy(lab, installation));
         flags.addAll(NativeAccess.denials(lab));
+        flags.addAll(lab.manifest().setup().project().computesLong() ? JvmStart.LONG_RUN : List.of());
         return new JvmStart(flags, usual.classPath(), MAIN);
     }
 
@@ -113,6 +114,7 @@ final class ChildFactory implements ChildProcess.Source {
     public ChildProcess startPlainRun(boolean usesMockito) throws IOException {
         List<String> flags = standardFlags(JvmChildProcess.FLAGS, usesMockito ? installation.testLibraries() : List.of());
         flags.add("--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED");
+        flags.addAll(JvmStart.LONG_RUN);
         Path agent = installation.childJars().stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("assay-exam")).findFirst().orElseThrow();
         flags.add("-javaagent:" + agent.toAbsolutePath());

@@ -7,6 +7,7 @@ import dev.assay.grader.importer.cases.CaseTests;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.lab.LabManifest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +21,9 @@ import java.util.TreeSet;
 public final class PlainResults {
     /** About ten seconds, in the signs of life that a run sends twice a second. */
     private static final int LONG_TICKS = 20;
+
+    /** Tests that compute for less than this end before the JVM's optimizing compiler has paid for its work. */
+    private static final Duration LONG_COMPUTATION = Duration.ofSeconds(20);
 
     /** For each method that began, how many cases ended. */
     final Map<String, Integer> cases = new TreeMap<>();
@@ -49,6 +53,7 @@ public final class PlainResults {
     private final Map<String, String> standardUses = new TreeMap<>();
 
     private final Map<String, Integer> ticks = new TreeMap<>();
+    private final Map<String, Long> cpuNanos = new TreeMap<>();
     private String thrown = "";
 
     /** The class of the order that is running, and its method or else the class again. */
@@ -114,7 +119,10 @@ public final class PlainResults {
                     use.dependents.add(running);
                 }
             }
-            case WORKING -> ticks.merge(running, 1, Integer::sum);
+            case WORKING -> {
+                ticks.merge(running, 1, Integer::sum);
+                cpuNanos.merge(running, Long.parseLong(subject), Long::sum);
+            }
             case DONE -> {}
         }
     }
@@ -125,6 +133,15 @@ public final class PlainResults {
                 .filter(name -> !failed.containsKey(name) && !unselected.contains(name))
                 .map(name -> name + " " + standardUses.get(name))
                 .findFirst();
+    }
+
+    /** Whether the tests that have passed needed much CPU time in all. */
+    public boolean computesLong() {
+        return cpuNanos.keySet().stream()
+                        .filter(this::passes)
+                        .mapToLong(cpuNanos::get)
+                        .sum()
+                >= LONG_COMPUTATION.toNanos();
     }
 
     /** False only if a complete run did without this class, which has a binary or an internal name. */

@@ -1,11 +1,14 @@
 package dev.assay.grader.importer.trial;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.exam.protocol.PlainEvent;
 import dev.assay.exam.protocol.PlainEvent.Kind;
+import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -24,5 +27,18 @@ class PlainResultsTest {
 
         results.take(new PlainEvent(Kind.FAILED, "TillTest#saves"));
         assertEquals(Optional.empty(), results.needForStandardRuntime());
+    }
+
+    @Test
+    void onlyTheCpuTimeOfPassingTestsAsksForTheOptimizingCompiler() {
+        PlainResults results = new PlainResults();
+        for (String method : List.of("TillTest#sorts", "TillTest#loops")) {
+            results.take(new PlainEvent(Kind.STARTED, method));
+            results.take(new PlainEvent(Kind.WORKING, "12000000000"));
+        }
+        assertTrue(results.computesLong());
+
+        results.take(new PlainEvent(Kind.FAILED, "TillTest#loops"));
+        assertFalse(results.computesLong());
     }
 }

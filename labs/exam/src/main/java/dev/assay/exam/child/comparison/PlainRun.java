@@ -187,7 +187,7 @@ public final class PlainRun implements TestExecutionListener {
                 return;
             }
             StandardDescriptors.trim();
-            send(Kind.WORKING, "");
+            send(Kind.WORKING, String.valueOf(usedNanos));
         }
     }
 
