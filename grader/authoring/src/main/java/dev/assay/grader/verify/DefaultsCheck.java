@@ -79,7 +79,9 @@ final class DefaultsCheck {
         List<Integer> scores = new ArrayList<>();
         for (int i = 0; i < programs.size(); i++) {
             String subject = subjects.get(i);
-            switch (examiner.examine(examiner.prepare(programs.get(i)), request)) {
+            boolean isEmpty = !isSame(programs.get(i), stubs);
+            switch (examiner.examine(
+                    examiner.prepare(programs.get(i)), all -> request.apply(isEmpty ? all.forEmptyProgram() : all))) {
                 case SolutionResult.Unfit unfit -> messages.add(subject + " was not graded: it " + unfit.why());
                 case SolutionResult.Unknown unknown -> messages.add(subject + " was not graded: " + unknown.why());
                 case SolutionResult.Examined examined -> {
@@ -92,7 +94,7 @@ final class DefaultsCheck {
                             passed.stream().mapToInt(LabManifest.Test::points).sum();
                     // An unchanged skeleton is compared with its floor elsewhere. JUnit labs have no floor, and in an
                     // exercise on refactoring their starter code passes every test.
-                    boolean isExempt = isSame(programs.get(i), stubs)
+                    boolean isExempt = !isEmpty
                             && (!lab.has(Capability.IMPORTED_MATERIALS)
                                     || KnownSolution.notPassed(examined.outcomes())
                                             .isEmpty());

@@ -49,7 +49,7 @@ final class EqualsCheck {
         if (!tests.isEmpty()
                 && examiner.examine(
                                 new PreparedSolution.Fit(program, examiner.classes(program)),
-                                all -> all.withTests(tests))
+                                all -> all.withTests(tests).forEmptyProgram())
                         instanceof SolutionResult.Examined(List<Outcome> outcomes)) {
             tests.stream()
                     .filter(test -> outcomes.stream()

@@ -192,6 +192,11 @@ public record LabManifest(
         return copy(parts, tests, design, guidance, Optional.of(settings), rules);
     }
 
+    public LabManifest withFuelPerTest(long fuel) {
+        return new LabManifest(id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuel, parts, tests,
+                design, guidance, junit, rules, goals);
+    }
+
     /** This manifest with other hints by rule and other steps, unchecked. */
     public LabManifest withRulesAndSteps(List<Guidance.Rule> hints, List<Step> steps) {
         Guidance other = new Guidance(hints, guidance.closed(), guidance.stress(), steps, List.of(), guidance.requiresPublicTests());

@@ -80,6 +80,19 @@ public record ExaminationRequest(
         return new ExaminationRequest(lab, tests, submission, classes, rootSeed, seedFactor, traces);
     }
 
+    /**
+     * The same request for a program that does nothing. Tests often loop forever on such a program, so the standard runtime
+     * gives it a third of the usual time. That is still more than the reference needs for a test without a budget of its own.
+     */
+    public ExaminationRequest forEmptyProgram() {
+        if (!lab.manifest().has(Capability.PRIVATE_FOLDER)) {
+            return this;
+        }
+        LabManifest brief = lab.manifest().withFuelPerTest(Math.ceilDiv(lab.manifest().fuelPerTest(), 3));
+        return new ExaminationRequest(new Lab(brief, lab.folder(), lab.overrides(), lab.courseKey()),
+                tests, submission, reference, rootSeed, seedFactor, traces);
+    }
+
     /** The same request with other schedules: another root seed, and so many times as many. */
     public ExaminationRequest withSeed(long otherRootSeed, int otherFactor) {
         return new ExaminationRequest(lab, tests, submission, reference, otherRootSeed, otherFactor, traces);

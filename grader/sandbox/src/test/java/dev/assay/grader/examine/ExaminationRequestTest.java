@@ -6,11 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.lab.CourseKey;
+import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.lab.JUnitSettings;
+import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.SampleLab;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,5 +36,15 @@ class ExaminationRequestTest {
         hidden.forEach(test -> assertEquals(key.rootSeed(SampleLab.MANIFEST.id()), order.rootSeedOf(test)));
         open.forEach(test -> assertEquals(ExaminationRequest.STANDARD_ROOT_SEED, order.rootSeedOf(test)));
         assertNotEquals(ExaminationRequest.STANDARD_ROOT_SEED, order.hiddenRootSeed());
+    }
+
+    @Test
+    void an_empty_program_gets_less_time_only_in_the_standard_runtime() {
+        for (JUnitRuntime runtime : JUnitRuntime.values()) {
+            var settings = new JUnitSettings(List.of("Till"), Map.of(), Set.of(), Map.of(), List.of(), JUnitSetup.DEFAULT.in(runtime));
+            Lab lab = new Lab(SampleLab.MANIFEST.with(settings).withFuelPerTest(900), Path.of(""));
+            assertEquals(runtime == JUnitRuntime.STANDARD ? 300 : 900,
+                    ExaminationRequest.of(lab, new TreeMap<>()).forEmptyProgram().order().fuelPerTest());
+        }
     }
 }
