@@ -3,7 +3,7 @@
      lib/        the grader's own jars
      box/        the child JVM's jars
      junit/      the test libraries of JUnit labs
-     run/        the further jars of `assay run`
+     run/        the further jars of `assay run`, except for the PostgreSQL driver in lib/
      labs/<id>/  lab.json, contract.jar, public.jar, hidden.jar, skeleton/, and in some labs run.jar
      built       carries the time at which the build began; the launcher compares sources with it
      built-*     the same for the parts of a partial build; the launcher writes these -->
@@ -217,7 +217,7 @@
                 <!-- Poms name Assay's jars in box/, run/ and junit/ by their paths, which therefore have no version. -->
                 <copy todir="${next}">
                   <fileset dir="${labs}/exam/target" includes="box/*"/>
-                  <fileset dir="${labs}/runner/target" includes="run/*"/>
+                  <fileset dir="${labs}/runner/target" includes="run/*" excludes="run/postgresql-*"/>
                   <firstmatchmapper>
                     <regexpmapper from="^(.*assay-[a-z]+)-[0-9].*$$" to="\1.jar"/>
                     <identitymapper/>

@@ -113,10 +113,17 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
         return name.matches() && all.contains(jar.resolveSibling(name.group(1) + ".jar"));
     }
 
-    /** The jars that only {@code assay run} needs, in alphabetical order. Empty in packages that leave them out. */
+    /**
+     * The additional jars that {@code assay run} needs, in alphabetical order. Empty in packages that leave them out.
+     * An installation with the gradebook has PostgreSQL's driver only once, in lib/.
+     */
     public List<Path> runnerJars() {
         Path folder = home.resolve("run");
-        return Files.isDirectory(folder) ? withoutAliases(jars(folder)) : List.of();
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        Stream<Path> driver = lib().stream().filter(jar -> jar.getFileName().toString().startsWith("postgresql-"));
+        return Stream.concat(withoutAliases(jars(folder)).stream(), driver).sorted(Comparator.comparing(Path::getFileName)).toList();
     }
 
     /** The test libraries for JUnit labs, in alphabetical order. A package has only those that its labs need. */

@@ -97,7 +97,7 @@ public record ProgramFiles(Bundle bundle, String prefix) {
 
     /** Adds every jar of the program, those that publish and that grade a class included. */
     public void addAllJars(Installation installation) throws IOException {
-        addRunnerJars(installation);
+        addRunnerJars(installation.runnerJars().stream().filter(jar -> !installation.lib().contains(jar)).toList());
         addTestLibraries(installation.testLibraries());
         addJars(installation, installation.lib());
     }
@@ -105,13 +105,13 @@ public record ProgramFiles(Bundle bundle, String prefix) {
     /** Adds what {@code assay run} needs for a lab, if the lab supports it. Call this before {@link #addJars}. */
     public void addRunner(Installation installation, Lab lab) throws IOException {
         if (Files.exists(lab.runJar())) {
-            addRunnerJars(installation);
+            addRunnerJars(installation.runnerJars());
             bundle.add(folder(lab) + Lab.RUN, Files.readAllBytes(lab.runJar()));
         }
     }
 
-    private void addRunnerJars(Installation installation) throws IOException {
-        for (Path jar : installation.runnerJars()) {
+    private void addRunnerJars(List<Path> jars) throws IOException {
+        for (Path jar : jars) {
             bundle.add(prefix + "run/" + jar.getFileName(), Files.readAllBytes(jar));
         }
     }
