@@ -222,6 +222,31 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
         level.validate(spec);
         Audience audience = audience();
         Optional<Classroom50.Call> classroom50 = classroom50();
+        Job job = job(audience, classroom50);
+        // Whatever ends this, nobody takes an earlier submission's grade for this one's.
+        forget(job.folder(), Set.of());
+        TraceFiles.write(job.folder(), new TreeMap<>());
+        if (isSingleUseContainer && job.lab().manifest().has(Capability.PRIVATE_FOLDER)) {
+            System.setProperty(Examiner.SINGLE_USE_PROPERTY, "true");
+        }
+        Optional<Result> result = grade(job);
+        return result.isPresent() ? report(job, result.get()) : ExitCode.TROUBLE;
+    }
+
+    /**
+     * What the options ask for.
+     *
+     * @param lab the lab as it is graded
+     * @param edition the lab that an up-to-date student project has
+     */
+    private record Job(
+            Installation program, Lab lab, Lab edition, OutputFolder folder, Audience audience,
+            Optional<Classroom50.Call> classroom50) {}
+
+    /** @param refusal why this machine must not grade the lab */
+    private record Result(Graded graded, boolean isCacheMissing, Optional<String> refusal) {}
+
+    private Job job(Audience audience, Optional<Classroom50.Call> classroom50) throws IOException {
         if (publicTests && (course.hasOverrides() || courseFile != null)) {
             throw usage("%s cannot be combined with --public, because public tests award no points"
                     .formatted(course.hasOverrides() ? "--overrides" : "--course"));
@@ -232,93 +257,99 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
         Lab lab = courseFile != null ? course.assigned(program.labFolders(), labId, Optional.of(assignment().course()))
                 : publicTests ? onShelf.withPublicTests() : course.on(onShelf);
         OutputFolder folder = OutputFolder.asked(spec, out);
-        ProgressLine line = new ProgressLine(terminal, verbose);
-        Graded graded;
         if (lab.lacksHiddenTests()) {
             throw usage("cannot grade %s, because its hidden tests are not installed; %s".formatted(
                     labId, "add --public to grade without them (`assay check` runs the public tests too)"));
         }
-        // Whatever ends this, nobody takes an earlier submission's grade for this one's.
-        forget(folder, Set.of());
-        TraceFiles.write(folder, new TreeMap<>());
-        boolean isCacheMissing;
-        Optional<String> refusal;
-        if (isSingleUseContainer && lab.manifest().has(Capability.PRIVATE_FOLDER)) {
-            System.setProperty(Examiner.SINGLE_USE_PROPERTY, "true");
-        }
-        try (Grader grader = grader(program, line::announce)) {
+        return new Job(program, lab, publicTests ? onShelf : lab, folder, audience, classroom50);
+    }
+
+    /** Empty, after saying why, if the sandbox is weaker than the options require. */
+    private Optional<Result> grade(Job job) {
+        ProgressLine line = new ProgressLine(terminal, verbose);
+        try (Grader grader = grader(job.program(), line::announce)) {
             Optional<String> tooLow = level.shortfall(grader.examiner()::sandboxStatus);
             if (tooLow.isPresent()) {
                 line.announce("nothing was graded: " + tooLow.get());
-                return ExitCode.TROUBLE;
+                return Optional.empty();
             }
-            var request = new GradeRequest.Grade(lab, afterDueDate ? Audience.STUDENT_FULL : audience);
-            graded = grader.grade(request, path, line.watcher());
-            isCacheMissing = grader.resources().lacksFastStarts();
-            refusal = grader.examiner().refusal(lab);
+            var request = new GradeRequest.Grade(job.lab(), afterDueDate ? Audience.STUDENT_FULL : job.audience());
+            Graded graded = grader.grade(request, path, line.watcher());
+            return Optional.of(new Result(graded, grader.resources().lacksFastStarts(), grader.examiner().refusal(job.lab())));
         } catch (Rejected rejected) {
             throw usage(rejected.getMessage());
         } finally {
             line.clear();
         }
-        SandboxStatus sandboxStatus = graded.run().isolation();
-        if (sandboxStatus.level() < SandboxStatus.HIGHEST_WITHOUT_PACKAGES) {
-            terminal.say(sandboxStatus.summary());
+    }
+
+    private int report(Job job, Result result) throws IOException {
+        RunReport run = result.graded().run();
+        if (run.isolation().level() < SandboxStatus.HIGHEST_WITHOUT_PACKAGES) {
+            terminal.say(run.isolation().summary());
         }
-        Path runJson = folder.write(RUN_JSON, RunJson.bytes(graded.run().of(audience, lab.manifest())));
-        return switch (graded) {
-            case Graded.Trouble _ when refusal.isPresent() -> {
-                terminal.say("nothing was graded, and retrying on this machine will not help. " + refusal.get());
-                yield ExitCode.TROUBLE;
-            }
-            case Graded.Trouble trouble when trouble.isAboutRules() -> {
-                terminal.say("there is no grade, because " + trouble.message());
-                yield ExitCode.TROUBLE;
-            }
-            case Graded.Trouble(String message, _, _) -> {
-                boolean tells = audience == Audience.INSTRUCTOR;
-                terminal.say("internal error (not a problem with the submission): "
-                        + (tells ? message : RunReport.FOR_INSTRUCTORS
-                                + "; run `assay doctor` to check this machine, and make sure that it has free disk space and memory"));
-                terminal.say("details are in " + runJson);
-                yield ExitCode.TROUBLE;
-            }
-            case Graded.Verdict(Scorecard whole, List<SourceFile> sources, var all, var run) -> {
-                Scorecard card = audience.of(whole, lab.manifest());
-                SortedMap<String, TraceFile> traces = audience.of(card, all);
-                TraceFiles.write(folder, traces);
-                Optional<ReportContent> later =
-                        afterDueDate ? Optional.of(full(whole, lab, sources, all)) : Optional.empty();
-                ReportContent content = new ReportContent(
-                        card, sources, traces, audience, sourceRoot(LabIntake.of(lab)), classroom50, later,
-                        lab.manifest().tests());
-                ReportContent shown = courseFile == null ? content : new ReportContent(
-                        assignment().shown(labId, lab.manifest(), card), sources, traces, audience, content.sourceRoot(), classroom50, later, content.labTests());
-                List<Path> written = write(folder, content, shown);
-                terminal.out().print(TerminalCard.render(shown.card(), style().of(path, out.toString()), sources, traces));
-                terminal.out().flush();
-                if (card.dependsOnMachine()) {
-                    terminal.say((card.lab().canVary()
-                            ? "warning: a test exceeded its time limit."
-                            : "warning: a test was stopped because it filled the heap, or used far more CPU time than its instruction count explains.")
-                            + " This score depends on the machine, so an instructor should review it.");
-                }
-                if (!path.startsWith("git:") && StudentProject.isOutdated(Path.of(path), (publicTests ? onShelf : lab).manifest())) {
-                    terminal.say("this project has another edition of the lab; `./assay update PACKAGE` updates it."
-                            + " If it was published with fewer steps or tests, grade it with the same --course or --overrides");
-                }
-                if (!publicTests && card.status() == Scorecard.Status.GRADED) {
-                    sayHowToAllow(card);
-                }
-                ContractEdits.warning(path).ifPresent(terminal::say);
-                tellGitHub(content);
-                written.forEach(file -> terminal.say("wrote " + file));
-                if (card.status() == Scorecard.Status.GRADED) {
-                    BackgroundPreparation.afterCommand(program, compilers, lab, isCacheMissing, path, terminal::say);
-                }
-                yield exitCode(card);
-            }
+        Path runJson = job.folder().write(RUN_JSON, RunJson.bytes(run.of(job.audience(), job.lab().manifest())));
+        return switch (result.graded()) {
+            case Graded.Trouble trouble -> explain(trouble, result.refusal(), job.audience(), runJson);
+            case Graded.Verdict verdict -> publish(job, verdict, result.isCacheMissing());
         };
+    }
+
+    private int explain(Graded.Trouble trouble, Optional<String> refusal, Audience audience, Path runJson) {
+        if (refusal.isPresent()) {
+            terminal.say("nothing was graded, and retrying on this machine will not help. " + refusal.get());
+        } else if (trouble.isAboutRules()) {
+            terminal.say("there is no grade, because " + trouble.message());
+        } else {
+            terminal.say("internal error (not a problem with the submission): "
+                    + (audience == Audience.INSTRUCTOR ? trouble.message() : RunReport.FOR_INSTRUCTORS
+                            + "; run `assay doctor` to check this machine, and make sure that it has free disk space and memory"));
+            terminal.say("details are in " + runJson);
+        }
+        return ExitCode.TROUBLE;
+    }
+
+    /** Writes the reports, prints the scorecard, and returns the exit code. */
+    private int publish(Job job, Graded.Verdict verdict, boolean isCacheMissing) throws IOException {
+        Lab lab = job.lab();
+        Audience audience = job.audience();
+        List<SourceFile> sources = verdict.sources();
+        Scorecard card = audience.of(verdict.card(), lab.manifest());
+        SortedMap<String, TraceFile> traces = audience.of(card, verdict.traces());
+        TraceFiles.write(job.folder(), traces);
+        Optional<ReportContent> later =
+                afterDueDate ? Optional.of(full(verdict.card(), lab, sources, verdict.traces())) : Optional.empty();
+        ReportContent content = new ReportContent(
+                card, sources, traces, audience, sourceRoot(LabIntake.of(lab)), job.classroom50(), later, lab.manifest().tests());
+        ReportContent shown = courseFile == null ? content : new ReportContent(
+                assignment().shown(labId, lab.manifest(), card), sources, traces, audience, content.sourceRoot(), job.classroom50(), later, content.labTests());
+        List<Path> written = write(job.folder(), content, shown);
+        terminal.out().print(TerminalCard.render(shown.card(), style().of(path, out.toString()), sources, traces));
+        terminal.out().flush();
+        warn(card, job.edition());
+        tellGitHub(content);
+        written.forEach(file -> terminal.say("wrote " + file));
+        if (card.status() == Scorecard.Status.GRADED) {
+            BackgroundPreparation.afterCommand(job.program(), compilers, lab, isCacheMissing, path, terminal::say);
+        }
+        return exitCode(card);
+    }
+
+    private void warn(Scorecard card, Lab edition) throws IOException {
+        if (card.dependsOnMachine()) {
+            terminal.say((card.lab().canVary()
+                    ? "warning: a test exceeded its time limit."
+                    : "warning: a test was stopped because it filled the heap, or used far more CPU time than its instruction count explains.")
+                    + " This score depends on the machine, so an instructor should review it.");
+        }
+        if (!path.startsWith("git:") && StudentProject.isOutdated(Path.of(path), edition.manifest())) {
+            terminal.say("this project has another edition of the lab; `./assay update PACKAGE` updates it."
+                    + " If it was published with fewer steps or tests, grade it with the same --course or --overrides");
+        }
+        if (!publicTests && card.status() == Scorecard.Status.GRADED) {
+            sayHowToAllow(card);
+        }
+        ContractEdits.warning(path).ifPresent(terminal::say);
     }
 
     private void sayHowToAllow(Scorecard card) {

@@ -37,6 +37,70 @@ final class StudentRules {
         people = ledger.classList();
         this.labs = labs;
         this.problems = problems;
+        reportUnknownDeadlines(stated);
+        RulesById rules = byStudentId(stated);
+        ledger.course().map(CourseFile::students).orElse(Map.of()).forEach(this::readCourseEntry);
+        reportGradesOnOtherScales();
+        Map<String, Policy.Exceptions> students = new HashMap<>();
+        for (Person person : people.people()) {
+            Policy.Exceptions exceptions = rules.of(person, sections);
+            students.put(person.id(), exceptions);
+            reportContradictoryDeadlines(person, exceptions, stated, sections);
+            reportExcusedWithGrade(person, exceptions);
+        }
+        policy = stated.with(students, assignmentsWithCheckpoints());
+    }
+
+    /** Each kind of exception, by student id and then by lab. */
+    private record RulesById(
+            Map<String, Map<String, Integer>> days,
+            Map<String, Map<String, ZonedDateTime>> due,
+            Map<String, Map<String, Boolean>> excused,
+            Map<String, Map<String, Integer>> credit,
+            Map<String, Map<String, Integer>> freeDays) {
+        Policy.Exceptions of(Person person, Sections sections) {
+            String id = person.id();
+            return new Policy.Exceptions(
+                    days.getOrDefault(id, Map.of()),
+                    due.getOrDefault(id, Map.of()),
+                    excused.getOrDefault(id, Map.of()).keySet(),
+                    credit.getOrDefault(id, Map.of()),
+                    sections.deadlines(person),
+                    freeDays.getOrDefault(id, Map.of()).getOrDefault(WHOLE_COURSE, 0));
+        }
+    }
+
+    /** If two entries name one student, the more generous value counts. */
+    private RulesById byStudentId(Policy stated) {
+        var all = new RulesById(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>());
+        stated.students().forEach((text, rule) -> {
+            if (rule.extraFreeDays() > 0) {
+                put(all.freeDays(), text, WHOLE_COURSE, rule.extraFreeDays(), Math::max);
+            }
+            rule.extraDays().forEach((lab, count) -> put(all.days(), text, lab, count, Math::max));
+            rule.due()
+                    .forEach((lab, time) ->
+                            put(all.due(), text, lab, time, (one, other) -> one.isAfter(other) ? one : other));
+            rule.excused().forEach(lab -> put(all.excused(), text, lab, true, Boolean::logicalOr));
+            rule.extraCredit().forEach((lab, points) -> put(all.credit(), text, lab, points, Math::max));
+        });
+        return all;
+    }
+
+    private void readCourseEntry(String text, CourseFile.StudentSettings student) {
+        student.grades().forEach((lab, grade) -> put(grades, text, lab, grade, (_, last) -> last));
+        boolean isOnlyInRubric = ledger.hasLeftUnlisted(text)
+                && ledger.rubrics().values().stream()
+                        .flatMap(Rubric::cells)
+                        .anyMatch(row -> text.equalsIgnoreCase(row.recipient()));
+        boolean needsStudent =
+                student.dropped().isPresent() || !student.accounts().isEmpty();
+        if (needsStudent && !isOnlyInRubric && people.findOne(text, "").isEmpty()) {
+            addUnknownStudent(text, "");
+        }
+    }
+
+    private void reportUnknownDeadlines(Policy stated) {
         stated.due().keySet().stream()
                 .filter(lab -> !labs.contains(lab))
                 .forEach(lab -> problems.add(
@@ -45,34 +109,9 @@ final class StudentRules {
                         "",
                         unknownLab("due", lab),
                         Released.UNKNOWN_DUE.of(lab, Evidence.nearest(lab, labs))));
-        Map<String, Map<String, Integer>> days = new HashMap<>();
-        Map<String, Map<String, ZonedDateTime>> due = new HashMap<>();
-        Map<String, Map<String, Boolean>> excused = new HashMap<>();
-        Map<String, Map<String, Integer>> credit = new HashMap<>();
-        Map<String, Map<String, Integer>> freeDays = new HashMap<>();
-        stated.students().forEach((text, rule) -> {
-            if (rule.extraFreeDays() > 0) {
-                put(freeDays, text, WHOLE_COURSE, rule.extraFreeDays(), Math::max);
-            }
-            rule.extraDays().forEach((lab, count) -> put(days, text, lab, count, Math::max));
-            rule.due()
-                    .forEach(
-                            (lab, time) -> put(due, text, lab, time, (one, other) -> one.isAfter(other) ? one : other));
-            rule.excused().forEach(lab -> put(excused, text, lab, true, Boolean::logicalOr));
-            rule.extraCredit().forEach((lab, points) -> put(credit, text, lab, points, Math::max));
-        });
-        ledger.course().map(CourseFile::students).orElse(Map.of()).forEach((text, student) -> {
-            student.grades().forEach((lab, grade) -> put(grades, text, lab, grade, (_, last) -> last));
-            boolean isOnlyInRubric = ledger.hasLeftUnlisted(text)
-                    && ledger.rubrics().values().stream()
-                            .flatMap(Rubric::cells)
-                            .anyMatch(row -> text.equalsIgnoreCase(row.recipient()));
-            if ((student.dropped().isPresent() || !student.accounts().isEmpty())
-                    && !isOnlyInRubric
-                    && people.findOne(text, "").isEmpty()) {
-                addUnknownStudent(text, "");
-            }
-        });
+    }
+
+    private void reportGradesOnOtherScales() {
         ledger.origins()
                 .gradeScales()
                 .forEach((key, scale) -> people.findOne(key.studentId(), key.labId())
@@ -90,48 +129,42 @@ final class StudentRules {
                                             scale,
                                             ledger.course().orElseThrow().maxPoints(key.labId())));
                         }));
-        Map<String, Policy.Exceptions> students = new HashMap<>();
-        for (Person person : people.people()) {
-            String id = person.id();
-            Set<String> excusedFrom = excused.getOrDefault(id, Map.of()).keySet();
-            students.put(
-                    id,
-                    new Policy.Exceptions(
-                            days.getOrDefault(id, Map.of()),
-                            due.getOrDefault(id, Map.of()),
-                            excusedFrom,
-                            credit.getOrDefault(id, Map.of()),
-                            sections.deadlines(person),
-                            freeDays.getOrDefault(id, Map.of()).getOrDefault(WHOLE_COURSE, 0)));
-            students.get(id).due().forEach((lab, time) -> {
-                boolean hasDays = students.get(id).extraDays().containsKey(lab);
-                ZonedDateTime regular = students.get(id)
-                        .sectionDue()
-                        .getOrDefault(lab, stated.due().getOrDefault(lab, time));
-                if (hasDays || (time.isBefore(regular) && !sections.hasHad(person, lab, time))) {
-                    problems.add(
-                            ProblemType.CONTRADICTORY_RULES,
-                            lab,
-                            person.student(),
-                            hasDays ? "due and extraDays" : "due is before the lab's deadline",
-                            Evidence.of(time.toInstant()));
-                }
-            });
-            excusedFrom.stream()
-                    .filter(lab -> setGrade(lab, id).isPresent())
-                    .forEach(lab -> problems.add(
-                            ProblemType.CONTRADICTORY_RULES,
-                            lab,
-                            person.student(),
-                            "excused and grade",
-                            Released.EXCUSED_AND_SET.of()));
-        }
-        policy = stated.with(
-                students,
-                ledger.course().stream()
-                        .flatMap(course -> course.labs().keySet().stream()
-                                .filter(name -> !course.otherCheckpoints(name).isEmpty()))
-                        .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    private void reportContradictoryDeadlines(
+            Person person, Policy.Exceptions exceptions, Policy stated, Sections sections) {
+        exceptions.due().forEach((lab, time) -> {
+            boolean hasDays = exceptions.extraDays().containsKey(lab);
+            ZonedDateTime regular =
+                    exceptions.sectionDue().getOrDefault(lab, stated.due().getOrDefault(lab, time));
+            if (hasDays || (time.isBefore(regular) && !sections.hasHad(person, lab, time))) {
+                problems.add(
+                        ProblemType.CONTRADICTORY_RULES,
+                        lab,
+                        person.student(),
+                        hasDays ? "due and extraDays" : "due is before the lab's deadline",
+                        Evidence.of(time.toInstant()));
+            }
+        });
+    }
+
+    private void reportExcusedWithGrade(Person person, Policy.Exceptions exceptions) {
+        exceptions.excused().stream()
+                .sorted()
+                .filter(lab -> setGrade(lab, person.id()).isPresent())
+                .forEach(lab -> problems.add(
+                        ProblemType.CONTRADICTORY_RULES,
+                        lab,
+                        person.student(),
+                        "excused and grade",
+                        Released.EXCUSED_AND_SET.of()));
+    }
+
+    private Set<String> assignmentsWithCheckpoints() {
+        return ledger.course().stream()
+                .flatMap(course -> course.labs().keySet().stream()
+                        .filter(name -> !course.otherCheckpoints(name).isEmpty()))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private <T> void put(
