@@ -20,7 +20,7 @@ class StepwiseOrderTest {
             List.of(test("P1"), test("P2"), test("P3", "P2"), test("P4", "P1"), test("own.a"));
 
     private static Step step(String id, String... tests) {
-        return new Step(id, id, List.of(), List.of(tests), List.of(), List.of(), Optional.empty());
+        return new Step(id, id, List.of(), List.of(tests), List.of(), List.of(), Optional.empty(), List.of());
     }
 
     private static LabManifest.Test test(String id, String... needs) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.assay.grader.score.SampleOutcomes;
+import dev.assay.grader.score.UnwrittenCode;
 import dev.assay.grader.trace.SampleTraces;
 import dev.assay.grader.trace.TraceFile;
 import java.io.IOException;
@@ -35,7 +36,7 @@ class HandoutTest {
         Files.createDirectories(checkout.resolve("handouts"));
         Files.writeString(checkout.resolve("handouts/sample.md"), String.join("\n", lines) + "\n");
         return new Handout(checkout, "sample", (labId, flawed) -> new HandoutRun(
-                SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.mixed(message)),
+                SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.mixed(message)),
                 new TreeMap<>(Map.of("D2", TRACE))), warning -> fail(warning));
     }
 
@@ -138,7 +139,7 @@ class HandoutTest {
         handout("# Story", CHECK);
         List<String> warnings = new ArrayList<>();
         HandoutRun passing = new HandoutRun(
-                SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.allPassed()), new TreeMap<>());
+                SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.allPassed()), new TreeMap<>());
         Handout handout = new Handout(checkout, "sample", (_, _) -> passing, warnings::add);
         assertEquals(List.of("handouts/sample.md"), handout.write());
         assertEquals(List.of(), handout.check());

@@ -122,16 +122,6 @@ public final class Assay {
     }
 
     /**
-     * All commands.
-     *
-     * @param terminal where they print
-     * @param stage where the built program lies; asked only by commands that need it
-     */
-    static CommandLine commandLine(Terminal terminal, Supplier<Installation> stage) {
-        return commandLine(terminal, stage, new CompilerPool(), true, "");
-    }
-
-    /**
      * The commands that make sense.
      *
      * @param hasCheckout whether there is one; without it, as on a platform or at a student's, nothing is proven, made

@@ -162,7 +162,7 @@ class AssayTest {
 
     private int run(Supplier<Installation> stage, String... arguments) {
         Terminal terminal = new Terminal(stream(out), stream(err), false, 100, false);
-        return Assay.commandLine(terminal, stage).execute(arguments);
+        return Assay.commandLine(terminal, stage, new CompilerPool(), true, "").execute(arguments);
     }
 
     private static PrintStream stream(ByteArrayOutputStream bytes) {
@@ -182,7 +182,7 @@ class AssayTest {
         Terminal terminal = new Terminal(stream(out), stream(err), false, 60, false);
         var all = Assay.commandLine(terminal, () -> {
             throw new AssertionError("help needs no installation");
-        });
+        }, new CompilerPool(), true, "");
         for (var command : List.of(all, all.getSubcommands().get("class"), all.getSubcommands().get("check"))) {
             var lines = command.getUsageMessage().lines().takeWhile(line -> !line.startsWith("Example"));
             assertEquals(List.of(), lines.filter(line -> line.length() > 60).toList());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.compile.CompilerPool;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -49,7 +50,7 @@ class ClassCorrectTest {
                 false, 100, false);
         int code = Assay.commandLine(terminal, () -> {
             throw new IllegalStateException("made up: there is no program");
-        }).execute(all.toArray(String[]::new));
+        }, new CompilerPool(), true, "").execute(all.toArray(String[]::new));
         return new Result(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

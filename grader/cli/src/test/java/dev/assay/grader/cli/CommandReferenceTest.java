@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.compile.CompilerPool;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -20,9 +21,14 @@ import picocli.CommandLine.Model.ArgSpec;
 final class CommandReferenceTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final PrintStream stream = new PrintStream(out, true, UTF_8);
-    private final CommandLine assay = Assay.commandLine(new Terminal(stream, stream, false, 100, false), () -> {
-        throw new AssertionError("help needs no installation");
-    });
+    private final CommandLine assay = Assay.commandLine(
+            new Terminal(stream, stream, false, 100, false),
+            () -> {
+                throw new AssertionError("help needs no installation");
+            },
+            new CompilerPool(),
+            true,
+            "");
 
     private static Stream<CommandLine> withSubcommands(CommandLine command) {
         return Stream.concat(

@@ -42,11 +42,6 @@ public record GradeInputs(
             "archunit", "assay-exam", "assay-grader-input", "assay-grader-bytecode", "assay-grader-sandbox", CORE,
             "assay-grader-rules", "assay-grader-reports", "gson");
 
-    /** The identity of an examination in a lab as it states itself. */
-    public GradeInputs(String labDigest, String graderVersion, String jdk) {
-        this(labDigest, graderVersion, jdk, Optional.empty(), Optional.empty());
-    }
-
     /** The inputs that were stored under this {@link #labKey}, without the description of the overrides. */
     public static GradeInputs ofKey(String labKey, String graderVersion, String jdk) {
         String[] digests = labKey.split("/", 2);

@@ -81,14 +81,6 @@ public record Scorecard(
         this(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, unwritten, steps, missedLines, List.of(), false);
     }
 
-    /** A scorecard without missed lines. */
-    public Scorecard(
-            LabName lab, Grader grader, SubmissionName submission, Status status, int score, int max,
-            List<PartScore> parts, List<TestScore> tests, List<Diagnostic> diagnostics, List<Refusal> refusals,
-            List<UnwrittenMethod> unwritten, List<StepProgress> steps) {
-        this(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, unwritten, steps, List.of());
-    }
-
     /** The same scorecard with another view of its tests. */
     public Scorecard withTests(List<TestScore> others) {
         return new Scorecard(
@@ -197,11 +189,6 @@ public record Scorecard(
         /** Whether labs of this one's kind and runtime have a capability. */
         public boolean has(Capability capability) {
             return capability.isOf(runtime.map(word -> JUnitRuntime.valueOf(word.toUpperCase(Locale.ROOT))));
-        }
-
-        /** A lab that is not a JUnit lab, and therefore names no runtime. */
-        public LabName(String id, String title, String version, String digest, Optional<String> overrides) {
-            this(id, title, version, digest, overrides, Optional.empty(), Optional.empty());
         }
     }
 

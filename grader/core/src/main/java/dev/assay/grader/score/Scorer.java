@@ -47,15 +47,7 @@ public final class Scorer {
      * The scorecard of a submission whose tests have run.
      *
      * @param warnings what the compiler said about it
-     */
-    public Scorecard graded(SubmittedSources submission, List<Diagnostic> warnings, ExaminationResult.Outcomes outcomes) {
-        return graded(submission, warnings, List.of(), UnwrittenCode.NONE, outcomes);
-    }
-
-    /**
-     * The same for a submission with forbidden places or stubs.
-     *
-     * @param trapped those places; tests that reached one have failed
+     * @param trapped its forbidden calls; tests that reached one have failed
      */
     public Scorecard graded(
             SubmittedSources submission, List<Diagnostic> warnings, List<Refusal> trapped, UnwrittenCode unwritten,

@@ -42,7 +42,12 @@ class FullScoreTest {
                         : SampleOutcomes.passed(test.id()))
                 .toArray(Outcome[]::new);
         return new Scorer(lab, SampleOutcomes.IDENTITY, 1)
-                .graded(SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.outcomes(outcomes));
+                .graded(
+                        SampleOutcomes.SUBMISSION,
+                        List.of(),
+                        List.of(),
+                        UnwrittenCode.NONE,
+                        SampleOutcomes.outcomes(outcomes));
     }
 
     @Test

@@ -6,12 +6,13 @@ import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.SampleLab;
 import java.util.List;
+import java.util.Optional;
 
 /** What became of a submission to the sample lab, in several fates. */
 public final class SampleOutcomes {
     /** An identity of the right form. */
     public static final GradeInputs IDENTITY =
-            new GradeInputs("0123456789abcdef".repeat(4), "0.1.0+0123456789ab", "25.0.3+9-LTS (Somebody)");
+            new GradeInputs("0123456789abcdef".repeat(4), "0.1.0+0123456789ab", "25.0.3+9-LTS (Somebody)", Optional.empty(), Optional.empty());
 
     /** A submission of one file. */
     public static final SubmittedSources SUBMISSION =

@@ -28,7 +28,7 @@ class ScorerTest {
     @Test
     @DisplayName("is full when every test has passed")
     void full() {
-        Scorecard card = SCORER.graded(SUBMISSION, List.of(), SampleOutcomes.allPassed());
+        Scorecard card = SCORER.graded(SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.allPassed());
         assertEquals(100_00, card.score());
         assertEquals(100_00, card.max());
         assertEquals(
@@ -42,9 +42,9 @@ class ScorerTest {
     @Test
     @DisplayName("gives all of a test's points or none, and sums up by part")
     void mixed() {
-        Scorecard card = SCORER.graded(SUBMISSION, List.of(), SampleOutcomes.mixed("Wrong."));
+        Scorecard card = SCORER.graded(SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.mixed("Wrong."));
         assertEquals(0, card.score());
-        card = SCORER.graded(SUBMISSION, List.of(), SampleOutcomes.outcomes(passed("A1"), passed("B1")));
+        card = SCORER.graded(SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.outcomes(passed("A1"), passed("B1")));
         assertEquals(72_00, card.score());
         assertEquals(List.of(0, 35_00, 37_00), card.parts().stream().map(PartScore::score).toList());
     }
@@ -52,7 +52,7 @@ class ScorerTest {
     @Test
     @DisplayName("counts nothing for a test that the manifest does not know")
     void invented() {
-        Scorecard card = SCORER.graded(SUBMISSION, List.of(), SampleOutcomes.outcomes(passed("Z1"), passed("B2")));
+        Scorecard card = SCORER.graded(SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.outcomes(passed("Z1"), passed("B2")));
         assertEquals(3_00, card.score());
         assertEquals(5, card.tests().size());
         assertEquals(TestStatus.UNGRADED, test(card, "A1").status());
@@ -61,7 +61,7 @@ class ScorerTest {
     @Test
     @DisplayName("tells of each test how it went, in the manifest's words")
     void tests() {
-        Scorecard card = SCORER.graded(SUBMISSION, List.of(), SampleOutcomes.mixed("Wrong."));
+        Scorecard card = SCORER.graded(SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.mixed("Wrong."));
         assertEquals(
                 new TestScore(
                         "A1", "A", "Takes a step", true, TestStatus.FAILED, 0, 35_00, 10, OptionalInt.of(2),
@@ -99,7 +99,7 @@ class ScorerTest {
     @Test
     @DisplayName("shows a student of a hidden test no more than its feedback level")
     void student() {
-        Scorecard whole = SCORER.graded(SUBMISSION, List.of(), SampleOutcomes.mixed("Wrong."));
+        Scorecard whole = SCORER.graded(SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.mixed("Wrong."));
         Scorecard card = Audience.STUDENT.of(whole, SampleLab.MANIFEST);
         TestScore hint = test(card, "A1");
         assertEquals(Optional.of("M1"), hint.rule());
@@ -124,7 +124,7 @@ class ScorerTest {
     @Test
     @DisplayName("shows a student who sees the rule no hint")
     void ruleOnly() {
-        Scorecard whole = SCORER.graded(SUBMISSION, List.of(), SampleOutcomes.outcomes(
+        Scorecard whole = SCORER.graded(SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.outcomes(
                 passed("A1"),
                 new Outcome(
                         "A2", Outcome.Status.FAILED, "M2", "Twice.", "", 0, 1, 2, 3, "")));
@@ -137,7 +137,7 @@ class ScorerTest {
     @DisplayName("states how many schedules there were under a factor")
     void factor() {
         Scorecard card = new Scorer(SampleLab.MANIFEST, SampleOutcomes.IDENTITY, 10)
-                .graded(SUBMISSION, List.of(), SampleOutcomes.allPassed());
+                .graded(SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.allPassed());
         assertEquals(200, test(card, "A2").schedules());
     }
 }

@@ -76,7 +76,12 @@ class AssignmentIdentityTest {
         expect("a ABOVE_MAXIMUM");
         course.decide(blocking().getFirst().acceptance());
         course.book.correct(
-                "a", course.book.ledger().attempts("a").getLast(), Optional.empty(), Optional.of(70_00), "Appeal.");
+                "a",
+                course.book.ledger().attempts("a").getLast(),
+                Optional.empty(),
+                Optional.of(70_00),
+                Optional.empty(),
+                "Appeal.");
         upload("first/ada_1_71", 10);
         course.update();
         String grades = course.grades("a");

@@ -62,7 +62,8 @@ public final class FakeCourse implements AutoCloseable {
     public static final String LAB = "kv";
     public static final String DUE = "2026-10-09T23:59:00+02:00";
     private static final Pattern POINTS = Pattern.compile("worth (\\d+)");
-    private static final GradeInputs IDENTITY = new GradeInputs("lab", "0.1.0+abc", "25");
+    private static final GradeInputs IDENTITY =
+            new GradeInputs("lab", "0.1.0+abc", "25", Optional.empty(), Optional.empty());
 
     public final Path folder;
     public final String place;
@@ -229,12 +230,20 @@ public final class FakeCourse implements AutoCloseable {
 
     public static byte[] score(int points) {
         return ScoreJson.bytes(new Scorecard(
-                new Scorecard.LabName(LAB, "Key/value server", "1", IDENTITY.labDigest(), Optional.empty()),
+                new Scorecard.LabName(
+                        LAB,
+                        "Key/value server",
+                        "1",
+                        IDENTITY.labDigest(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()),
                 new Scorecard.Grader(IDENTITY.graderVersion(), IDENTITY.jdk()),
                 new Scorecard.SubmissionName(Optional.empty(), List.of()),
                 Scorecard.Status.GRADED,
                 points * 100,
                 100_00,
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),

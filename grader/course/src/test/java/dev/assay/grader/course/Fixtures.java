@@ -47,7 +47,13 @@ public final class Fixtures {
         return new Attempt(
                 student,
                 submission(student, digest, time),
-                new StoredGrade(new GradeKey(digest, new GradeInputs("lab", "grader", "25")), "", score, cost, chains),
+                new StoredGrade(
+                        new GradeKey(
+                                digest, new GradeInputs("lab", "grader", "25", Optional.empty(), Optional.empty())),
+                        "",
+                        score,
+                        cost,
+                        chains),
                 new Provenance(run, false, Optional.empty(), false, false),
                 Optional.empty(),
                 Optional.empty(),

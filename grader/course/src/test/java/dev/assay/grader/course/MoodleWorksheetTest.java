@@ -171,6 +171,7 @@ class MoodleWorksheetTest {
                 course.book.ledger().counted(FakeCourse.LAB, zoe).getLast(),
                 Optional.empty(),
                 Optional.of(50_00),
+                Optional.empty(),
                 "Missed the oral exam.");
         LabManifest lab = new LabManifest(
                 FakeCourse.LAB,

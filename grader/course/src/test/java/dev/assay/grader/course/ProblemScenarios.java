@@ -622,7 +622,12 @@ record ProblemScenarios(FakeCourse course) {
 
     private void correct(int points, int computed) {
         course.decide(new Decision.Correct(
-                course.latest("ada"), Optional.empty(), Optional.of(points), Optional.of(computed)));
+                course.latest("ada"),
+                Optional.empty(),
+                Optional.of(points),
+                Optional.of(computed),
+                Optional.empty(),
+                Optional.empty()));
     }
 
     private void receipt(List<String> doubts, List<String> unwritten) throws Exception {
@@ -666,7 +671,8 @@ record ProblemScenarios(FakeCourse course) {
         for (String student : students) {
             Submission stored =
                     course.book.ledger().counted("kv", student).getLast().stored();
-            GradeKey key = new GradeKey(stored.digest(), new GradeInputs(labDigest, "newer", "25"));
+            GradeKey key = new GradeKey(
+                    stored.digest(), new GradeInputs(labDigest, "newer", "25", Optional.empty(), Optional.empty()));
             course.store.keep(key, json, new StoredGrade.Cost(1, 1), Map.of());
             course.store.note("kv", stored, key, json);
         }

@@ -88,7 +88,12 @@ class SyllabusPropertyTest {
                 Attempt attempt =
                         course.book.ledger().counted(name(lab), "s" + s).getFirst();
                 course.book.correct(
-                        name(lab), attempt, Optional.empty(), Optional.of(100 * work[lab][s].score()), "Appeal.");
+                        name(lab),
+                        attempt,
+                        Optional.empty(),
+                        Optional.of(100 * work[lab][s].score()),
+                        Optional.empty(),
+                        "Appeal.");
             }
             case 3 ->
                 course.term().problems().stream()

@@ -128,6 +128,7 @@ class UndoTest {
                             .orElseThrow(),
                     Optional.empty(),
                     Optional.of(70_00),
+                    Optional.empty(),
                     "Oral exam.");
             assertEquals("{ann=100}", course.grades());
 

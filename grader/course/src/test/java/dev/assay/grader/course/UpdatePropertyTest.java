@@ -155,6 +155,8 @@ class UpdatePropertyTest {
                         new Decision.SubmissionRef("kv", id, digest, Optional.empty()),
                         Optional.empty(),
                         Optional.of(points * 100),
+                        Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()));
                 model.corrections.put(List.of(id, score), points);
             }

@@ -94,7 +94,8 @@ class UpdateReportTest {
         sevenStudents("2020-10-09 22:00");
         UpdateReport report = new UpdateReport(course.book, List.of("kv"));
         for (Attempt one : course.book.ledger().attempts("kv")) {
-            GradeKey key = new GradeKey(one.digest(), new GradeInputs("lab", "0.2.0+abc", "25"));
+            GradeKey key = new GradeKey(
+                    one.digest(), new GradeInputs("lab", "0.2.0+abc", "25", Optional.empty(), Optional.empty()));
             course.store.keep(key, FakeCourse.score(80), new StoredGrade.Cost(1, 1), Map.of());
             course.store.recount("kv", one.stored().account(), key, FakeCourse.score(80));
         }
@@ -111,7 +112,7 @@ class UpdateReportTest {
         EarlierScores earlier = new EarlierScores(course.book);
         Attempt ada = course.book.ledger().counted("kv", "ada").getFirst();
         assertEquals(Map.of(ada, 100_00), earlier.offered("kv"));
-        course.book.correct("kv", ada, Optional.empty(), Optional.of(0), "Copied.");
+        course.book.correct("kv", ada, Optional.empty(), Optional.of(0), Optional.empty(), "Copied.");
         assertEquals(Map.of(), earlier.offered("kv"));
     }
 

@@ -187,8 +187,13 @@ class UpdateTest {
     void aCorrectionThatDoesNotCountBlocksUntilTheGradeIsSet() throws Exception {
         course.write("roster.csv", ROSTER + "ada,partial,2020-10-08 12:00\nada,full,2020-10-09 12:00\n");
         update("", "");
-        course.decide(
-                new Decision.Correct(course.latest("ada"), Optional.empty(), Optional.of(0), Optional.of(100_00)));
+        course.decide(new Decision.Correct(
+                course.latest("ada"),
+                Optional.empty(),
+                Optional.of(0),
+                Optional.of(100_00),
+                Optional.empty(),
+                Optional.empty()));
         assertExported("- -", ProblemType.UNUSED_CORRECTION);
         update("", "'ada': {'grade': {'kv': {'points': 0, 'reason': 'Copied.'}}}");
         assertExported("0 -");
@@ -209,7 +214,7 @@ class UpdateTest {
 
     private void correctTest(int points) {
         Attempt attempt = course.book.ledger().counted("kv", "bo").getLast();
-        course.book.correct("kv", attempt, Optional.of("A1"), Optional.of(points), "Half is right.");
+        course.book.correct("kv", attempt, Optional.of("A1"), Optional.of(points), Optional.empty(), "Half is right.");
     }
 
     private void failTestWorth(int max) {
@@ -221,7 +226,8 @@ class UpdateTest {
                         """.formatted(max))
                 .getBytes(StandardCharsets.UTF_8);
         Attempt attempt = course.book.ledger().counted("kv", "bo").getLast();
-        GradeKey key = new GradeKey(attempt.digest(), new GradeInputs("lab", "0.1.0+" + max, "25"));
+        GradeKey key = new GradeKey(
+                attempt.digest(), new GradeInputs("lab", "0.1.0+" + max, "25", Optional.empty(), Optional.empty()));
         course.store.keep(key, json, attempt.grade().cost(), Map.of());
         course.store.note("kv", attempt.stored(), key, json);
     }
@@ -378,6 +384,7 @@ class UpdateTest {
                 course.book.ledger().attempts(FakeCourse.LAB).getLast(),
                 Optional.empty(),
                 Optional.of(80_00),
+                Optional.empty(),
                 "Oral.");
         String filled = new String(fill().file(), StandardCharsets.UTF_8);
         assertTrue(

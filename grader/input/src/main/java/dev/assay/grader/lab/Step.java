@@ -36,18 +36,6 @@ public record Step(
         tasks = List.copyOf(tasks);
     }
 
-    /** A step without tasks. */
-    public Step(
-            String id,
-            String title,
-            List<String> methods,
-            List<String> tests,
-            List<String> stress,
-            List<String> parts,
-            Optional<List<String>> needs) {
-        this(id, title, methods, tests, stress, parts, needs, List.of());
-    }
-
     /** A piece of a step, with the ids of the public tests that pass once it is finished. */
     public record Task(String title, List<String> tests) {
         /** Copies the list. */

@@ -53,11 +53,6 @@ public record ReportContent(
         labTests = List.copyOf(labTests);
     }
 
-    /** For students, of a submission that lies at the root of wherever it is, on no platform. */
-    public ReportContent(Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces) {
-        this(card, sources, traces, Audience.STUDENT, "", Optional.empty());
-    }
-
     /** The path of a source in its repository, on one line. */
     String placeOf(String file) {
         return Sentences.line(pathOf(file));

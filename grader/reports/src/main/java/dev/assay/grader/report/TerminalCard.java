@@ -164,12 +164,7 @@ public final class TerminalCard {
         this.width = page.width();
     }
 
-    /** The text of a scorecard; ends with a line end. */
-    public static String render(Scorecard card, Style style) {
-        return render(card, style, List.of(), Map.of());
-    }
-
-    /** The same, with the line of each compile error quoted from these sources, and the failing step of each trace. */
+    /** The text of a scorecard, with the line of each compile error quoted from these sources, and the failing step of each trace. */
     public static String render(Scorecard card, Style style, List<SourceFile> sources, Map<String, TraceFile> traces) {
         return render(card, style, Optional.empty(), List.of(), sources, traces);
     }
@@ -202,14 +197,8 @@ public final class TerminalCard {
     /**
      * The text of a check or a stress search: the progress in each step, and one failure in full. For a lab without steps,
      * it is the same as {@link #render}.
-     *
-     * @param showsAll whether every failure is explained in full
+     * It has a summary of each plot, the line of each compile error, and the failing step of each trace.
      */
-    public static String progress(Scorecard card, Style style, boolean showsAll) {
-        return progress(card, style, showsAll ? Detail.ALL_FAILURES : Detail.FIRST_FAILURE, List.of(), List.of(), Map.of());
-    }
-
-    /** The same with a summary of each plot, the line of each compile error, and the failing step of each trace. */
     public static String progress(Scorecard card, Style style, Detail detail, List<PlotTable> plots, List<SourceFile> sources,
             Map<String, TraceFile> traces) {
         if (card.steps().isEmpty()) {

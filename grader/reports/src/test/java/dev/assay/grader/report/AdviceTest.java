@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.score.SampleOutcomes;
+import dev.assay.grader.score.UnwrittenCode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ class AdviceTest {
                 .map(id -> Arrays.asList(failed).contains(id) ? failed(id) : SampleOutcomes.passed(id))
                 .toArray(Outcome[]::new);
         return Advice.of(SampleOutcomes.SCORER.graded(
-                SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.outcomes(outcomes)));
+                SampleOutcomes.SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.outcomes(outcomes)));
     }
 
     @Test
@@ -49,7 +50,7 @@ class AdviceTest {
                 Optional.of("Start with A1. The skipped tests will run once it passes."),
                 Advice.of(SampleOutcomes.SCORER.graded(
                         SampleOutcomes.SUBMISSION,
-                        List.of(),
+                        List.of(), List.of(), UnwrittenCode.NONE,
                         SampleOutcomes.outcomes(
                                 SampleOutcomes.passed("P1"), failed("A1"), Outcome.skipped("A2", "A1"),
                                 SampleOutcomes.passed("B1"), SampleOutcomes.passed("B2"))))

@@ -16,6 +16,7 @@ import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.SampleOutcomes;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
+import dev.assay.grader.score.UnwrittenCode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -47,10 +48,10 @@ class FeedbackPolicyTest {
                 OptionalInt.of(773), Optional.of("RULEWORD"), Optional.of("MESSAGEWORD"), Optional.of("FILEWORD"),
                 OptionalInt.of(12), Optional.of("HINTWORD"), Optional.of("TRACEWORD"), List.of());
         Scorecard any = SampleOutcomes.SCORER.graded(
-                SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.allPassed());
+                SampleOutcomes.SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.allPassed());
         return new Scorecard(
                 any.lab(), any.grader(), any.submission(), any.status(), 0, 100_00, any.parts(), List.of(test),
-                List.of(), List.of(), List.of(), List.of());
+                List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
     private static LabManifest manifest(Feedback level, Visibility visibility) {
@@ -66,7 +67,7 @@ class FeedbackPolicyTest {
         for (ReportFormat format : ReportFormat.values()) {
             outputs.put(format.word(), new String(format.bytes(content), StandardCharsets.UTF_8));
         }
-        outputs.put("terminal", TerminalCard.render(card, new TerminalCard.Style(false, 100, false)));
+        outputs.put("terminal", TerminalCard.render(card, new TerminalCard.Style(false, 100, false), List.of(), Map.of()));
         return outputs;
     }
 

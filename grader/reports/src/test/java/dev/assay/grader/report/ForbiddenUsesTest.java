@@ -32,7 +32,7 @@ class ForbiddenUsesTest {
     @Test
     void onlyTheReachedUseIsExplained() {
         Scorecard card = card("standard", AT_PROXY);
-        String text = TerminalCard.render(card, Style.DEFAULT);
+        String text = TerminalCard.render(card, Style.DEFAULT, List.of(), Map.of());
 
         assertTrue(text.contains("not allowed Main.java:1") && !text.contains("Server"), text);
         assertTrue(text.contains("No test reached 1 more forbidden use; see `assay check --all`."), text);
@@ -44,7 +44,8 @@ class ForbiddenUsesTest {
     @Test
     void aCheckWarnsOfHiddenTestsAndListsEveryUseOnRequest() {
         Scorecard card = card("standard", "'rule': 'API', 'line': null");
-        String brief = TerminalCard.progress(card, Style.DEFAULT, true);
+        String brief = TerminalCard.progress(
+                card, Style.DEFAULT, TerminalCard.Detail.ALL_FAILURES, List.of(), List.of(), Map.of());
         String all = TerminalCard.progress(card, Style.DEFAULT, Detail.EVERYTHING, List.of(), List.of(), Map.of());
 
         assertTrue(brief.contains("A hidden test could reach 2 forbidden uses") && !brief.contains("Proxy"), brief);

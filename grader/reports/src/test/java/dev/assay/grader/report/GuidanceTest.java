@@ -17,6 +17,7 @@ import dev.assay.grader.score.SampleOutcomes;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorer;
+import dev.assay.grader.score.UnwrittenCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,10 +49,19 @@ class GuidanceTest {
                     "a.B#c"))));
 
     private static final Scorecard WHOLE = new Scorer(
-                    LAB, new GradeInputs("0123456789abcdef".repeat(4), "0.1.0+0123456789ab", "25"), 1)
+                    LAB,
+                    new GradeInputs(
+                            "0123456789abcdef".repeat(4),
+                            "0.1.0+0123456789ab",
+                            "25",
+                            Optional.empty(),
+                            Optional.empty()),
+                    1)
             .graded(
                     SampleOutcomes.SUBMISSION,
                     List.of(),
+                    List.of(),
+                    UnwrittenCode.NONE,
                     SampleOutcomes.outcomes(
                             SampleOutcomes.passed("P1"),
                             failed("A1", "symptom", "A vote was lost.", ""),
@@ -142,7 +152,13 @@ class GuidanceTest {
                 Audience.STUDENT,
                 "",
                 Optional.empty(),
-                Optional.of(new ReportContent(Audience.STUDENT_FULL.of(WHOLE, LAB), List.of(), Map.of())));
+                Optional.of(new ReportContent(
+                        Audience.STUDENT_FULL.of(WHOLE, LAB),
+                        List.of(),
+                        Map.of(),
+                        Audience.STUDENT,
+                        "",
+                        Optional.empty())));
         List<String> visibilitiesOfValues = JsonParser.parseString(
                         new String(ReportFormat.GRADESCOPE.bytes(content), StandardCharsets.UTF_8))
                 .getAsJsonObject()

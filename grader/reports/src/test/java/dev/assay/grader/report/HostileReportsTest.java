@@ -19,6 +19,7 @@ import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.isolate.SandboxStatus;
 import dev.assay.grader.score.SampleOutcomes;
 import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.score.UnwrittenCode;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +47,7 @@ class HostileReportsTest {
     private static Scorecard graded(String text) {
         return SampleOutcomes.SCORER.graded(
                 SubmittedSources.of(List.of(SourceFile.of(text, "package sample;\n")), List.of()),
-                List.of(new Diagnostic(text, 3, 9, Diagnostic.Severity.WARNING, text)),
+                List.of(new Diagnostic(text, 3, 9, Diagnostic.Severity.WARNING, text)), List.of(), UnwrittenCode.NONE,
                 SampleOutcomes.outcomes(
                         new Outcome("A1", Outcome.Status.FAILED, text, text, text, 12, 2, 3, 100, ""),
                         Outcome.skipped("A2", text)));
@@ -113,7 +114,7 @@ class HostileReportsTest {
     @DisplayName("the terminal shows nothing that cannot be seen")
     void card(Map.Entry<String, String> text) {
         for (Scorecard card : List.of(graded(text.getValue()), refused(text.getValue()))) {
-            String shown = TerminalCard.render(card, TerminalCard.Style.DEFAULT);
+            String shown = TerminalCard.render(card, TerminalCard.Style.DEFAULT, List.of(), Map.of());
             shown.codePoints().forEach(c -> assertTrue(
                     c == '\n' || switch (Character.getType(c)) {
                         case Character.CONTROL, Character.FORMAT, Character.SURROGATE, Character.PRIVATE_USE,

@@ -123,7 +123,7 @@ class InjectionTest {
         for (boolean colour : new boolean[] {false, true}) {
             for (int width : new int[] {40, 100}) {
                 assertHarmlessOnATerminal(
-                        TerminalCard.render(hostile, new TerminalCard.Style(colour, width, false)), width, shown);
+                        TerminalCard.render(hostile, new TerminalCard.Style(colour, width, false), List.of(), Map.of()), width, shown);
             }
         }
     }
@@ -183,7 +183,7 @@ class InjectionTest {
                 assertTrue(bytes.length < 4 * MOST_BYTES, format + " has %d bytes".formatted(bytes.length));
                 assertEquals(List.of(), Formats.problems(format, bytes));
             }
-            assertTrue(TerminalCard.render(card, TerminalCard.Style.DEFAULT).length() < MOST_BYTES);
+            assertTrue(TerminalCard.render(card, TerminalCard.Style.DEFAULT, List.of(), Map.of()).length() < MOST_BYTES);
         }
     }
 

@@ -68,7 +68,8 @@ class NotStartedTest {
     }
 
     private static String text(ReportFormat format, Scorecard card) {
-        byte[] bytes = format.bytes(new ReportContent(card, List.of(), Map.of()));
+        byte[] bytes =
+                format.bytes(new ReportContent(card, List.of(), Map.of(), Audience.STUDENT, "", Optional.empty()));
         assertEquals(List.of(), Formats.problems(format, bytes));
         return new String(bytes, StandardCharsets.UTF_8);
     }
@@ -76,7 +77,7 @@ class NotStartedTest {
     @Test
     @DisplayName("the bug comes first, even in a hidden test, and stopped and waiting tests fold into one list")
     void terminal() {
-        String report = TerminalCard.render(halfFinished(), TerminalCard.Style.DEFAULT);
+        String report = TerminalCard.render(halfFinished(), TerminalCard.Style.DEFAULT, List.of(), Map.of());
         assertTrue(report.contains("""
                 Not started
                 3 tests need code that you have not written yet. These methods are left:
@@ -147,10 +148,12 @@ class NotStartedTest {
     void places() {
         String located = "S0 threw java.lang.NullPointerException at sample/Solution.java:12.";
         Scorecard card = card(failed("P1", located), failed("A1", located), failed("B1", THREW), failed("B2", THREW));
-        String report = TerminalCard.render(card, TerminalCard.Style.DEFAULT);
+        String report = TerminalCard.render(card, TerminalCard.Style.DEFAULT, List.of(), Map.of());
         assertTrue(report.contains("Same failure as P1.") && !report.contains("Same failure as B1."), report);
         assertTrue(new String(
-                        GitHubAnnotations.bytes(new ReportContent(card, List.of(), Map.of())), StandardCharsets.UTF_8)
+                        GitHubAnnotations.bytes(
+                                new ReportContent(card, List.of(), Map.of(), Audience.STUDENT, "", Optional.empty())),
+                        StandardCharsets.UTF_8)
                 .startsWith("::error file=sample/Solution.java,line=12,"));
     }
 }

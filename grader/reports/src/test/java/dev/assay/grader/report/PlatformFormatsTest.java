@@ -168,7 +168,7 @@ class PlatformFormatsTest {
         });
         Scorecard card = new Scorecard(
                 UNGRADABLE.lab(), UNGRADABLE.grader(), UNGRADABLE.submission(), UNGRADABLE.status(), 0, 100_00,
-                UNGRADABLE.parts(), UNGRADABLE.tests(), many, List.of(), List.of(), List.of());
+                UNGRADABLE.parts(), UNGRADABLE.tests(), many, List.of(), List.of(), List.of(), List.of());
         List<String> lines = text(ReportFormat.GITHUB, card).lines().toList();
         assertEquals(21, lines.size());
         assertEquals("::error title=Assay::And 16 more; see score.json for the full list.", lines.get(9));
@@ -221,7 +221,7 @@ class PlatformFormatsTest {
                 new Scorecard.SubmissionName(Optional.empty(), Stream.of("raft/Log.java", "raft/Solution.java")
                         .map(path -> new Scorecard.FileName(path, "")).toList()),
                 GRADED.status(), 0, 100_00, GRADED.parts(), List.of(),
-                List.of(new Scorecard.Diagnostic("", 0, 0, "warning", "Odd.")), List.of(), List.of(), List.of());
+                List.of(new Scorecard.Diagnostic("", 0, 0, "warning", "Odd.")), List.of(), List.of(), List.of(), List.of());
         String text = text(ReportFormat.SARIF, card);
         assertTrue(text.contains("\"uri\": \"src/main/java/raft/Solution.java\""), text);
     }
@@ -294,7 +294,7 @@ class PlatformFormatsTest {
 
     @Test
     void noFormatIsWrittenForClassroom50WithoutItsCall() {
-        ReportContent content = new ReportContent(GRADED, List.of(), Map.of());
+        ReportContent content = new ReportContent(GRADED, List.of(), Map.of(), Audience.STUDENT, "", Optional.empty());
         assertThrows(IllegalArgumentException.class, () -> ReportFormat.CLASSROOM50.bytes(content));
     }
 }

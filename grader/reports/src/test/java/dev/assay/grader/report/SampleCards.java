@@ -50,7 +50,7 @@ final class SampleCards {
         return new Scorecard(
                 card.lab(), card.grader(), new Scorecard.SubmissionName(Optional.empty(), List.of()), card.status(), 0,
                 100_00, card.parts(), card.tests(), List.of(new Scorecard.Diagnostic("", 0, 0, "error", text)),
-                List.of(), List.of(), List.of());
+                List.of(), List.of(), List.of(), List.of());
     }
 
     static ReportContent content(Scorecard card) {
@@ -63,7 +63,7 @@ final class SampleCards {
             Scorecard.Status status, String text, List<TestScore> tests, List<Scorecard.Refusal> refusals) {
         int score = tests.stream().mapToInt(TestScore::score).sum();
         return new Scorecard(
-                new Scorecard.LabName("sample", "Sample lab", "1", DIGEST, Optional.empty()),
+                new Scorecard.LabName("sample", "Sample lab", "1", DIGEST, Optional.empty(), Optional.empty(), Optional.empty()),
                 new Scorecard.Grader("0.1.0+0123456789ab", "25.0.3+9-LTS (Somebody)"),
                 new Scorecard.SubmissionName(Optional.of(DIGEST), List.of(new Scorecard.FileName(text, DIGEST))),
                 status,
@@ -79,7 +79,7 @@ final class SampleCards {
                         new Scorecard.Diagnostic(
                                 text, 3, 9, status == Scorecard.Status.GRADED ? "warning" : "error", text),
                         new Scorecard.Diagnostic("", 0, 0, "warning", text)),
-                refusals, List.of(), List.of());
+                refusals, List.of(), List.of(), List.of());
     }
 
     private static TestScore test(String id, String part, boolean isHidden, TestStatus status, int max, String text) {

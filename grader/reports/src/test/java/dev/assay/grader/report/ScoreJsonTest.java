@@ -15,6 +15,7 @@ import dev.assay.grader.lab.SampleLab;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.SampleOutcomes;
 import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.score.UnwrittenCode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ class ScoreJsonTest {
     private static Scorecard mixed(String message) {
         return SampleOutcomes.SCORER.graded(
                 SampleOutcomes.SUBMISSION,
-                List.of(new Diagnostic("sample/Solution.java", 3, 9, Diagnostic.Severity.WARNING, "[cast] redundant")),
+                List.of(new Diagnostic("sample/Solution.java", 3, 9, Diagnostic.Severity.WARNING, "[cast] redundant")), List.of(), UnwrittenCode.NONE,
                 SampleOutcomes.mixed(message));
     }
 
@@ -90,8 +91,8 @@ class ScoreJsonTest {
         List<Scorecard> fates = List.of(
                 mixed("Wrong."),
                 Audience.STUDENT.of(mixed("Wrong."), SampleLab.MANIFEST),
-                SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.allPassed()),
-                SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.outcomes()),
+                SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.allPassed()),
+                SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.outcomes()),
                 SampleOutcomes.SCORER.ungradable(
                         Optional.empty(), List.of(Diagnostic.error("", "there are no Java sources")), List.of()),
                 SampleOutcomes.SCORER.ungradable(
@@ -147,7 +148,7 @@ class ScoreJsonTest {
     @Test
     void marksAGradeThatDependsOnTheMachineForEveryAudience() {
         for (LabManifest.Test test : SampleLab.MANIFEST.tests()) {
-            Scorecard card = SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.outcomes(
+            Scorecard card = SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.outcomes(
                     new Outcome(test.id(), Outcome.Status.SPENT, Outcome.CPU_TIME, "Stopped.", "", 0, -1, 1, 0, "")));
             for (Audience audience : Audience.values()) {
                 Scorecard shown = audience.of(card, SampleLab.MANIFEST);

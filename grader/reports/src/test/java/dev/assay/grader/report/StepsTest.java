@@ -70,7 +70,8 @@ class StepsTest {
                                     List.of("P2", "P3"),
                                     List.of(),
                                     List.of("A"),
-                                    Optional.empty()),
+                                    Optional.empty(),
+                                    List.of()),
                             new Step(
                                     "B",
                                     "Weights",
@@ -78,7 +79,8 @@ class StepsTest {
                                     List.of("P4"),
                                     List.of(),
                                     List.of(),
-                                    Optional.empty()),
+                                    Optional.empty(),
+                                    List.of()),
                             new Step(
                                     "C",
                                     "Table",
@@ -86,7 +88,8 @@ class StepsTest {
                                     List.of("P1"),
                                     List.of(),
                                     List.of(),
-                                    Optional.empty()))));
+                                    Optional.empty(),
+                                    List.of()))));
 
     private static LabManifest.Test test(String id, int points) {
         return new LabManifest.Test(
@@ -136,7 +139,13 @@ class StepsTest {
     }
 
     private static String shown(Scorecard card, boolean showsAll) {
-        return TerminalCard.progress(card, new TerminalCard.Style(false, 60, true), showsAll);
+        return TerminalCard.progress(
+                card,
+                new TerminalCard.Style(false, 60, true),
+                showsAll ? TerminalCard.Detail.ALL_FAILURES : TerminalCard.Detail.FIRST_FAILURE,
+                List.of(),
+                List.of(),
+                Map.of());
     }
 
     @Test
@@ -259,7 +268,7 @@ class StepsTest {
                         failed("A1", "owner"),
                         failed("A2", "owner")),
                 LAB);
-        String text = TerminalCard.render(card, TerminalCard.Style.DEFAULT);
+        String text = TerminalCard.render(card, TerminalCard.Style.DEFAULT, List.of(), Map.of());
         assertEquals(
                 1,
                 text.lines()
@@ -314,7 +323,8 @@ class StepsTest {
                                         List.of("P1", "P2", "A1"),
                                         List.of(),
                                         List.of(),
-                                        Optional.empty()),
+                                        Optional.empty(),
+                                        List.of()),
                                 new Step(
                                         "2",
                                         "Two",
@@ -322,7 +332,8 @@ class StepsTest {
                                         List.of("P2", "P3", "P4"),
                                         List.of("X1"),
                                         List.of(),
-                                        Optional.empty()))));
+                                        Optional.empty(),
+                                        List.of()))));
         assertEquals(List.of(), LAB.problems("lab.json"));
         assertEquals(
                 List.of(
@@ -431,7 +442,8 @@ class StepsTest {
                         List.of("P" + id),
                         List.of("X" + id),
                         id.equals("2") ? List.of("A") : List.of(),
-                        Optional.empty()))
+                        Optional.empty(),
+                        List.of()))
                 .toList();
         return new LabManifest(
                 "ring",
@@ -583,7 +595,8 @@ class StepsTest {
                                 List.of("P2"),
                                 List.of(),
                                 List.of("A"),
-                                Optional.empty()))));
+                                Optional.empty(),
+                                List.of()))));
         String checked = shown(card(lab.withPublicTests(), List.of(), passed("P2")), false);
         assertTrue(checked.contains("answered\nOnly grading checks all answers of step A."), checked);
         Scorecard graded = card(lab, List.of(), passed("P2"), passed("A1"));

@@ -14,8 +14,10 @@ import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.SampleOutcomes;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorer;
+import dev.assay.grader.score.UnwrittenCode;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -27,14 +29,14 @@ class TerminalCardTest {
 
     private static Scorecard mixed(String message) {
         return SampleOutcomes.SCORER.graded(
-                SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.mixed(message));
+                SampleOutcomes.SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.mixed(message));
     }
 
     @Test
     @DisplayName("shows parts, failures in the order of the lab, what was not run, and where to start")
     void whole() {
         String card = TerminalCard.render(
-                mixed("S0 voted for S1 in term 4, and then for S2 in the same term 4."), NARROW);
+                mixed("S0 voted for S1 in term 4, and then for S2 in the same term 4."), NARROW, List.of(), Map.of());
         assertEquals("""
             Sample lab                                           0 / 100
             ────────────────────────────────────────────────────────────
@@ -68,7 +70,7 @@ class TerminalCardTest {
 
     @Test
     void aLineInThePathIsNotRepeated() {
-        String card = TerminalCard.render(mixed("It threw.\n  at Solution.step (sample/Solution.java:12)"), NARROW);
+        String card = TerminalCard.render(mixed("It threw.\n  at Solution.step (sample/Solution.java:12)"), NARROW, List.of(), Map.of());
         assertTrue(card.contains("It threw.\n            at Solution.step (sample/Solution.java:12)\n    when"), card);
     }
 
@@ -78,11 +80,11 @@ class TerminalCardTest {
         String card = TerminalCard.render(
                 SampleOutcomes.SCORER.graded(
                         SampleOutcomes.SUBMISSION,
-                        List.of(),
+                        List.of(), List.of(), UnwrittenCode.NONE,
                         SampleOutcomes.outcomes(
                                 new Outcome("A1", Outcome.Status.SPENT, "FUEL", "Spent.", "A.java", 3, 0, 1, 5, ""),
                                 new Outcome("B1", Outcome.Status.SPENT, "FUEL", "Spent.", "A.java", 3, 0, 1, 5, ""))),
-                NARROW);
+                NARROW, List.of(), Map.of());
         assertTrue(card.contains("    why   Same failure as A1.\n"), card);
     }
 
@@ -90,9 +92,9 @@ class TerminalCardTest {
     @DisplayName("tells the command that runs a failure again, or prints that of a hidden test, fit for a shell")
     void again() {
         Scorecard card = SampleCards.graded("traces/A1.json");
-        assertTrue(TerminalCard.render(card, NARROW)
+        assertTrue(TerminalCard.render(card, NARROW, List.of(), Map.of())
                 .contains("    steps assay replay assay-out/traces/A1.json --steps\n"));
-        String elsewhere = TerminalCard.render(card, NARROW.of("my raft", "it's here"));
+        String elsewhere = TerminalCard.render(card, NARROW.of("my raft", "it's here"), List.of(), Map.of());
         assertTrue(elsewhere.contains("    steps assay replay 'it'\\''s here/traces/A1.json' --steps\n"), elsewhere);
         assertTrue(elsewhere.contains("    rerun assay replay 'it'\\''s here/traces/A1.json' 'my raft'\n"), elsewhere);
     }
@@ -101,8 +103,8 @@ class TerminalCardTest {
     @DisplayName("counts tests where there are no points")
     void noPoints() {
         Scorecard card = new Scorer(SampleLab.MANIFEST.withPublicTests(), SampleOutcomes.IDENTITY, 1).graded(
-                SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.outcomes(SampleOutcomes.passed("P1")));
-        String shown = TerminalCard.render(card, NARROW);
+                SampleOutcomes.SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.outcomes(SampleOutcomes.passed("P1")));
+        String shown = TerminalCard.render(card, NARROW, List.of(), Map.of());
         assertTrue(shown.startsWith("Sample lab" + " ".repeat(37) + "1 of 1 passed\n"), shown);
     }
 
@@ -117,12 +119,12 @@ class TerminalCardTest {
                 .toList());
         Scorecard scorecard = new Scorer(lab, SampleOutcomes.IDENTITY, 1).graded(
                 SampleOutcomes.SUBMISSION,
-                List.of(),
+                List.of(), List.of(), UnwrittenCode.NONE,
                 SampleOutcomes.outcomes(
                         SampleOutcomes.passed("P1"), SampleOutcomes.passed("A1"), SampleOutcomes.passed("A2"),
                         SampleOutcomes.passed("B1"),
                         new Outcome("B2", Outcome.Status.FAILED, "M1", "Wrong.", "", 0, 0, 1, 5, "")));
-        String card = TerminalCard.render(scorecard, NARROW);
+        String card = TerminalCard.render(scorecard, NARROW, List.of(), Map.of());
         assertTrue(card.endsWith("""
 
             ✓ All 3 tests passed.
@@ -138,7 +140,7 @@ class TerminalCardTest {
     @DisplayName("rejoices when all is well")
     void allPassed() {
         String card = TerminalCard.render(
-                SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.allPassed()), NARROW);
+                SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.allPassed()), NARROW, List.of(), Map.of());
         assertEquals("""
             Sample lab                                         100 / 100
             ────────────────────────────────────────────────────────────
@@ -159,7 +161,7 @@ class TerminalCardTest {
                         List.of(new Refusal(
                                 "sample/Solution.java", 7, Refusal.Rule.UNLISTED, "It calls java.lang.Thread.sleep.",
                                 "a timer of the context: context.setTimer(name, delayMs)"))),
-                NARROW);
+                NARROW, List.of(), Map.of());
         assertEquals("""
             Sample lab                                        not graded
             ────────────────────────────────────────────────────────────
@@ -183,29 +185,29 @@ class TerminalCardTest {
                         "sample/Solution.java", line, 5, Diagnostic.Severity.ERROR, "cannot find symbol\n  symbol: x"))
                 .toList();
         String card = TerminalCard.render(
-                SampleOutcomes.SCORER.ungradable(Optional.of(SampleOutcomes.SUBMISSION), many, List.of()), NARROW);
+                SampleOutcomes.SCORER.ungradable(Optional.of(SampleOutcomes.SUBMISSION), many, List.of()), NARROW, List.of(), Map.of());
         assertTrue(card.contains("error sample/Solution.java:20:5\n    cannot find symbol\n      symbol: x\n"), card);
         assertFalse(card.contains("Solution.java:21:5"), card);
         assertTrue(card.contains("and 180 more; see score.json for the full list"), card);
         Scorer practice = new Scorer(SampleLab.MANIFEST.withPublicTests(), SampleOutcomes.IDENTITY, 1);
         String check = TerminalCard.render(
-                practice.ungradable(Optional.of(SampleOutcomes.SUBMISSION), many, List.of()), NARROW);
+                practice.ungradable(Optional.of(SampleOutcomes.SUBMISSION), many, List.of()), NARROW, List.of(), Map.of());
         assertTrue(check.contains("and 180 more\n"), "a check writes no score.json: " + check);
     }
 
     @Test
     @DisplayName("colours only when asked to, and is the same text then")
     void colour() {
-        String coloured = TerminalCard.render(mixed("Wrong."), new Style(true, 60, false));
+        String coloured = TerminalCard.render(mixed("Wrong."), new Style(true, 60, false), List.of(), Map.of());
         assertTrue(coloured.contains("\033[31m✗\033[0m"));
         assertEquals(
-                TerminalCard.render(mixed("Wrong."), NARROW), coloured.replaceAll("\033\\[[0-9]+m", ""));
+                TerminalCard.render(mixed("Wrong."), NARROW, List.of(), Map.of()), coloured.replaceAll("\033\\[[0-9]+m", ""));
     }
 
     @Test
     @DisplayName("in plain style is ASCII, where the submission is")
     void plain() {
-        String plain = TerminalCard.render(mixed("Wrong."), new Style(false, 60, true));
+        String plain = TerminalCard.render(mixed("Wrong."), new Style(false, 60, true), List.of(), Map.of());
         assertTrue(plain.chars().allMatch(c -> c == '\n' || c >= ' ' && c < 127), plain);
         assertTrue(plain.contains("x A1"));
     }
@@ -215,7 +217,7 @@ class TerminalCardTest {
     void hostileText() {
         String hostile = "\033[2J\033]0;owned\007\r\u202Eevil\u0000\u009B31m";
         for (Style style : List.of(NARROW, new Style(true, 60, false), new Style(true, 60, true))) {
-            String card = TerminalCard.render(mixed(hostile), style);
+            String card = TerminalCard.render(mixed(hostile), style, List.of(), Map.of());
             String own = card.replaceAll("\033\\[[0-9]+m", "");
             assertTrue(own.codePoints().allMatch(c -> c == '\n' || !Character.isISOControl(c)), own);
             assertFalse(own.contains("\u202E"));
@@ -230,7 +232,7 @@ class TerminalCardTest {
         String wide = "票".repeat(90);
         for (String message : List.of(longWord, wide, "a b ".repeat(200), "\n\n\n", "e\u0301".repeat(200))) {
             for (int width : new int[] {0, 40, 60, 80, 100, 500}) {
-                for (String line : TerminalCard.render(mixed(message), new Style(false, width, false)).split("\n")) {
+                for (String line : TerminalCard.render(mixed(message), new Style(false, width, false), List.of(), Map.of()).split("\n")) {
                     assertTrue(Cells.width(line) <= Math.clamp(width, 40, 100), width + ": " + line);
                 }
             }
@@ -240,7 +242,7 @@ class TerminalCardTest {
     @Test
     @DisplayName("says of a hidden test that tells nothing that it tells nothing")
     void scoreOnly() {
-        String card = TerminalCard.render(Audience.STUDENT.of(mixed("Wrong."), SampleLab.MANIFEST), NARROW);
+        String card = TerminalCard.render(Audience.STUDENT.of(mixed("Wrong."), SampleLab.MANIFEST), NARROW, List.of(), Map.of());
         assertFalse(card.contains("4711"));
         assertTrue(card.contains("This hidden test failed. Its title and hint"), card);
     }

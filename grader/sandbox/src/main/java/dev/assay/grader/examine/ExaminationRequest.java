@@ -98,11 +98,6 @@ public record ExaminationRequest(
         return new ExaminationRequest(lab, tests, submission, reference, otherRootSeed, otherFactor, traces);
     }
 
-    /** The same request, and failures are made small and recorded. Neither status nor rule of any test depends on it. */
-    public ExaminationRequest tracing() {
-        return tracing(Tracing.FAILURES);
-    }
-
     /** The same request with traces of these results. */
     public ExaminationRequest tracing(Tracing wanted) {
         return new ExaminationRequest(lab, tests, submission, reference, rootSeed, seedFactor, wanted);

@@ -30,6 +30,7 @@ import dev.assay.exam.protocol.Skipped;
 import dev.assay.exam.protocol.Started;
 import dev.assay.exam.protocol.TestOutput;
 import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Tracing;
 import dev.assay.exam.protocol.Working;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.SampleLab;
@@ -228,7 +229,7 @@ class ExaminerTest {
         when(source.start(eq(SampleLab.LAB), anyBoolean())).thenAnswer(_ -> children.next());
 
         while (children.hasNext()) {
-            var run = assertInstanceOf(ExaminationResult.Outcomes.class, examiner.examine(PAPER.tracing(), progress));
+            var run = assertInstanceOf(ExaminationResult.Outcomes.class, examiner.examine(PAPER.tracing(Tracing.FAILURES), progress));
             assertEquals("Wrong." + Finished.TRACE_MISSING, run.of("A1").orElseThrow().message());
             assertTrue(run.of("B2").orElseThrow().hasPassed());
         }
@@ -318,7 +319,7 @@ class ExaminerTest {
         ChildProcess first = child(frames);
         ChildProcess second = child(frames);
         when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(first, second);
-        return examiner.examine(PAPER.tracing(), progress);
+        return examiner.examine(PAPER.tracing(Tracing.FAILURES), progress);
     }
 
     @Test

@@ -177,7 +177,8 @@ class HalfFinishedIT {
         }
         Lab lab = PROGRAM.labFolders().lab(labId);
         Scorecard card = graded(GRADER, lab, SubmittedSources.of(files, List.of()));
-        String report = TerminalCard.render(Audience.STUDENT.of(card, lab.manifest()), TerminalCard.Style.DEFAULT);
+        String report = TerminalCard.render(
+                Audience.STUDENT.of(card, lab.manifest()), TerminalCard.Style.DEFAULT, List.of(), Map.of());
         System.out.println(report);
 
         assertTrue(card.tests().stream().anyMatch(test -> test.stub().isPresent()), report);
@@ -238,7 +239,13 @@ class HalfFinishedIT {
             Lab lab = PROGRAM.labFolders().lab(labId).withPublicTests();
             Scorecard card =
                     graded(GRADER, lab, new Intake().read(skeleton(labId).toString()));
-            String report = TerminalCard.progress(card, TerminalCard.Style.DEFAULT, false);
+            String report = TerminalCard.progress(
+                    card,
+                    TerminalCard.Style.DEFAULT,
+                    TerminalCard.Detail.FIRST_FAILURE,
+                    List.of(),
+                    List.of(),
+                    Map.of());
             System.out.println(report);
             assertEquals(
                     lab.manifest().guidance().steps().getFirst().id(),

@@ -1,5 +1,6 @@
 package dev.assay.grader.cli;
 
+import dev.assay.exam.protocol.Tracing;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationProgress;
@@ -58,7 +59,7 @@ final class LabRuns implements AutoCloseable {
 
     /** Runs some tests with tracing, regardless of what they depend on. Empty if the variant does not compile. */
     Optional<ExaminationResult> run(SubmittedSources variant, List<LabManifest.Test> tests) {
-        return run(variant, tests, ExaminationRequest::tracing);
+        return run(variant, tests, request -> request.tracing(Tracing.FAILURES));
     }
 
     /** Runs some tests with other options than tracing. */

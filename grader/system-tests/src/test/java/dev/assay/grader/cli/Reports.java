@@ -19,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -32,7 +33,7 @@ record Reports(String score, String run, String card) {
         return new Reports(
                 utf8(ScoreJson.bytes(graded.card())),
                 utf8(RunJson.bytes(graded.run())),
-                TerminalCard.render(graded.card(), TerminalCard.Style.DEFAULT));
+                TerminalCard.render(graded.card(), TerminalCard.Style.DEFAULT, List.of(), Map.of()));
     }
 
     /** A decoder that forgives nothing. */

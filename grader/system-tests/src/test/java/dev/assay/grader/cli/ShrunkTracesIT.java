@@ -61,7 +61,8 @@ class ShrunkTracesIT {
             ExaminationRequest request = ExaminationRequest.of(lab, runs.classes(buggy))
                     .withTests(List.of(lab.manifest().test(testId).orElseThrow()));
 
-            FailedRun.Replay graded = replayOf(examine(request.tracing())).orElseThrow();
+            FailedRun.Replay graded =
+                    replayOf(examine(request.tracing(Tracing.FAILURES))).orElseThrow();
             FailedRun.Replay shrunk =
                     shrinkAndReplay(name, request, correct(runs, 2)).orElseThrow();
 
@@ -165,11 +166,11 @@ class ShrunkTracesIT {
         Outcome failed = examine(request.tracing(Tracing.SHRUNK_WORKLOADS));
         String place = name + " in " + failed.testId();
         replayOf(failed).ifPresent(run -> {
-            Outcome again = only(EXAMINER.replay(request, run));
+            Outcome again = only(EXAMINER.replay(request, run, ExaminationProgress.NONE));
             assertEquals(failed.rule(), again.rule(), place);
             assertEquals(Optional.of(run), replayOf(again), place);
             for (Correct solution : correct) {
-                Outcome fixed = only(EXAMINER.replay(request.withSubmission(solution.classes()), run));
+                Outcome fixed = only(EXAMINER.replay(request.withSubmission(solution.classes()), run, ExaminationProgress.NONE));
                 assertTrue(fixed.hasPassed(), place + ", replayed on " + solution.name() + ": " + fixed.message());
             }
         });

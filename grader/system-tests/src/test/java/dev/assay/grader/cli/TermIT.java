@@ -9,6 +9,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.compile.CompilerPool;
 import dev.assay.grader.lab.Installation;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -54,8 +55,8 @@ class TermIT {
                         ? folder.resolve(word.substring(2)).toString()
                         : word)
                 .toArray(String[]::new);
-        int actual =
-                Assay.commandLine(terminal, Installation::fromSystemProperties).execute(words);
+        int actual = Assay.commandLine(terminal, Installation::fromSystemProperties, new CompilerPool(), true, "")
+                .execute(words);
         out = outBytes.toString(StandardCharsets.UTF_8).replace("\r\n", "\n");
         err = errBytes.toString(StandardCharsets.UTF_8);
         assertEquals(exitCode, actual, String.join(" ", arguments) + "\n" + out + err);

@@ -18,6 +18,7 @@ import dev.assay.grader.report.format.ReportFormat;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.score.Scorer;
+import dev.assay.grader.score.UnwrittenCode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +83,8 @@ class TracedFailuresIT {
         Collections.shuffle(names, new Random(SEED));
         try (LabRuns runs = new LabRuns(PROGRAM, labId, COMPILER, EXAMINER)) {
             LabManifest lab = runs.lab().manifest();
-            Scorer scorer = new Scorer(lab, new GradeInputs("0".repeat(64), "test", "25"), 1);
+            Scorer scorer = new Scorer(
+                    lab, new GradeInputs("0".repeat(64), "test", "25", Optional.empty(), Optional.empty()), 1);
             for (String name : names.stream().limit(SOLUTIONS_PER_LAB).toList()) {
                 Overlay buggy = Overlay.flawed(Checkout.root(), labId, name.replace(".edit", ""));
                 ExaminationResult result = runs.run(
@@ -91,7 +93,7 @@ class TracedFailuresIT {
                         .orElseThrow();
                 var outcomes = assertInstanceOf(ExaminationResult.Outcomes.class, result, () -> name + ": " + result);
                 ReportContent content = new ReportContent(
-                        scorer.graded(buggy.submission(), List.of(), outcomes),
+                        scorer.graded(buggy.submission(), List.of(), List.of(), UnwrittenCode.NONE, outcomes),
                         buggy.submission().files(),
                         scorer.traces(outcomes),
                         Audience.INSTRUCTOR,

@@ -24,7 +24,15 @@ final class StepUpdateTest {
             List.of(step("1", "A1 A2", "A"), step("2", "B1", "B"), step("3", "C1", "C"));
 
     private static Step step(String id, String tests, String parts) {
-        return new Step(id, "Title", List.of("Stack.m" + id), words(tests), List.of(), words(parts), Optional.empty());
+        return new Step(
+                id,
+                "Title",
+                List.of("Stack.m" + id),
+                words(tests),
+                List.of(),
+                words(parts),
+                Optional.empty(),
+                List.of());
     }
 
     private static List<String> words(String text) {

@@ -165,7 +165,7 @@ final class ClassCorrectCommand extends LabCommand {
             GradeEffect effect = new GradeEffect(store, grades);
             earlier.forEach((one, kept) -> terminal.out().println("%s, %s: %s -> %s of 100 (`assay class undo %d` reverts this)".formatted(
                     Wording.oneLine(one.student().label()), labId, points(one.points()), points(kept),
-                    grades.correct(labId, one, Optional.empty(), Optional.of(kept), reason.strip()))));
+                    grades.correct(labId, one, Optional.empty(), Optional.of(kept), Optional.empty(), reason.strip()))));
             effect.print();
         }
     }

@@ -70,12 +70,13 @@ class CourseAssignmentTest {
     @Test
     void theScorecardShowsItsTitleAndPoints() throws IOException {
         Scorecard card = new Scorecard(
-                new Scorecard.LabName(LAB, "Server", "1", "", Optional.empty()),
+                new Scorecard.LabName(LAB, "Server", "1", "", Optional.empty(), Optional.empty(), Optional.empty()),
                 new Scorecard.Grader("", ""),
                 new Scorecard.SubmissionName(Optional.empty(), List.of()),
                 Scorecard.Status.GRADED,
                 50_00,
                 100_00,
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),

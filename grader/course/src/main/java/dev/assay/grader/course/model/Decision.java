@@ -56,15 +56,7 @@ public sealed interface Decision {
             Optional<Integer> computed,
             Optional<Integer> testMax,
             Optional<Share> share)
-            implements AboutSubmission {
-        public Correct(
-                SubmissionRef submission,
-                Optional<String> testId,
-                Optional<Integer> points,
-                Optional<Integer> computed) {
-            this(submission, testId, points, computed, Optional.empty(), Optional.empty());
-        }
-    }
+            implements AboutSubmission {}
 
     /**
      * Sources that staff have edited are graded in place of an attempt's own.

@@ -95,14 +95,9 @@ public final class Gradebook implements AutoCloseable {
      *
      * @param testId empty for the sum
      * @param points hundredths of a point; empty if the computed points count again
+     * @param share the share that the points were rounded from, if any
      * @return its number in the history
      */
-    public long correct(
-            String labId, Attempt attempt, Optional<String> testId, Optional<Integer> points, String reason) {
-        return correct(labId, attempt, testId, points, Optional.empty(), reason);
-    }
-
-    /** The same for points that may have been rounded from a share. */
     public long correct(
             String labId,
             Attempt attempt,

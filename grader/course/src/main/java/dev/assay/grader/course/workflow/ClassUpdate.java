@@ -64,17 +64,6 @@ public record ClassUpdate(
         Consumer<String> say,
         Consumer<String> print,
         boolean isVerbose) {
-    /** An update that is not verbose. */
-    public ClassUpdate(
-            Request request,
-            Installation program,
-            Grader grader,
-            Grading execution,
-            Consumer<String> say,
-            Consumer<String> print) {
-        this(request, program, grader, execution, say, print, false);
-    }
-
     /**
      * What to update.
      *

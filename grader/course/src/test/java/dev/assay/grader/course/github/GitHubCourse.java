@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** A lab on a {@link SimulatedGitHub} with the real collector, store and poster. A late day costs 10%, for five days. */
@@ -88,7 +89,8 @@ final class GitHubCourse implements AutoCloseable {
     }
 
     private void score(String name, Submission row, int points) {
-        GradeKey key = new GradeKey(row.digest(), new GradeInputs("lab", "grader", "25"));
+        GradeKey key =
+                new GradeKey(row.digest(), new GradeInputs("lab", "grader", "25", Optional.empty(), Optional.empty()));
         course.store.keep(key, FakeCourse.score(points), new StoredGrade.Cost(1, 1), Map.of());
         course.store.note(name, row, key, FakeCourse.score(points));
     }

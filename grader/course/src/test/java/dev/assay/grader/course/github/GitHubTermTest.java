@@ -444,7 +444,9 @@ class GitHubTermTest {
                     new Decision.SubmissionRef("kv", "github:bo", "template-0", Optional.empty()),
                     Optional.empty(),
                     Optional.of(80_00),
-                    Optional.of(0)));
+                    Optional.of(0),
+                    Optional.empty(),
+                    Optional.empty()));
             github.repositories.put("kv-ada", ada);
             String gone = push(-4, "work-100");
             github.fault = request -> request.contains("fetch") && request.contains(gone) ? "404" : "";

@@ -44,7 +44,7 @@ import org.mockito.Mockito;
 /** The same tests for a file and, where {@code ASSAY_TEST_POSTGRES} names one, for a PostgreSQL server. */
 @DisplayName("A store of a class")
 class ClassStoreTest {
-    private static final GradeInputs IDENTITY = new GradeInputs("lab", "0.1.0+abc", "25");
+    private static final GradeInputs IDENTITY = new GradeInputs("lab", "0.1.0+abc", "25", Optional.empty(), Optional.empty());
     private static final StoredGrade.Cost COST = new StoredGrade.Cost(700, 33_000_000);
     private static final Map<String, String> CHAINS = Map.of("D2", "boot → RequestVote");
 

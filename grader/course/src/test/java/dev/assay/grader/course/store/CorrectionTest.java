@@ -56,7 +56,7 @@ class CorrectionTest {
     }
 
     private static void correct(ClassStore store, Attempt attempt, String test, Integer points, String reason) {
-        new Gradebook(store).correct(RAFT, attempt, Optional.ofNullable(test), Optional.ofNullable(points), reason);
+        new Gradebook(store).correct(RAFT, attempt, Optional.ofNullable(test), Optional.ofNullable(points), Optional.empty(), reason);
     }
 
     /** Every row of every table that the older Assay knew, but for the version. */
@@ -154,7 +154,7 @@ class CorrectionTest {
                         ? attempt.digest()
                         : Submission.UNREAD + Sha256.hex(json);
                 assertEquals(student.equals("anna"), submission.equals(attempt.digest()), "called otherwise");
-                GradeKey key = new GradeKey(submission, new GradeInputs("lab", "new", "25"));
+                GradeKey key = new GradeKey(submission, new GradeInputs("lab", "new", "25", Optional.empty(), Optional.empty()));
                 store.keep(key, json, attempt.grade().cost(), Map.of());
                 FakeCourse.deliver(
                         store,

@@ -88,7 +88,8 @@ final class CalcCourse {
     private final Grader grader =
             Mockito.mock(Grader.class, Mockito.withSettings().stubOnly().defaultAnswer(call -> switch (call.getMethod()
                     .getName()) {
-                case "identity" -> new GradeInputs("lab" + pointsPerClass, "0.1.0+abc", "25");
+                case "identity" ->
+                    new GradeInputs("lab" + pointsPerClass, "0.1.0+abc", "25", Optional.empty(), Optional.empty());
                 case "intake" -> INTAKE;
                 case "resources" -> Mockito.mock(GraderResources.class);
                 case "grade" ->
@@ -196,7 +197,8 @@ final class CalcCourse {
                         grader,
                         (lab, work) -> lab.grade(work, 1, false, (_, _) -> {}),
                         output::add,
-                        output::add)
+                        output::add,
+                        false)
                 .run(database.toString(), place -> new Gradebook(ClassStore.open(place)));
     }
 

@@ -66,7 +66,7 @@ final class SmallCourse {
     private final Grader grader =
             Mockito.mock(Grader.class, Mockito.withSettings().stubOnly().defaultAnswer(call -> switch (call.getMethod()
                     .getName()) {
-                case "identity" -> new GradeInputs("lab", "0.1.0+abc", "25");
+                case "identity" -> new GradeInputs("lab", "0.1.0+abc", "25", Optional.empty(), Optional.empty());
                 case "intake" -> new Intake().forLab(MANIFEST);
                 case "resources" -> Mockito.mock(GraderResources.class);
                 case "grade" -> verdict(call.getArgument(1));
@@ -141,7 +141,8 @@ final class SmallCourse {
                         grader,
                         (lab, work) -> lab.grade(work, 1, false, (_, _) -> {}),
                         say,
-                        say)
+                        say,
+                        false)
                 .run(place, where -> new Gradebook(ClassStore.open(where)));
     }
 
@@ -153,6 +154,7 @@ final class SmallCourse {
                     book.ledger().counted("kv", "ada").getLast(),
                     Optional.empty(),
                     Optional.of(80_00),
+                    Optional.empty(),
                     "Ada's appeal.");
         }
     }

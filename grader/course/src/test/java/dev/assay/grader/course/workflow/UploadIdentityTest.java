@@ -260,7 +260,13 @@ class UploadIdentityTest {
 
     private void correctTo70() {
         try (Gradebook book = course.open()) {
-            book.correct("kv", attempts().getLast(), Optional.empty(), Optional.of(70_00), "Graded on paper.");
+            book.correct(
+                    "kv",
+                    attempts().getLast(),
+                    Optional.empty(),
+                    Optional.of(70_00),
+                    Optional.empty(),
+                    "Graded on paper.");
         }
     }
 

@@ -113,8 +113,8 @@ class HostileTextTest {
                 List.of(new Diagnostic(text, 1, 1, Diagnostic.Severity.ERROR, text)),
                 List.of(new Refusal(text, 1, Refusal.Rule.values()[0], text, text)));
         Scorecard named = new Scorecard(
-                new Scorecard.LabName(text, text, text, text, Optional.empty()), new Scorecard.Grader(text, text), card.submission(),
-                card.status(), 0, 1, List.of(), List.of(), card.diagnostics(), card.refusals(), List.of(), List.of());
+                new Scorecard.LabName(text, text, text, text, Optional.empty(), Optional.empty(), Optional.empty()), new Scorecard.Grader(text, text), card.submission(),
+                card.status(), 0, 1, List.of(), List.of(), card.diagnostics(), card.refusals(), List.of(), List.of(), List.of());
         List<SourceFile> sources = List.of(SourceFile.of(text, text));
         return new String(HtmlReport.bytes(named, sources, Map.of()), StandardCharsets.UTF_8);
     }

@@ -12,6 +12,7 @@ import dev.assay.grader.lab.SampleLab;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.SampleOutcomes;
 import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.score.UnwrittenCode;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.TraceFile;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,7 @@ class HtmlReportTest {
     }
 
     private static Scorecard mixed() {
-        return SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.mixed(MESSAGE));
+        return SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), List.of(), UnwrittenCode.NONE, SampleOutcomes.mixed(MESSAGE));
     }
 
     @Test

@@ -48,12 +48,12 @@ final class SamplePages {
         }
         tests.add(test("U1", TestStatus.SKIPPED, "This test needs T1, which did not pass.", false));
         return new Scorecard(
-                new Scorecard.LabName("sample", "Sample lab", "1", "0123456789abcdef".repeat(4), Optional.empty()),
+                new Scorecard.LabName("sample", "Sample lab", "1", "0123456789abcdef".repeat(4), Optional.empty(), Optional.empty(), Optional.empty()),
                 new Scorecard.Grader("0.1.0+0123456789ab", "25.0.3+9-LTS (Somebody)"),
                 new Scorecard.SubmissionName(Optional.of("fedcba9876543210".repeat(4)), List.of()),
                 Scorecard.Status.GRADED, 5_00, 100_00,
                 List.of(new PartScore("A", "Promises and what they are worth", 5_00, 100_00)),
-                tests, List.of(), List.of(), List.of(), List.of());
+                tests, List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
     /** Their recordings. */

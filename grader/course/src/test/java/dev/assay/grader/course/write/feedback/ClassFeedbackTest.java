@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("Feedback for a class")
 class ClassFeedbackTest {
     private static final String LAB = "raft";
-    private static final GradeInputs IDENTITY = new GradeInputs("a".repeat(64), "0.1.0+abc", "25 (A | B)");
+    private static final GradeInputs IDENTITY = new GradeInputs("a".repeat(64), "0.1.0+abc", "25 (A | B)", Optional.empty(), Optional.empty());
     private static final String SECRET = "S0 voted for S1 and for S2 in term 3.";
     private static final LabManifest MANIFEST = new LabManifest(
             LAB, "Raft", "1", "dev.assay.labs.raft", "raft", "raft.Solution", "dev.assay.labs.raft.RaftSolution", 0,
@@ -101,11 +101,11 @@ class ClassFeedbackTest {
         List<TestScore> tests = List.of(score("P1", open, 0), score("A1", hidden, 100_00));
         int points = hidden == TestStatus.PASSED ? 100_00 : 0;
         byte[] json = ScoreJson.bytes(new Scorecard(
-                new Scorecard.LabName(LAB, "Raft", "1", IDENTITY.labDigest(), Optional.empty()),
+                new Scorecard.LabName(LAB, "Raft", "1", IDENTITY.labDigest(), Optional.empty(), Optional.empty(), Optional.empty()),
                 new Scorecard.Grader(IDENTITY.graderVersion(), IDENTITY.jdk()),
                 new Scorecard.SubmissionName(Optional.of(submission.digest()), List.of()), Scorecard.Status.GRADED,
                 points, 100_00, List.of(new Scorecard.PartScore("A", "One server", points, 100_00)), tests, List.of(),
-                List.of(), List.of(), List.of()));
+                List.of(), List.of(), List.of(), List.of()));
         GradeKey key = new GradeKey(submission.digest(), IDENTITY);
         Fixtures.enroll(store, student);
         store.keep(submission);
@@ -194,6 +194,7 @@ class ClassFeedbackTest {
                         Fixtures.ledger(store).attempts(LAB).getLast(),
                         Optional.of("A1"),
                         Optional.of(40_00),
+                        Optional.empty(),
                         "Shown in the <oral> exam.");
         SortedMap<String, Bundle.Item> files = feedback(Optional.empty()).files().items();
         String sentence = "A1 corrected from 0 to 40 points: Shown in the ";
@@ -224,7 +225,7 @@ class ClassFeedbackTest {
                       "lab": "kv", "title": "Week 1", "maxPoints": 20, "due": "2020-10-09 12:00", "submissions": "roster.csv"}}}
                     """);
             course.update();
-            course.book.correct("a", course.book.ledger().attempts("a").getLast(), Optional.empty(), Optional.of(75_00), "Oral.");
+            course.book.correct("a", course.book.ledger().attempts("a").getLast(), Optional.empty(), Optional.of(75_00), Optional.empty(), "Oral.");
             List<Mark> marks = course.term().releasedMarks("a");
             var files = ClassFeedback.of(course.book.store(), MANIFEST, marks, Optional.empty(), Audience.STUDENT).files().items();
 
