@@ -70,9 +70,8 @@ public final class Advice {
     /** The summary of a run in which this many tests have passed and none has failed. */
     public static String allPassed(Scorecard card, int count) {
         boolean hasOwn = card.tests().stream().anyMatch(test -> test.id().startsWith(ExaminationOrder.OWN_PREFIX));
-        // Where public tests carry no points, a test with points is a graded test that the project includes.
-        boolean hasGraded = card.tests().stream().anyMatch(TestScore::isHidden)
-                || (card.max() > 0 && !card.lab().has(Capability.PUBLIC_POINTS));
+        // A project may include the graded tests, which have points.
+        boolean hasGraded = card.max() > 0 || card.tests().stream().anyMatch(TestScore::isHidden);
         String kind = hasGraded ? "" : hasOwn ? "public and own " : "public ";
         return card.isSelection()
                 ? "%d of %d selected tests passed.".formatted(count, count)

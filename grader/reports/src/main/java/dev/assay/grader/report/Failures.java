@@ -5,11 +5,9 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import dev.assay.grader.score.StepProgress;
-import dev.assay.grader.trace.TraceFile;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -74,14 +72,6 @@ public final class Failures {
                         .filter(step -> step.state() == StepProgress.State.WAITING)
                         .isEmpty())
                 .toList();
-    }
-
-    /** The first failure to fix whose trace can be rerun, given the traces by test id. */
-    public static Optional<TestScore> firstReplayable(Scorecard card, Map<String, TraceFile> traces) {
-        return toFixNow(card).stream()
-                .filter(test -> test.trace().isPresent() && traces.containsKey(test.id()))
-                .filter(test -> traces.get(test.id()).run().replay().isPresent())
-                .findFirst();
     }
 
     /** Empty only if there is a test and all tests have passed, apart from stretch goals. Otherwise, the reason. */

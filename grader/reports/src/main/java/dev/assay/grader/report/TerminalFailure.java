@@ -134,7 +134,7 @@ final class TerminalFailure {
         }
         output(test);
         // Students cannot rerun a hidden test. A stress failure without a trace is repeated by its search.
-        if (style.hasMenu() && Failures.firstReplayable(card, traces).equals(Optional.of(test))) {
+        if (style.hasMenu() && WatchScreen.replayable(card, traces).equals(Optional.of(test))) {
             command("rerun", "type r");
         } else if (test.trace().isPresent()) {
             String trace = test.trace().get();

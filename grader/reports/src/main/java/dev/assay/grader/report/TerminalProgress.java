@@ -50,21 +50,20 @@ final class TerminalProgress {
                 .filter(step -> progress(step).isEmpty())
                 .map(step -> safe(step.id()))
                 .toList();
+        long passed = Sentences.passedCount(card);
+        String counts = notRun == 0 || Sentences.allPassed(card)
+                ? Sentences.passed(card)
+                : "%d passed, %d failing,".formatted(passed, card.tests().size() - passed);
+        String including = steps.isEmpty()
+                ? ""
+                : ", including step%s %s".formatted(steps.size() == 1 ? "" : "s", String.join(", ", steps));
+        String points = card.max() == 0 ? "" : " Points: %s.".formatted(Sentences.total(card));
         String text = card.nextStep()
-                        .map(step -> "You are on step %s. ".formatted(safe(step.id())))
+                        .map(step -> "Step %s is unfinished: ".formatted(safe(step.id())))
                         .orElse("")
-                + Sentences.passed(card)
-                + (card.max() == 0 || notRun > 0 ? "" : " Points: %s.".formatted(Sentences.total(card)))
-                + (notRun == 0
-                        ? ""
-                        : " %d not run".formatted(notRun)
-                                + (steps.isEmpty()
-                                        ? "."
-                                        : " (%s %s)."
-                                                .formatted(
-                                                        steps.size() == 1 ? "step" : "steps",
-                                                        String.join(", ", steps))));
-        boolean hasPassed = notRun == 0 && Sentences.allPassed(card) && Sentences.passedCount(card) > 0;
+                + counts
+                + (notRun == 0 ? points : " %d not run%s.".formatted(notRun, including));
+        boolean hasPassed = notRun == 0 && Sentences.allPassed(card) && passed > 0;
         Cells.wrap(text, page.width())
                 .forEach(line -> page.line(page.paint(hasPassed ? Colour.GREEN : Colour.BOLD, line)));
     }

@@ -57,6 +57,13 @@ public final class WatchScreen {
         return Failures.toFixNow(card).stream().findFirst().filter(test -> !Advice.canWait(card, test));
     }
 
+    /** The shown failure, if it has a trace that can be rerun. */
+    public static Optional<TestScore> replayable(Scorecard card, Map<String, TraceFile> traces) {
+        return shownFailure(card)
+                .filter(test -> traces.containsKey(test.id()))
+                .filter(test -> traces.get(test.id()).run().replay().isPresent());
+    }
+
     /** At most {@code rows} lines, each at most as wide as the style allows. */
     public static List<String> render(Content content, Style style, int rows) {
         return new WatchScreen(content.card(), style, rows).lines(content);
@@ -76,7 +83,9 @@ public final class WatchScreen {
                 part(page -> failure.ifPresent(test -> writer(page, content).place(test, reason(test))));
         Part step = part(page -> failure.ifPresent(writer(page, content)::failingStep));
         Part output = part(page -> printer().ifPresent(test -> output(test, page)));
-        output.keepsEnd = true;
+        output.endPercent = 100;
+        // A long message of an assertion ends with the actual value and the line.
+        reason.endPercent = 40;
         Part label = part(page ->
                 printer().ifPresent(_ -> page.line(" ".repeat(INDENT) + page.paint(Colour.CYAN, "output"))));
         Part problems = part(page -> TerminalCard.problems(card, content.sources(), page));
@@ -94,7 +103,9 @@ public final class WatchScreen {
         Stream.of(step, reason, heading, place, count, notes, output).forEach(part -> grant(part, ALL));
         grant(steps, steps.lines.size() <= freeRows ? ALL : 0);
         Stream.of(problems, label, gap).forEach(part -> grant(part, ALL));
-        return Stream.of(steps, count, gap, heading, reason, place, step, label, output, problems, notes)
+        Stream<Part> body = Stream.of(steps, count, gap, heading, reason, place, step, label, output, problems);
+        // The notes of a stress search are its progress.
+        return (content.lab().isEmpty() ? Stream.concat(Stream.of(notes), body) : Stream.concat(body, Stream.of(notes)))
                 .flatMap(part -> shown(part).stream())
                 .toList();
     }
@@ -128,7 +139,9 @@ public final class WatchScreen {
     /** A part of the screen, with the number of rows that it has been granted. */
     private static final class Part {
         private final List<String> lines;
-        private boolean keepsEnd;
+        /** The share of the rows that show the end of a part which is shortened. */
+        private int endPercent;
+
         private int rows;
 
         Part(List<String> lines) {
@@ -156,8 +169,12 @@ public final class WatchScreen {
         TerminalPage page = new TerminalPage(style);
         Stream<String> mark = Stream.of(" ".repeat(INDENT + LABEL) + page.paint(Colour.DIM, "... type a for more"))
                 .filter(_ -> isMarked);
-        return part.keepsEnd
-                ? Stream.concat(mark, part.lines.stream().skip(size - kept)).toList()
-                : Stream.concat(part.lines.stream().limit(kept), mark).toList();
+        int last = kept * part.endPercent / 100;
+        return Stream.of(
+                        part.lines.stream().limit(kept - last),
+                        mark,
+                        part.lines.stream().skip(size - last))
+                .flatMap(lines -> lines)
+                .toList();
     }
 }

@@ -488,6 +488,27 @@ class StepsTest {
     }
 
     @Test
+    void aStressFailureWithoutATraceSaysWhy() {
+        Scorecard card =
+                card(withStress().withStressTests(), List.of(), failed("X1", "size"), passed("X2"), passed("X3"));
+        assertTrue(
+                shown(card, false).contains("trace There is no trace, because this test recorded"), shown(card, false));
+    }
+
+    @Test
+    void aStressSearchNamesTheFirstUnwrittenMethodAndNotTheOneThatItReached() {
+        Stub first = new Stub("s.Ring", "first", "s/Ring.java", 3, Stub.Kind.THROWS);
+        Stub last = new Stub("s.Ring", "last", "s/Ring.java", 9, Stub.Kind.THROWS);
+        List<String> methods = List.of("Ring.written", "Ring.first", "Ring.last");
+        Step step = new Step(
+                "1", "Title", methods, List.of(), List.of("X1", "X2", "X3"), List.of(), Optional.empty(), List.of());
+        LabManifest lab =
+                withStress().withRulesAndSteps(List.of(), List.of(step)).withStressTests();
+        Scorecard card = card(lab, List.of(first, last), failed("X1", "size", last), passed("X2"), passed("X3"));
+        assertEquals("Ring.first", NotStarted.of(card).orElseThrow().next().name());
+    }
+
+    @Test
     void aStressFailureBelongsToTheStepOfItsRuleOrPartAndStopsLaterSteps() {
         LabManifest lab = withStress().withStressTests();
         Scorecard byRule = card(lab, List.of(), passed("X1"), passed("X2"), failed("X3", "owner"));
@@ -690,7 +711,7 @@ class StepsTest {
     void aSmallWindowKeepsTheReasonTheLineAndTheLatestPrints() {
         assertEquals(
                 List.of(
-                        "You are on step B. 0 of 1 tests passed. 3 not run (steps A,",
+                        "Step B is unfinished: 0 passed, 1 failing, 3 not run,",
                         "x P4  Title of P4",
                         "    why   The reason.",
                         "    at    s/Ring.java:9",
@@ -721,7 +742,7 @@ class StepsTest {
                 failed("P4", "owner").with(trace.run()),
                 passed("P1"));
         assertEquals(State.WAITING, card.steps().get(1).state());
-        assertEquals(Optional.empty(), Failures.firstReplayable(card, Map.of("P4", trace)));
+        assertEquals(Optional.empty(), WatchScreen.replayable(card, Map.of("P4", trace)));
     }
 
     @Test

@@ -260,7 +260,7 @@ class JUnitLabIT {
         Program.Result result =
                 runFrom(folder.resolve("assay"), "grade", "bank", bank.project().toString(), "--public");
         assertEquals(0, result.exitCode(), result.out() + result.err());
-        assertContains(result.out(), "All 12 public tests passed");
+        assertContains(result.out(), "All 12 tests passed");
     }
 
     @Test

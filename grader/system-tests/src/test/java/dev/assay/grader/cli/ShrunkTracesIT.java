@@ -170,7 +170,8 @@ class ShrunkTracesIT {
             assertEquals(failed.rule(), again.rule(), place);
             assertEquals(Optional.of(run), replayOf(again), place);
             for (Correct solution : correct) {
-                Outcome fixed = only(EXAMINER.replay(request.withSubmission(solution.classes()), run, ExaminationProgress.NONE));
+                Outcome fixed = only(
+                        EXAMINER.replay(request.withSubmission(solution.classes()), run, ExaminationProgress.NONE));
                 assertTrue(fixed.hasPassed(), place + ", replayed on " + solution.name() + ": " + fixed.message());
             }
         });

@@ -50,8 +50,8 @@ class WatchIT {
     void aStudentFindsAndFixesABugWithoutLeavingTheSession() throws Exception {
         start("exec %s");
         String first = readUntil(MENU);
-        assertContains("You are on step 3.", first);
-        assertContains("not run (steps 4, 5)", first);
+        assertContains("Step 3 is unfinished", first);
+        assertContains("not run, including steps 4, 5", first);
         assertFalse(first.replace("[h] hint", "").contains("hint"), first);
         assertContains("explains all failures", type("help", MENU));
         assertContains("hint", type("h", MENU).replace("[h] hint", ""));
@@ -60,13 +60,13 @@ class WatchIT {
         assertContains("13 of 19 tests passed.", type("c", MENU));
         assertTrue(
                 type("a", MENU).lines().filter(line -> line.contains("rerun ")).count() > 1);
-        assertContains("Each save now starts with X", type("s", MENU));
+        assertContains("Each save runs X", type("s", MENU));
         assertContains("REPRODUCED", type("R", MENU));
         assertTrue(warm.stream().allMatch(ProcessHandle::isAlive), "the processes are kept");
 
         project.edited(ALL, MAJORITY);
         String fixed = readUntil(MENU);
-        assertContains("passed the run that had failed, and", fixed);
+        assertContains("passed the failing run and", fixed);
         assertContains("[a] all  [s] stress  [p] pick step  [c] check all", fixed);
         assertContains("there is no failure to show", type("replay", MENU));
         assertContains("not a command", type("x", MENU));
@@ -83,7 +83,7 @@ class WatchIT {
 
         type("s", "searching with seed 1");
         project.edited(MAJORITY, ALL);
-        assertContains("the search was interrupted", readUntil("You are on step 3."));
+        assertContains("the search was interrupted", readUntil("Step 3 is unfinished"));
         type("quit", "quit");
         assertEquals(1, terminal.waitFor());
     }
@@ -98,7 +98,7 @@ class WatchIT {
         start("exec %s");
         readUntil(MENU);
         type("s", "Searching the earlier steps");
-        assertContains("Each save now starts with X", type("", MENU));
+        assertContains("Each save runs X", type("", MENU));
         assertTrue(Files.exists(folder.resolve("assay-out/stress.html")));
 
         project.file(clerk, buggy + "broken");
@@ -129,7 +129,9 @@ class WatchIT {
 
         project.edited(MAJORITY, endless);
         readUntil("saved ");
-        assertContains("cancelled; press Enter to check your current code", type("?", MENU));
+        String stale = type("a", MENU);
+        assertContains("has not been checked; press Enter", stale);
+        assertFalse(stale.contains("tests passed"), stale);
         type("q", "q");
         assertEquals(1, terminal.waitFor());
     }

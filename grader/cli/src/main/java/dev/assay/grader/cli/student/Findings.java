@@ -1,7 +1,6 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.intake.SourceFile;
-import dev.assay.grader.report.Failures;
 import dev.assay.grader.report.PlotTable;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.report.TerminalCard.Detail;
@@ -40,8 +39,8 @@ record Findings(
         return WatchScreen.shownFailure(card);
     }
 
-    /** The first failure that has a trace which can be rerun. */
-    Optional<Scorecard.TestScore> firstReplayable() {
-        return Failures.firstReplayable(card, traces);
+    /** That failure, if it has a trace which can be rerun. */
+    Optional<Scorecard.TestScore> replayable() {
+        return WatchScreen.replayable(card, traces);
     }
 }

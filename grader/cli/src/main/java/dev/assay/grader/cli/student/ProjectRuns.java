@@ -136,9 +136,9 @@ record ProjectRuns(
         };
     }
 
-    /** Replays the first failure that can be rerun, which must exist, and prints the result. */
+    /** Replays the failure that the watch shows, which must have a trace, and prints the result. */
     void replay(Findings findings) throws IOException, Rejected {
-        Scorecard.TestScore failure = findings.firstReplayable().orElseThrow();
+        Scorecard.TestScore failure = findings.replayable().orElseThrow();
         TraceFile trace = findings.traces().get(failure.id());
         // A stress search always uses the supplied solution of an earlier lab.
         Optional<LabManifest.Test> stressTest =
@@ -201,7 +201,8 @@ record ProjectRuns(
     private void advise(Scorecard card, SelectionOptions selection) throws IOException {
         subject.notice().besideVerdict(terminal);
         ProjectLab.omittedTests(subject.program(), subject.lab()).ifPresent(terminal.out()::println);
-        boolean showsPoints = card.max() > 0 && (!style.hasMenu() || !card.isSelection());
+        boolean showsPoints =
+                card.max() > 0 && (!style.hasMenu() || (!card.isSelection() && exitCode(card) == ExitCode.HOLDS));
         if (showsPoints && card.status() == Scorecard.Status.GRADED) {
             terminal.out()
                     .println(

@@ -42,6 +42,10 @@ final class SelectionOptions {
         return copy;
     }
 
+    boolean isEverything() {
+        return part == null && tests.isEmpty();
+    }
+
     /** The ids that {@code --test} names. */
     List<String> namedTests() {
         return tests;

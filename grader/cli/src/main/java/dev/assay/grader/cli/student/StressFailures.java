@@ -11,8 +11,12 @@ import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The stress failures that a watch session keeps until they pass or the student dismisses them. */
@@ -52,6 +56,27 @@ final class StressFailures {
         if (!(runs.grader().builder().build(lab, runs.subject().path()) instanceof SubmissionBuild.Ready build)) {
             return postponed(runs);
         }
+        SortedMap<String, Integer> passed = new TreeMap<>();
+        try {
+            return retry(runs, lab, build, progress, passed);
+        } finally {
+            if (!passed.isEmpty()) {
+                runs.terminal()
+                        .out()
+                        .printf(
+                                "%s passed the failing run and at least %d more. Type s for a longer search.%n",
+                                String.join(", ", passed.keySet()), Collections.min(passed.values()));
+            }
+        }
+    }
+
+    /** @param passed receives the number of new runs of each test that has passed */
+    private Optional<RunResult> retry(
+            ProjectRuns runs,
+            Lab lab,
+            SubmissionBuild.Ready build,
+            ExaminationProgress progress,
+            Map<String, Integer> passed) {
         FailurePage page = new FailurePage(
                 runs.terminal(), runs.folder(), Path.of(runs.style().results()), "stress.html");
         while (!open.isEmpty()) {
@@ -63,11 +88,7 @@ final class StressFailures {
                 case Retry.Passed(int newRuns) -> {
                     open.removeFirst();
                     page.clear(List.of(id));
-                    runs.terminal()
-                            .out()
-                            .printf(
-                                    "%s passed the run that had failed, and %d more. Type s for a longer search.%n",
-                                    id, newRuns);
+                    passed.put(id, newRuns);
                 }
                 case Retry.Stopped(ExaminationResult.Trouble trouble, long _, boolean _) -> {
                     runs.terminal().say("internal error (not a problem with your code): " + trouble.message());
@@ -82,12 +103,8 @@ final class StressFailures {
                             runs.subject().program(), outcomes, runs.style().runOn(""));
                     page.write(
                             findings.card(), build.sources().files(), findings.traces(), findings.style(), List.of());
-                    runs.terminal()
-                            .out()
-                            .println(id
-                                    + (isSameRun
-                                            ? " still fails."
-                                            : " passed the run that had failed, but fails in another."));
+                    String result = isSameRun ? "still fails" : "passed the failing run, but fails in another";
+                    runs.terminal().out().printf("Stress test %s %s. Each save runs %s again.%n", id, result, ids());
                     return Optional.of(new RunResult(ExitCode.DOES_NOT_HOLD, Optional.of(findings)));
                 }
             }

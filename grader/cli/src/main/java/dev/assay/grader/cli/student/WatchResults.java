@@ -81,7 +81,7 @@ final class WatchResults {
             Optional<RunResult> stress = stressFailures.retry(
                     ofStress.collectedFrom(printing), printing.line().watcher(isCancelled));
             if (stress.isPresent() && scope == Scope.UNTIL_FAILURE) {
-                accept(stress.get(), ofStress, List.of("No other tests were run. Type c to run them."));
+                accept(stress.get(), ofStress, List.of("The steps' tests were not run; type c to run them."));
                 return true;
             }
             var order = Optional.of(new StepwiseOrder(justFailed)).filter(_ -> scope == Scope.UNTIL_FAILURE);
@@ -91,7 +91,15 @@ final class WatchResults {
                     .filter(card -> card.status() == Scorecard.Status.GRADED)
                     .ifPresent(card -> justFailed = toRunFirst(card));
             if (stress.isPresent() && check.exitCode() == ExitCode.HOLDS) {
-                accept(stress.get(), ofStress, List.of("The other tests that ran have passed."));
+                accept(
+                        stress.get(),
+                        ofStress,
+                        List.of("The %d other tests that ran have passed."
+                                .formatted(check.findings()
+                                        .orElseThrow()
+                                        .card()
+                                        .tests()
+                                        .size())));
             } else {
                 accept(check, ofStress, ofCheck.lines());
             }
@@ -132,7 +140,7 @@ final class WatchResults {
         result.filter(found -> !found.stressFailures().isEmpty()).ifPresent(found -> {
             stressFailures.add(found.stressFailures());
             shown = found.findings();
-            notes = List.of("Each save now starts with %s. Type d to dismiss.".formatted(stressFailures.ids()));
+            notes = List.of("The stress search found a bug. Each save runs %s again.".formatted(stressFailures.ids()));
         });
         return result;
     }

@@ -33,12 +33,12 @@ final class WatchSession {
     private static final String HELP = """
             Type a letter and Enter. Enter alone shows the last result again.
             h  shows the failure's hint, and the test's calls to your code
-            r  replays the first failure that has a trace
+            r  replays the failure, if it has a trace
             a  explains all failures
             s  searches for bugs with the stress tests; Enter or a save interrupts it
             d  dismisses the failures that the stress tests found
             p  asks which step or part to check
-            c  runs all tests; a save stops at the first step with a failure
+            c  runs all tests, or all of the picked step; a save stops at a failure
             q  quits
             """;
 
@@ -134,6 +134,9 @@ final class WatchSession {
         }
         List<String> lines = mode == Mode.SCREEN ? screen(size) : List.of();
         lines.forEach(terminal.out()::println);
+        if (mode == Mode.MENU && !results.isCurrent()) {
+            terminal.say("your current code has not been checked; press Enter to check it");
+        }
         boolean hasRoomForGap = lines.size() + PROMPT_ROWS < size.rows();
         terminal.out().println((hasRoomForGap ? "\n" : "") + menu().line(size.columns()));
     }
@@ -163,11 +166,10 @@ final class WatchSession {
                 results.exitCode() == ExitCode.HOLDS || results.exitCode() == ExitCode.DOES_NOT_HOLD,
                 "the last check could not run your code; fix what it reported, then save");
         Optional<Scorecard.TestScore> failure = findings.flatMap(Findings::shownFailure);
-        Optional<String> noFailure =
-                notRun.or(() -> unless(failure.isPresent(), "there is no failure to show; type ? for help"));
-        Optional<String> replay = findings.flatMap(Findings::firstReplayable).map(test -> "replay " + test.id());
-        Optional<String> noTrace = noFailure.or(() ->
-                unless(replay.isPresent(), "no failure has a trace that can be replayed; type h for the test's calls"));
+        Optional<String> noFailure = notRun.or(() -> unless(failure.isPresent(), "there is no failure to show"));
+        Optional<String> replay = findings.flatMap(Findings::replayable).map(test -> "replay " + test.id());
+        Optional<String> noTrace = noFailure.or(() -> unless(
+                replay.isPresent(), "this failure has no trace that can be replayed; type h for the test's calls"));
         Optional<String> noStress = unless(
                         runs.hasStressTests(selection.selecting(Optional.empty())),
                         "this project has no stress tests; type c to run its other tests")
@@ -184,7 +186,10 @@ final class WatchSession {
                 new Item(replay.orElse("replay"), noTrace, () -> currentRuns().replay(findings.orElseThrow())),
                 new Item(
                         "all",
-                        unless(findings.isPresent(), "there are no results yet; type c to run the tests"),
+                        // An outdated report is only worth reading for its failures.
+                        unless(
+                                findings.isPresent() && (results.isCurrent() || failure.isPresent()),
+                                "there are no results to show"),
                         () -> terminal.out().print(findings.orElseThrow().render(Detail.EVERYTHING))),
                 new Item("stress", noStress, this::stress),
                 new Item(
@@ -195,7 +200,10 @@ final class WatchSession {
                             checkAgain(Scope.UNTIL_FAILURE);
                         }),
                 new Item(hasSteps ? "pick step" : "pick part", noChoice, () -> mode = Mode.PICKING),
-                new Item("check all", Optional.empty(), () -> checkAgain(Scope.EVERYTHING)),
+                new Item(
+                        selection.isEverything() ? "check all" : "check",
+                        Optional.empty(),
+                        () -> checkAgain(Scope.EVERYTHING)),
                 quit));
     }
 
@@ -222,6 +230,7 @@ final class WatchSession {
             if (isPicking) {
                 attempt(() -> pick(typed));
             } else if (HELP_WORDS.contains(typed.toLowerCase(Locale.ROOT)) || hasNoHint) {
+                command.flatMap(Item::whyUnavailable).ifPresent(terminal::say);
                 terminal.out()
                         .println(HELP + "To see diagrams, open check.html or stress.html in "
                                 + runs.style().results());
@@ -297,10 +306,7 @@ final class WatchSession {
             } else if (results.check(current, selection, scope, interruption(input::hasCommand))) {
                 mode = Mode.SCREEN;
             } else if (!hasUncheckedSave()) {
-                terminal.say("the check was cancelled; "
-                        + (results.isCurrent()
-                                ? "the previous results still apply"
-                                : "press Enter to check your current code"));
+                terminal.say("the check was cancelled");
             }
         } catch (IOException | UncheckedIOException | Rejected e) {
             // The previous result must not count for the changed code.

@@ -47,7 +47,10 @@ final class PrimaryBackupStress {
     }
 
     @Test
-    @Check(id = "X4", title = "The same in long runs, in which messages overtake each other", schedules = 8)
+    @Check(
+            id = "X4",
+            title = "The servers stay correct in long runs, in which messages overtake each other",
+            schedules = 8)
     void serversInLongRuns(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> Churn.runLong(solution, schedule));
     }
