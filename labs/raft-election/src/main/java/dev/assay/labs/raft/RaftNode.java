@@ -27,6 +27,8 @@ import dev.assay.kit.Node;
  *
  * <p><b>Disk.</b> The term and the vote that a message reveals must be on disk before the message is sent. A crash can
  * follow any save, so each saved state must be valid on its own: never save a new term with the vote of an older one.
+ * A save never lowers the term, and never clears or changes the vote within its term, even if the next save restores
+ * it.
  *
  * <p><b>Election timer.</b> It is armed at boot, when you grant a vote, when you hear from the leader of your term,
  * when you start a campaign, and when you step down as leader. No other message may delay the next campaign. Each time

@@ -1,8 +1,10 @@
 package dev.assay.labs.raftlog;
 
 /**
- * A leader sends its snapshot to a follower whose next entry it no longer has. It must be answered, even when its term
- * is old. A follower must accept a snapshot in one piece. Sending it in several is optional.
+ * A leader sends its snapshot to a follower whose next entry it no longer has. It must be answered. A follower must
+ * accept a snapshot in one piece. Sending it in several is optional.
+ *
+ * <p>Conventions: a request is answered even when its term is old.
  *
  * @param term the leader's term
  * @param lastIncludedIndex the snapshot's index

@@ -12,7 +12,8 @@ import java.util.Set;
  * own. The term and the vote that a message reveals must be on disk before the message is sent. The election timer is
  * running whenever you do not lead. After a boot a server is a follower, even in a term that it has led, and only a
  * leader sends entries or snapshots. As in Figure 2 of the Raft paper, each campaign increments the term by one, and a
- * candidate becomes leader as soon as a majority has voted for it.
+ * candidate becomes leader as soon as a majority has voted for it. A save never lowers the term, and never clears or
+ * changes the vote within its term.
  *
  * <p><b>Following.</b> Your log is the one on your disk. A request of an older term is refused, and changes nothing,
  * not even the election timer. An {@link AppendEntries} is also refused if its {@code prevLogIndex} and
@@ -57,7 +58,7 @@ import java.util.Set;
  * <p><b>Conventions:</b> An entry is applied within 20 ms after the server knows that it is committed. Commands that
  * come one after the other are sent to each healthy follower at most twice on average. While no command comes, a leader
  * sends each follower at most 10.5 messages a second, and no server writes to its disk. The snapshot lags at
- * most one {@code compact} call behind.
+ * most one {@code compact} call behind. A {@link RequestVote} or {@link InstallSnapshot} of an older term is answered.
  */
 public interface RaftNode extends Node<RaftMessage, RaftContext> {
     /** The value of {@code votedFor} when the server has not voted. */

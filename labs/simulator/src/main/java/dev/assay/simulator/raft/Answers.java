@@ -46,8 +46,12 @@ final class Answers<M> implements Monitor<M> {
 
     /** A request has arrived. If it needs no answer, the server may also ignore it. */
     void expect(int from, int to, M request, AnswerCheck<M> check, boolean needsAnswer) {
-        boolean mayIgnore = view.term(request) < view.term(to) && !view.enforcesConventions();
+        boolean mayIgnore = mayIgnore(view, to, request);
         recent.get(to).add(new Recent<>(from, request, check, cluster.timerNanos(to), needsAnswer && !mayIgnore));
+    }
+
+    static <M> boolean mayIgnore(ElectionView<M> view, int receiver, M request) {
+        return view.term(request) < view.term(receiver) && !view.enforcesConventions();
     }
 
     @Override

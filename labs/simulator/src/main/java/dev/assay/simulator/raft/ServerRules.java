@@ -25,4 +25,12 @@ public final class ServerRules {
         cluster.watch(new Heartbeats<>(cluster, view));
         cluster.watch(timer);
     }
+
+    /**
+     * Adds the rule that no write lowers a saved term, or takes back a vote within its term. It is valid in any order of
+     * events. The servers must not have booted yet.
+     */
+    public static <M> void watchSavedVotes(Cluster<M, ?, ?> cluster, ServerView<M> view) {
+        cluster.watch(new SavedVotes<>(cluster, view));
+    }
 }

@@ -85,6 +85,16 @@ public final class SingleServer<M> {
     }
 
     /**
+     * Like {@link #requireAnswer}, for a vote request or a snapshot. If its term is older than S0's, the answer is only a
+     * convention, because the sender also learns the newer term from heartbeats and their answers.
+     *
+     * @return null if S0 ignored such a request in a run that does not enforce conventions
+     */
+    public <A extends M> A requireAnswerUnlessOld(int from, M request, Class<A> answer) {
+        return Answers.mayIgnore(view, 0, request) ? ask(from, request, answer) : requireAnswer(from, request, answer);
+    }
+
+    /**
      * Lets time pass until S0 has sent a message of a kind.
      *
      * @param since only messages after so many count

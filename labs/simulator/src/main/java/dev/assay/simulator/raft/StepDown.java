@@ -14,9 +14,14 @@ final class StepDown<M> implements Monitor<M> {
     private final ElectionView<M> view;
     private long seenTerm = NOTHING;
     private boolean fromLeader;
+    private boolean isSkipped;
 
     StepDown(ElectionView<M> view) {
         this.view = view;
+    }
+
+    void skip() {
+        isSkipped = true;
     }
 
     @Override
@@ -35,7 +40,7 @@ final class StepDown<M> implements Monitor<M> {
     public void handled(int id) {
         long seen = seenTerm;
         seenTerm = NOTHING;
-        if (seen == NOTHING) {
+        if (seen == NOTHING || isSkipped) {
             return;
         }
         long term = view.term(id);

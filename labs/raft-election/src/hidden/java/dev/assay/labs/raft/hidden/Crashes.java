@@ -15,6 +15,7 @@ import dev.assay.labs.raft.RequestVote;
 import dev.assay.labs.raft.RequestVoteReply;
 import dev.assay.labs.raft.Role;
 import dev.assay.labs.raft.testbed.Bench;
+import dev.assay.labs.raft.testbed.KeptVotes;
 import dev.assay.labs.raft.testbed.RaftCluster;
 import dev.assay.simulator.Act;
 import dev.assay.simulator.FixedText;
@@ -43,7 +44,7 @@ final class Crashes {
             keeps = "random restarts, for crash mistakes that nobody thought of")
     void storm(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 5, schedule).boot();
+            RaftCluster cluster = new RaftCluster(solution, 5, schedule).checkSavedVotes().skipStepDown().boot();
             boolean[] down = new boolean[5];
             Plan.draw(schedule, 30, 600, draw -> {
                         int id = draw.nextInt(5);
@@ -68,7 +69,7 @@ final class Crashes {
     @Test
     @Check(
             id = "D2",
-            title = "A crash at any point while granting a vote does not lead to a second vote",
+            title = "A crash at any point during or after a vote does not lead to a second vote",
             hint = "Save the term and the vote in one write, because a crash between two writes leaves a vote"
                     + " with the wrong term. After a restart, a vote that is free or belongs to the same candidate"
                     + " must be granted.",
@@ -100,6 +101,7 @@ final class Crashes {
                     requireVoteKept(crashed(solution, schedule, question, effects), question);
                 }
             }
+            KeptVotes.require(solution, schedule);
         });
     }
 
@@ -125,7 +127,13 @@ final class Crashes {
     }
 
     private static Bench bench(RaftSolution solution, Schedule schedule, Question question) {
-        return new Bench(solution, 5, schedule, question.kept());
+        return bench(solution, 5, schedule, question.kept());
+    }
+
+    private static Bench bench(RaftSolution solution, int size, Schedule schedule, HardState kept, long... logTerms) {
+        Bench bench = new Bench(solution, size, schedule, kept, logTerms);
+        bench.cluster().checkSavedVotes().skipStepDown();
+        return bench;
     }
 
     @Test
@@ -141,7 +149,7 @@ final class Crashes {
             keeps = "the only deterministic test of terms learnt from others; D1 and E3 need luck")
     void memory(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Bench bench = new Bench(solution, 5, schedule, new HardState(5, 3)).boot();
+            Bench bench = bench(solution, 5, schedule, new HardState(5, 3)).boot();
             AppendEntriesReply reply = bench.ask(1, new AppendEntries(9), AppendEntriesReply.class);
             if (reply.term() != 9 || !reply.success()) {
                 throw Violation.of(
@@ -174,7 +182,7 @@ final class Crashes {
             remembers(solution, schedule, new RequestVoteReply(9, false));
             remembers(solution, schedule, new RequestVote(9, 1, 1));
 
-            Bench voter = new Bench(solution, 5, schedule, new HardState(5, 3), 2, 2).boot();
+            Bench voter = bench(solution, 5, schedule, new HardState(5, 3), 2, 2).boot();
             voter.ask(1, new RequestVote(9, 1, 1), RequestVoteReply.class);
             requireGrant(voter.restart(), 2, new RequestVote(9, 2, 2));
         });
@@ -187,7 +195,7 @@ final class Crashes {
     private static void remembers(RaftSolution solution, Schedule schedule, RaftMessage news) {
         for (RaftMessage last : new RaftMessage[] {news, new RequestVote(6, 2, 2)}) {
             for (int effects = 0; effects <= EFFECTS; effects++) {
-                Bench bench = new Bench(solution, 5, schedule, new HardState(5, 3), 2, 2).boot();
+                Bench bench = bench(solution, 5, schedule, new HardState(5, 3), 2, 2).boot();
                 if (last != news) {
                     bench.deliver(1, news).runFor(20);
                 }
@@ -237,11 +245,11 @@ final class Crashes {
             keeps = "deterministic; E3 finds requests sent before the save only by luck")
     void crashWhileCampaigning(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Bench whole = new Bench(solution, 3, schedule, new HardState(2, NONE)).boot();
+            Bench whole = bench(solution, 3, schedule, new HardState(2, NONE)).boot();
             long term = whole.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS);
             long handler = whole.cluster().world().handlers(0) - 1;
             for (int effects = 0; effects <= EFFECTS; effects++) {
-                Bench bench = new Bench(solution, 3, schedule, new HardState(2, NONE)).boot();
+                Bench bench = bench(solution, 3, schedule, new HardState(2, NONE)).boot();
                 bench.cluster().world().crashInHandler(0, handler, effects);
                 bench.cluster().world().runUntil(() -> !bench.cluster().world().isAlive(0), 2 * LATEST_CAMPAIGN_MILLIS);
                 bench.restart();
@@ -274,6 +282,6 @@ final class Crashes {
     @AlsoRuns(stress = "ElectionStress#faults", schedules = 24)
     void randomCrashes(RaftSolution solution, Schedules schedules) {
         // Failures of other parts end the workloads silently, so a server that never votes would pass them.
-        schedules.forEach(schedule -> requireGrant(new Bench(solution, 3, schedule, HardState.INITIAL).boot().restart(), 1, 1));
+        schedules.forEach(schedule -> requireGrant(bench(solution, 3, schedule, HardState.INITIAL).boot().restart(), 1, 1));
     }
 }

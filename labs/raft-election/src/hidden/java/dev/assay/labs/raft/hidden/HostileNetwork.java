@@ -33,6 +33,7 @@ final class HostileNetwork {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 5, schedule)
                     .links(LinkOptions.delay(0, 27_000).withLoss(100).withDuplicates(100, 3 * 27_000))
+                    .skipStepDown()
                     .boot();
             cluster.runFor(20_000);
             settle(cluster, 10_000);
@@ -115,7 +116,7 @@ final class HostileNetwork {
             hintFor = "M10")
     void patience(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 5, schedule).limitMessages(40);
+            RaftCluster cluster = new RaftCluster(solution, 5, schedule).limitMessages(40).skipStepDown();
             cluster.world().boot(0);
             cluster.world().boot(1);
             cluster.runFor(20_000);

@@ -88,7 +88,9 @@ final class OneServer {
                 votesByTheRules(solution, schedule, past);
             }
             asksBeforeCampaigns(new Bench(solution, 5, schedule, new HardState(5, NONE), 2, 2).boot());
-            votesInTermOfReply(new Bench(solution, 5, schedule, new HardState(5, 3)).boot());
+            Bench outrun = new Bench(solution, 5, schedule, new HardState(5, 3));
+            outrun.cluster().skipStepDown();
+            votesInTermOfReply(outrun.boot());
         });
     }
 
@@ -554,12 +556,14 @@ final class OneServer {
             Bench restless = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
             ElectionTimeouts.requireRandom("its boot", round -> restless.restart());
 
-            Bench deposed = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
-            deposed.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS);
-            ElectionTimeouts.requireRandom("stepping down as leader", round -> {
-                long term = deposed.elect();
-                return deposed.deliver(1, new AppendEntriesReply(term + 1, false));
-            });
+            if (!schedule.isRevised("without M5") || stepsDown(solution, schedule)) {
+                Bench deposed = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
+                deposed.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS);
+                ElectionTimeouts.requireRandom("stepping down as leader", round -> {
+                    long term = deposed.elect();
+                    return deposed.deliver(1, new AppendEntriesReply(term + 1, false));
+                });
+            }
 
             ElectionTimeouts.requireRandom("its leader's last heartbeat", round -> follower(solution, schedule, round));
             ElectionTimeouts.requireRandom("its last vote", round -> {
@@ -570,6 +574,14 @@ final class OneServer {
                 return voter;
             });
         });
+    }
+
+    /** A leader that does not step down has no timeout to measure. A4 charges for that mistake. */
+    private static boolean stepsDown(RaftSolution solution, Schedule schedule) {
+        Bench bench = new Bench(solution, 3, schedule, HardState.INITIAL);
+        bench.cluster().skipStepDown();
+        long term = bench.boot().makeLeader();
+        return bench.deliver(1, new AppendEntriesReply(term + 1, false)).status().role() != Role.LEADER;
     }
 
     @Test
@@ -593,10 +605,7 @@ final class OneServer {
     void largeNumbers() {}
 
     private static void vote(Bench bench, int from, RequestVote request, boolean granted, long term, String because) {
-        boolean mayIgnore = request.term() < term && !Conventions.areEnforced();
-        RequestVoteReply reply = mayIgnore
-                ? bench.askQuietly(from, request, RequestVoteReply.class)
-                : bench.ask(from, request, RequestVoteReply.class);
+        RequestVoteReply reply = bench.askForVote(from, request);
         if (reply == null) {
             return;
         }

@@ -66,7 +66,7 @@ final class Partitions {
             feedback = Feedback.TRACE)
     void manyElections(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 7, schedule).boot();
+            RaftCluster cluster = new RaftCluster(solution, 7, schedule).skipStepDown().boot();
             RandomStream random = schedule.stream("victims");
             cluster.awaitLeader("seven servers booted");
             for (int round = 0; round < 10; round++) {
@@ -92,7 +92,7 @@ final class Partitions {
             feedback = Feedback.TRACE)
     void quorum(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RaftCluster cluster = new RaftCluster(solution, 5, schedule).boot();
+            RaftCluster cluster = new RaftCluster(solution, 5, schedule).skipStepDown().boot();
             RandomStream random = schedule.stream("victims");
             int leader = cluster.awaitSettledLeader("five servers booted");
             int[] others = cluster.allBut(leader);
@@ -227,7 +227,7 @@ final class Partitions {
         for (int id = 0; id < logs.length; id++) {
             cluster.disk(id, new HardState(highest, RaftNode.NONE), logs[id]);
         }
-        cluster.boot();
+        cluster.skipStepDown().boot();
         int leader = cluster.awaitSettledLeader("servers with different logs booted");
         cluster.world().crash(leader);
         cluster.awaitLeader("the leader crashed, among servers with different logs", cluster.allBut(leader));

@@ -15,6 +15,7 @@ import dev.assay.labs.raft.RequestVoteReply;
 import dev.assay.labs.raft.Role;
 import dev.assay.labs.raft.testbed.Bench;
 import dev.assay.labs.raft.testbed.ElectionTimeouts;
+import dev.assay.labs.raft.testbed.KeptVotes;
 import dev.assay.labs.raft.testbed.RaftCluster;
 import dev.assay.labs.raft.testbed.SteadyState;
 import dev.assay.simulator.FixedText;
@@ -121,10 +122,12 @@ final class RaftElectionTest {
     @Check(id = "P6", title = "A vote survives a crash")
     void remembersVote(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Bench bench = new Bench(solution, 3, schedule, FRESH).boot();
-            vote(bench, 1, new RequestVote(1, 0, 0), true, 1, "S0 has not voted in term 1");
+            Bench bench = new Bench(solution, 3, schedule, FRESH);
+            bench.cluster().checkSavedVotes();
+            vote(bench.boot(), 1, new RequestVote(1, 0, 0), true, 1, "S0 has not voted in term 1");
             bench.restart();
             vote(bench, 2, new RequestVote(1, 0, 0), false, 1, "S0 voted for S1 in term 1, before it crashed");
+            KeptVotes.require(solution, schedule);
         });
     }
 

@@ -6,6 +6,7 @@ import dev.assay.labs.raft.PreVoteReply;
 import dev.assay.labs.raft.RaftMessage;
 import dev.assay.labs.raft.RaftSolution;
 import dev.assay.labs.raft.RaftStatus;
+import dev.assay.labs.raft.RequestVote;
 import dev.assay.labs.raft.RequestVoteReply;
 import dev.assay.labs.raft.Role;
 import dev.assay.simulator.FixedText;
@@ -112,6 +113,11 @@ public final class Bench {
      */
     public <A extends RaftMessage> A ask(int from, RaftMessage message, Class<A> answer) {
         return server.requireAnswer(from, message, answer);
+    }
+
+    /** Like {@link #ask}, but gives null if a graded test lets S0 ignore the request because its term is old. */
+    public RequestVoteReply askForVote(int from, RequestVote request) {
+        return server.requireAnswerUnlessOld(from, request, RequestVoteReply.class);
     }
 
     /** Hands S0 a message, and gives its answer to the sender within 20 ms, or null if there is none. */

@@ -37,12 +37,14 @@ public final class RaftCluster {
     private final Disk[] disks;
     private final RaftStatus[] statuses;
     private final ElectionRules<RaftMessage> elections;
+    private final Schedule schedule;
     private int questionsPerHandler = 1;
 
     /** Creates servers with empty disks on a local network. Start them with {@link #boot}. */
     public RaftCluster(RaftSolution solution, int size, Schedule schedule) {
         this.disks = IntStream.range(0, size).mapToObj(id -> new Disk()).toArray(Disk[]::new);
         this.statuses = new RaftStatus[size];
+        this.schedule = schedule;
         this.world = new Cluster<>(new Cluster.Setup<>(
                 size,
                 id -> solution.server(),
@@ -92,7 +94,23 @@ public final class RaftCluster {
     /** Checks every server's answers, votes, roles, disk and timers; needs a schedule in the order of time. */
     public RaftCluster checkEachServer() {
         ServerRules.watch(world, new View());
-        return requireAnnouncement();
+        return checkSavedVotes().requireAnnouncement();
+    }
+
+    /** Fails the run at a write that lowers the saved term, or takes back a vote within its term. */
+    public RaftCluster checkSavedVotes() {
+        if (schedule.isRevised("saved votes")) {
+            ServerRules.watchSavedVotes(world, new View());
+        }
+        return this;
+    }
+
+    /** Leaves out M5, so that a test about an earlier step does not fail only because a server does not step down. */
+    public RaftCluster skipStepDown() {
+        if (schedule.isRevised("without M5")) {
+            elections.skipStepDown();
+        }
+        return this;
     }
 
     /** How often {@code status()} is asked after every handler. A server must not notice. */

@@ -90,7 +90,7 @@ final class Persistence {
         bench.ask(1, new RequestVote(5, 2, 3), RequestVoteReply.class);
         bench.restart().ask(2, new RequestVote(5, 2, 3), RequestVoteReply.class);
         bench.ask(2, Bench.append(9, 2, 3, 0), AppendEntriesReply.class);
-        bench.restart().ask(1, new RequestVote(8, 2, 3), RequestVoteReply.class);
+        bench.restart().server().requireAnswerUnlessOld(1, new RequestVote(8, 2, 3), RequestVoteReply.class);
     }
 
     @Test

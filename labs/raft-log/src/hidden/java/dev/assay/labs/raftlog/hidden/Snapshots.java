@@ -74,9 +74,9 @@ final class Snapshots {
                 OneServer.requireApplied(bench, List.of("five", "t2i6", "t2i7"));
                 requireEnd(bench, 9, "a snapshot of committed entries changes nothing");
             }
-            InstallSnapshotReply reply = bench.ask(
+            InstallSnapshotReply reply = bench.server().requireAnswerUnlessOld(
                     2, new InstallSnapshot(2, 20, 2, 0, "of an old leader", true), InstallSnapshotReply.class);
-            if (reply.term() != 3) {
+            if (reply != null && reply.term() != 3) {
                 throw Violation.of(
                         "answer",
                         "A server did not answer a snapshot of an older term with its own term.",

@@ -84,7 +84,10 @@ public final class CheckedFollower {
             last = disk.covers(committed, request.lastIncludedTerm()) ? last : committed;
         }
         long kept = disk.covers(request.lastIncludedIndex(), request.lastIncludedTerm()) ? last : 0;
-        keeping(kept, request, () -> bench.ask(leader, request, InstallSnapshotReply.class));
+        keeping(
+                kept,
+                request,
+                () -> bench.server().requireAnswerUnlessOld(leader, request, InstallSnapshotReply.class));
         bench.runFor(APPLIED_WITHIN_MILLIS).awaitLateApply();
         requireState(request, log, last, committed);
     }

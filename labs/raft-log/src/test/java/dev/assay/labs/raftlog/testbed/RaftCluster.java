@@ -113,7 +113,7 @@ public final class RaftCluster {
         world.watch(exchanges);
         checksActions = schedule.isRevised("rules at every action");
         if (checksActions) {
-            world.watch(new SavedVotes(this));
+            ServerRules.watchSavedVotes(world, new View());
             world.watch(new Truncations(this));
             world.watch(new LogCopies(this));
         }
