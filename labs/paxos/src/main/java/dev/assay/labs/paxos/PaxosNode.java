@@ -41,7 +41,8 @@ public interface PaxosNode extends Node<Record, PaxosContext> {
      *
      * <p>A client that waits for its command offers it to every running server every 100 ms, until some server has
      * applied it. A server that does not lead may therefore ignore it. Other clients offer a command only once, and then
-     * it may be lost. A command may be chosen for several slots; you do not have to detect duplicates.
+     * it may be lost. An offer may arrive late, after its command was applied. A command may be chosen for several slots;
+     * you do not have to detect duplicates. A new leader recovers such a command in each of its slots.
      *
      * @param command any string except null and {@link Vote#NO_OP}; different commands are different strings
      */

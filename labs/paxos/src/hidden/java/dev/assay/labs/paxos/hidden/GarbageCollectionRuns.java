@@ -1,5 +1,6 @@
 package dev.assay.labs.paxos.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Conventions;
 import dev.assay.exam.Part;
@@ -40,6 +41,9 @@ final class GarbageCollectionRuns {
             id = "D2",
             title = "Discarding survives lost messages and restarts, and the log continues afterwards",
             points = 4)
+    @AlsoRuns(stress = "PaxosStress#bareMajority", schedules = 16)
+    @AlsoRuns(stress = "PaxosStress#outages", schedules = 1)
+    @AlsoRuns(stress = "PaxosStress#failovers", schedules = 1)
     void discardingIsRobust(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int size = 1; size <= 3; size++) {

@@ -64,7 +64,9 @@ final class RandomFaultRuns {
             Start.draw(schedule).reach(cluster);
             Workloads.runSwarm(cluster, schedule);
             cluster.awaitRecovery("the faults ended");
-            cluster.awaitGarbageCollection("the faults ended");
+            if (!schedule.isRevised("garbage in part D")) {
+                cluster.awaitGarbageCollection("the faults ended");
+            }
         });
     }
 

@@ -1,6 +1,7 @@
 package dev.assay.labs.paxos.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.paxos.PaxosSolution;
@@ -115,7 +116,38 @@ final class PaxosStress {
             leaders.propose(repeated).propose().propose(repeated);
             leaders.campaign(ids.getLast(), witness).reachOnly(witness).propose();
             unanswered.awaitRecovery("the faults ended");
+
+            // A leader that also skips the commands of its open slots can avoid both situations.
+            retryAfterDecision(new PaxosCluster(solution, 3, schedule), ids.getFirst(), witness, ids.getLast());
+            retryBehindHole(new PaxosCluster(solution, 3, schedule), ids.getFirst(), witness, ids.getLast());
         });
+    }
+
+    /** The successor's timers are delayed, so that no resend replaces the first vote, however short its interval is. */
+    private static void retryBehindHole(PaxosCluster cluster, int leader, int witness, int successor) {
+        String retried = cluster.newCommand();
+        Steering steering = new Steering(cluster);
+        steering.campaign(leader, witness).reachOnly().propose(retried);
+        steering.campaign(successor, witness).reachOnly().propose();
+        cluster.world().holdTimers(successor);
+        steering.reachOnly(witness).propose(retried);
+        steering.campaign(leader, witness).reachOnly(witness).propose();
+        cluster.awaitRecovery("the faults ended");
+    }
+
+    /** A late retry gets a second slot after the first is applied. The leader's decision is lost. */
+    private static void retryAfterDecision(PaxosCluster cluster, int leader, int witness, int successor) {
+        String retried = cluster.newCommand();
+        Steering steering = new Steering(cluster).campaign(leader, witness).reachOnly(witness);
+        steering.loseAnswers().propose(retried).reachOnly().repeatAll(leader);
+        cluster.world().runUntil(() -> cluster.disk(leader).applied() > 0, 300);
+        steering.reachOnly().reachOnly(witness).loseAnswers().propose(retried);
+        // A design that ignores this retry may still accept one for a command that it has recovered.
+        steering.campaign(successor, witness).reachOnly(witness).loseAnswers().propose(retried);
+        steering.campaign(witness, successor).reachOnly(successor).propose();
+        // The first leader recovers a command that it has already applied in another slot.
+        steering.campaign(leader, witness).reachOnly(witness).propose();
+        cluster.awaitRecovery("the faults ended");
     }
 
     @Test
@@ -159,6 +191,8 @@ final class PaxosStress {
 
     @Test
     @Check(id = "X8", title = "After a few faults, only a bare majority is left", schedules = 8)
+    @GradedIn(part = "D")
+    @GradedIn(part = "E", others = true)
     void bareMajority(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("majority");
@@ -180,6 +214,8 @@ final class PaxosStress {
 
     @Test
     @Check(id = "X9", title = "A cluster recovers from interrupted catch-ups and from long outages")
+    @GradedIn(part = "D")
+    @GradedIn(part = "E", others = true)
     void outages(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Absences.sweepCatchUp(solution, schedule);
@@ -195,6 +231,8 @@ final class PaxosStress {
 
     @Test
     @Check(id = "X10", title = "A leader stays, fails or returns while the logs have gaps and backlogs")
+    @GradedIn(part = "D")
+    @GradedIn(part = "E", others = true)
     void failovers(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Failovers.sweep(solution, schedule);

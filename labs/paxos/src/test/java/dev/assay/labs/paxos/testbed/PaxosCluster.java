@@ -52,10 +52,12 @@ public final class PaxosCluster {
     private final Disk[] disks;
     private final SafetyRules rules;
     private final Activity activity;
+    private final Schedule schedule;
     private final List<String> issued = new ArrayList<>();
 
     /** Boots a cluster of 1 to 7 servers with empty disks, on a reliable network with delays of 1 to 10 ms. */
     public PaxosCluster(PaxosSolution solution, int size, Schedule schedule) {
+        this.schedule = schedule;
         disks = IntStream.range(0, size).mapToObj(id -> new Disk()).toArray(Disk[]::new);
         rules = new SafetyRules(size);
         activity = new Activity(size);
@@ -307,7 +309,7 @@ public final class PaxosCluster {
         }
         int late = firstExcept(group, id -> !Conventions.exceeds(target - disks[id].discarded(), 0, toleratedSlots));
         if (late >= 0) {
-            throw Violation.of(
+            Violation garbage = Violation.of(
                             "garbage",
                             FixedText.of(
                                     "A server did not discard in time what all servers had applied, after ",
@@ -317,6 +319,7 @@ public final class PaxosCluster {
                                             + " (after %s). It must call Stable.discard.")
                                     .formatted(target, TIME_LIMIT_MILLIS, late, disks[late].discarded(), after))
                     .about(names(group));
+            throw schedule.isRevised("garbage in part D") ? garbage.inPart("D") : garbage;
         }
     }
 
