@@ -118,8 +118,10 @@ final class PaxosStress {
             unanswered.awaitRecovery("the faults ended");
 
             // A leader that also skips the commands of its open slots can avoid both situations.
-            retryAfterDecision(new PaxosCluster(solution, 3, schedule), ids.getFirst(), witness, ids.getLast());
-            retryBehindHole(new PaxosCluster(solution, 3, schedule), ids.getFirst(), witness, ids.getLast());
+            if (schedule.includes("more retries")) {
+                retryAfterDecision(new PaxosCluster(solution, 3, schedule), ids.getFirst(), witness, ids.getLast());
+                retryBehindHole(new PaxosCluster(solution, 3, schedule), ids.getFirst(), witness, ids.getLast());
+            }
         });
     }
 

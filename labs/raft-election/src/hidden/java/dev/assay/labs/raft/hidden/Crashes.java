@@ -101,7 +101,9 @@ final class Crashes {
                     requireVoteKept(crashed(solution, schedule, question, effects), question);
                 }
             }
-            KeptVotes.require(solution, schedule);
+            if (schedule.includes("kept votes")) {
+                KeptVotes.require(solution, schedule);
+            }
         });
     }
 

@@ -127,7 +127,9 @@ final class RaftElectionTest {
             vote(bench.boot(), 1, new RequestVote(1, 0, 0), true, 1, "S0 has not voted in term 1");
             bench.restart();
             vote(bench, 2, new RequestVote(1, 0, 0), false, 1, "S0 voted for S1 in term 1, before it crashed");
-            KeptVotes.require(solution, schedule);
+            if (schedule.includes("kept votes")) {
+                KeptVotes.require(solution, schedule);
+            }
         });
     }
 

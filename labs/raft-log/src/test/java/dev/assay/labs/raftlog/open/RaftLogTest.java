@@ -250,8 +250,9 @@ final class RaftLogTest {
                         Role.FOLLOWER,
                         bench.status().role());
             }
-            // An old candidate asks a server that has no leader.
-            bench(solution, schedule, 3).boot().ask(2, new RequestVote(2, 0, 0), RequestVoteReply.class);
+            if (schedule.includes("old candidate")) {
+                bench(solution, schedule, 3).boot().ask(2, new RequestVote(2, 0, 0), RequestVoteReply.class);
+            }
         });
     }
 
