@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -49,6 +50,7 @@ public final class SimulatedStore implements Store {
     /** Not a hash set, because all identity hash codes are equal in the test process. */
     private final List<Transaction> open = new ArrayList<>();
     private final List<Consumer<List<Change>>> listeners = new ArrayList<>();
+    private final TreeSet<Integer> scanLimits = new TreeSet<>();
     private long commits;
     private long rowsRead;
 
@@ -136,6 +138,17 @@ public final class SimulatedStore implements Store {
     /** How many rows statements have returned so far. */
     public long rowsRead() {
         return rowsRead;
+    }
+
+    /**
+     * Returns the largest limit that a scan has asked for so far, or 0 if there is none. A test about paging stores
+     * more rows than that.
+     *
+     * @param bound the largest page that the test can afford to fill; limits above it are ignored
+     */
+    public int maxScanLimit(int bound) {
+        Integer limit = scanLimits.floor(bound);
+        return limit == null ? 0 : limit;
     }
 
     // ------------------------------------------------------------------------------------------- for transactions
@@ -338,6 +351,7 @@ public final class SimulatedStore implements Store {
             throw new IllegalArgumentException("scan needs a table, two ids and a limit of at least 1, but got "
                     + table + ", " + from + ", " + to + ", " + limit);
         }
+        scanLimits.add(limit);
         relation(table);
     }
 

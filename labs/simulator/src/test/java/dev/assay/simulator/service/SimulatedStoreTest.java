@@ -168,4 +168,12 @@ final class SimulatedStoreTest extends StoreContract {
                         + " value=Number[n=1], version=1]]]",
                 commits.getFirst().toString());
     }
+
+    @Test
+    void theLargestScanLimitIgnoresThoseAboveTheBound() {
+        ask(() -> List.of(100, 1_000, Integer.MAX_VALUE).forEach(limit -> store.scan(NUMBERS, "a", "z", limit)));
+        assertEquals(0, store.maxScanLimit(99));
+        assertEquals(100, store.maxScanLimit(999));
+        assertEquals(1_000, store.maxScanLimit(1_000));
+    }
 }
