@@ -172,7 +172,7 @@ final class ThreeWaySync implements SyncEngine {
             agree(path, base.version(), base.hash(), revision);
             return;
         }
-        String name = ports.deviceId() + "-" + state.nextOp();
+        String name = ports.ns() + "/" + ports.deviceId() + "-" + state.nextOp();
         save(state.counted());
         Manifest manifest = null;
         if (file.isPresent()) {

@@ -12,6 +12,7 @@ package dev.assay.labs.filestorage;
  *       remains.
  *   <li>The number of calls may grow with the number of pages and with the number of deleted chunks, but not with their
  *       product.
+ *   <li>Any table and the list of chunks can be longer than one page, whatever limit the collector asks for.
  * </ul>
  *
  * <p>Limits: Two collections that delete 250 of 500 chunks, with 250 files and uploads, take at most 600 calls.

@@ -13,6 +13,9 @@ package dev.assay.labs.filestorage;
  *       {@link ConflictNames#of}. If a file with different content already has that name, it is kept, and the copy gets
  *       another name of at most 150 characters. That name must be the same if the device crashes and repeats the step.
  *   <li>An edit beats a deletion, on either side.
+ *   <li>A file that exceeds the quota waits for a later sync. It must not hold back other changes that fit.
+ *   <li>A device may sync several namespaces. Each has its own engine, files and disk, but the {@code deviceId} is the
+ *       same, so the ids of operations and uploads must also depend on the namespace.
  *   <li>Downloaded data is checked against its hashes, and fetched again if it is damaged. If it stays damaged, the
  *       change must not be skipped: a later sync applies it. Until then, {@code syncOnce} may return or throw a
  *       {@code PortException}, and later changes may wait. If a chunk is gone, a newer version exists:

@@ -4,7 +4,7 @@ package dev.assay.labs.filestorage;
  * The ports and the identity of a device.
  *
  * @param ns the namespace that it keeps in sync
- * @param deviceId its name, at most 40 characters, different from all others'
+ * @param deviceId its name, at most 40 characters, different from those of all other devices
  * @param files its files
  * @param remote the service
  * @param disk storage that survives a crash

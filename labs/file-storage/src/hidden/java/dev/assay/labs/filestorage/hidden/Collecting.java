@@ -523,6 +523,7 @@ final class Collecting {
             schedules = 0)
     @AlsoRuns(stress = "ServiceStress#disturbedCollections", schedules = 12, submitted = "garbageCollector")
     @AlsoRuns(stress = "ServiceStress#races", schedules = 30, submitted = "garbageCollector")
+    @AlsoRuns(stress = "LargeStores#collection", schedules = 1, submitted = "garbageCollector")
     void disturbed() {}
 
     @Test

@@ -653,5 +653,6 @@ final class Commits {
             schedules = 0)
     @AlsoRuns(stress = "ServiceStress#requests", schedules = 0, submitted = "fileService")
     @AlsoRuns(stress = "ServiceStress#histories", schedules = 330, submitted = "fileService")
+    @AlsoRuns(stress = "LargeStores#commit", schedules = 1, submitted = "fileService")
     void histories() {}
 }

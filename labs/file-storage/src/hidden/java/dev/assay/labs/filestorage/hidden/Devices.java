@@ -6,12 +6,7 @@ import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
-import dev.assay.labs.filestorage.Change;
-import dev.assay.labs.filestorage.FileEntry;
 import dev.assay.labs.filestorage.FileStorageSolution;
-import dev.assay.labs.filestorage.Manifest;
-import dev.assay.labs.filestorage.NamespaceRow;
-import dev.assay.labs.filestorage.Schema;
 import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Device;
 import dev.assay.labs.filestorage.testbed.Household;
@@ -24,7 +19,6 @@ import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.Request;
-import dev.assay.simulator.service.SimulatedStore;
 import dev.assay.simulator.service.SwitchedFaults;
 import dev.assay.simulator.service.World;
 import java.util.List;
@@ -55,6 +49,7 @@ final class Devices {
                     + " a crash cannot make the device skip a change.",
             hintFor = "J3",
             keeps = "the everyday case with deaths, before two devices work at once")
+    @AlsoRuns(stress = "SyncScenarios#longJournal", schedules = 1, submitted = "syncEngine")
     void sequential(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("users");
@@ -75,28 +70,9 @@ final class Devices {
             household.requireConverged();
             household.requireNoCopies();
         });
-        longHistory(solution);
         new SyncScripts(solution).deletionStays();
         new SyncScripts(solution).equalContentIsNoChange();
         new SyncScripts(solution).equalEditsAreNoConflict();
-    }
-
-    /** A device joins when the journal has more entries than anybody is given at once. */
-    private static void longHistory(FileStorageSolution solution) {
-        Household household = household(solution, Schedule.of(1), Faults.none(), 2);
-        household.save(0, "f");
-        household.sync(0);
-        Manifest manifest = household.cloud().entry("f").manifest();
-        SimulatedStore store = household.cloud().store();
-        for (int seq = 2; seq <= 501; seq++) {
-            String path = seq == 501 ? "g" : "f";
-            FileEntry entry = new FileEntry(seq == 501 ? 1 : seq, manifest);
-            store.seed(Schema.FILES, Schema.fileId(Cloud.NS, path), entry);
-            store.seed(Schema.JOURNAL, Schema.journalId(Cloud.NS, seq), new Change(seq, path, entry));
-        }
-        store.seed(Schema.NAMESPACES, Cloud.NS, new NamespaceRow(Cloud.OWNER, 501));
-        household.syncAll(2);
-        household.requireConverged();
     }
 
     private static void together(FileStorageSolution solution, Schedule schedule, SwitchedFaults trouble) {
@@ -424,5 +400,7 @@ final class Devices {
     @AlsoRuns(stress = "SyncStress#turns", schedules = 6, submitted = "syncEngine")
     @AlsoRuns(stress = "SyncStress#anyMoment", schedules = 4, submitted = "syncEngine")
     @AlsoRuns(stress = "CommitRetries#pairs", schedules = 1, submitted = "syncEngine")
+    @AlsoRuns(stress = "SyncScenarios#twoNamespaces", schedules = 1, submitted = "syncEngine")
+    @AlsoRuns(stress = "SyncScenarios#overQuota", schedules = 1, submitted = "syncEngine")
     void histories() {}
 }
