@@ -27,6 +27,8 @@ import java.util.OptionalInt;
  * <p><b>Failures.</b> A {@link PortException} may propagate; the client then retries with the same arguments. A
  * {@link TxAborted} must not propagate: the service itself retries a transaction that lost a race.
  *
+ * <p>There can be more room types, reservations and payments than one scan returns, whatever its limit.
+ *
  * <p>Limits: In a rush for one night, a hold makes at most {@code 10 * (capacity + 2)} store calls.
  *
  * <p>Conventions: Holds expire at most 10 s after their end. A payment is at rest at most 120 s after the last fault.

@@ -18,6 +18,7 @@ import dev.assay.kit.port.Service;
  * after a {@code find}. The wait after attempt n is w = {@code min(cap, base * 2^(n-1))}. After a crash, the next
  * attempt may start as soon as the lease has expired. An order gets maxAttempts attempts. After the last attempt it is
  * NEEDS_REVIEW, and at least one {@link DeadLetter} is on {@link Schema#DLQ}. The waits need not allow for clock skew.
+ * There can be more finished orders and payouts than one scan returns, whatever its limit.
  *
  * <p><b>Idempotency keys.</b> The provider forgets a key after {@link PaymentConfig#pspKeyTtlMillis}, and an outage can
  * last longer than that. Even then, no order may be charged twice and no payout transferred twice: call {@code find} or

@@ -164,6 +164,7 @@ final class Counting {
             hint = "On every call, read all pages of room types, and insert each missing night of [today, today +"
                     + " windowDays). Count only the inserts that succeeded. Do not remember nights in memory.",
             hintFor = "roll")
+    @AlsoRuns(stress = "FullPages#roll", schedules = 1, submitted = "booking")
     void roll(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("window");

@@ -299,5 +299,6 @@ final class Recoveries {
             schedules = 0,
             keeps = "more unfinished payments than one page, and keys that collide")
     @AlsoRuns(stress = "LargeChains#backlog", schedules = 5, submitted = "booking")
+    @AlsoRuns(stress = "FullPages#payment", schedules = 1, submitted = "booking")
     void backlog() {}
 }

@@ -362,6 +362,7 @@ final class Publishing {
             schedules = 0)
     @AlsoRuns(stress = "LiveBoards#publishing", schedules = 8, submitted = "service")
     @AlsoRuns(stress = "Publishers#smallChanges", schedules = 14, submitted = "service")
+    @AlsoRuns(stress = "Publishers#manyUsers", schedules = 1, submitted = "service")
     void randomChanges() {}
 
     @Test

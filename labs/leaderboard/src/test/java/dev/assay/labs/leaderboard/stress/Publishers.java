@@ -50,6 +50,29 @@ final class Publishers {
         });
     }
 
+    @Test
+    @Check(
+            id = "X19",
+            title = "The leader's nickname comes after a full page of other users",
+            hint = "Read the nicknames of the top users with get(), or continue the scan until a page is not full.",
+            hintFor = {"nickname", "stale", "snapshot"})
+    void manyUsers(LeaderboardSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            World world = new World(Season.setup(solution, schedule, Faults.none()));
+            Audience audience =
+                    new Audience(solution, world, schedule, new LeaderboardConfig(2, 500, 500), Season.DAY_MILLIS);
+            audience.win("ann", 1, audience.arena.now());
+            audience.requirePushed(Pushes.pushedAfter(audience.arena), "After the start");
+            for (int i = audience.arena.store().maxScanLimit(10_000); i > 0; i--) {
+                audience.rename("u" + i, "Player");
+            }
+            audience.rename("zoe", "Champion");
+            audience.win("zoe", 2, audience.arena.now());
+            audience.requirePushed(
+                    audience.renameMillis() + Pushes.pushedAfter(audience.arena), "After the last of many users won");
+        });
+    }
+
     private static void change(Audience audience, RandomStream random, int step) {
         Arena arena = audience.arena;
         List<SnapshotRow> rows = arena.frames().getLast().snapshot().rows();

@@ -501,5 +501,6 @@ final class Posting {
     @AlsoRuns(stress = "Races#payouts", schedules = 210, submitted = "service")
     @AlsoRuns(stress = "Races#firstSales", schedules = 40, submitted = "service")
     @AlsoRuns(stress = "Outages#backlog", schedules = 5, submitted = "service")
+    @AlsoRuns(stress = "FullPages#payouts", schedules = 1, submitted = "service")
     void recovery() {}
 }

@@ -291,5 +291,6 @@ final class Retrying {
     @AlsoRuns(stress = "Outages#charges", schedules = 140, submitted = "service")
     @AlsoRuns(stress = "Races#lastAttempts", schedules = 250, submitted = "service")
     @AlsoRuns(stress = "Outages#backlog", schedules = 5, submitted = "service")
+    @AlsoRuns(stress = "FullPages#orders", schedules = 1, submitted = "service")
     void recovery() {}
 }
