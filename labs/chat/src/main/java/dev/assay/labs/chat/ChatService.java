@@ -12,13 +12,17 @@ import java.util.List;
  * number is negative or a text is out of its range, the reason is INVALID. Methods that return no {@link Reply} throw
  * {@link IllegalArgumentException} instead.
  *
+ * <p>A user has at most 100 devices. A user's conversations and a group's current and former members can be more than
+ * one scan returns, whatever its limit.
+ *
  * <p>Conventions: A rejection gives the first listed reason that applies. A repeated request gets the original time,
  * and adding a member or removing a non-member gets {@code Done}. A page has at most {@link ChatConfig#pageSize}
  * messages, and promises more only if there are more. A user who was never a member gets an empty page up to
  * {@code after}. Heads include empty conversations. Nothing is pushed to a closed connection, and a late {@code read}
  * does not push its older position. Without faults, a message reaches the screen within 500 ms. {@code send} makes at
  * most 12 port calls; {@code sync} 4, plus one for each stay and one for every 50 messages that it returns; and
- * {@code fanout} 2 + 2 * members + open connections per message, plus those that discover it.
+ * {@code fanout} 2 + 2 * members + open connections per message, plus those that discover it. With nothing to push,
+ * {@code fanout} makes at most 50 port calls a second in each partition.
  */
 public interface ChatService extends Service {
     /**

@@ -16,6 +16,7 @@ import dev.assay.labs.chat.Tick;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import java.util.ArrayList;
@@ -437,6 +438,15 @@ final class ServerTest {
             Stream.of(members).forEach(member -> connect(messenger, member, "d0"));
             int pushing = ChatPorts.FANOUT.partitionOf(g);
             long idle = countCalls(messenger, pushing, () -> messenger.world().runFor(6_000));
+            if (idle > 6 * 50) {
+                throw Violation.of(
+                                "calls",
+                                "With nothing to push, fanout made more than 50 port calls a second.",
+                                "With nothing to push, fanout made " + idle
+                                        + " port calls in 6 s. The limit is 50 a second.")
+                        .withHint("Let log.read wait for new entries, or sleep between polls. A loop that never waits"
+                                + " can also exceed the instruction budget of other tests.");
+            }
             long busy = countCalls(messenger, pushing, () -> {
                 for (int i = 0; i < 8; i++) {
                     String id = "t" + i;
