@@ -12,7 +12,8 @@ public interface RuleCache {
     /**
      * Keeps the rules up to date: loads them at once, and again each time the refresh interval has passed. While they
      * cannot be loaded the old ones stay in force. A list with an invalid rule (see {@link Rule}) is refused as a
-     * whole; an empty list is valid. This method runs on its own fiber, concurrently with requests, and never returns.
+     * whole; an empty list is valid. A load may take longer than the interval, and refreshing continues after it. This
+     * method runs on its own fiber, concurrently with requests, and never returns.
      */
     void run();
 

@@ -411,5 +411,6 @@ final class Matching {
             schedules = 0)
     @AlsoRuns(stress = "RuleStress#cache", schedules = 10, submitted = "ruleCache")
     @AlsoRuns(stress = "SimilarRules#cache", schedules = 30, submitted = "ruleCache")
+    @AlsoRuns(stress = "RuleStress#slowLoads", schedules = 2, submitted = "ruleCache")
     void changingSource() {}
 }

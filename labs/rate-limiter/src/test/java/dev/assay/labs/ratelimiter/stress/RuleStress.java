@@ -257,6 +257,34 @@ final class RuleStress {
     }
 
     @Test
+    @Check(
+            id = "X22",
+            title = "Loads of the rules take longer than the refresh interval",
+            hint = "After a slow load or a timeout, no time is left of the interval, and sleep() refuses a negative"
+                    + " time. Sleep for at least 0 ms, and keep loading.",
+            hintFor = {"API", "rules"})
+    void slowLoads(RateLimiterSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("changes");
+            // A load takes 2 to 40 ms, and a timeout 50 ms.
+            RunningCache cache = new RunningCache(solution, solution.rules(), schedule, List.of(), 10);
+            World world = cache.world();
+            for (long outage : List.of(0L, 200L, 0L)) {
+                cache.source().isDown(world.nowMillis(), world.nowMillis() + outage);
+                List<Rule> next = rules(random, VALUES, 2);
+                cache.source().change(next);
+                world.runFor(outage + 500);
+                Require.matches(
+                        "rules",
+                        "After loads that took longer than the refresh interval, run() no longer refreshed the rules.",
+                        "With refreshMs 10 and slower loads, current() 500 ms after the source offered a new list",
+                        next,
+                        cache.current());
+            }
+        });
+    }
+
+    @Test
     @Check(id = "X8", title = "HTTP responses to random verdicts", schedules = 30)
     void http(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
