@@ -61,11 +61,9 @@ final class StressFailures {
             return retry(runs, lab, build, progress, passed);
         } finally {
             if (!passed.isEmpty()) {
-                runs.terminal()
-                        .out()
-                        .printf(
-                                "%s passed the failing run and at least %d more. Type s for a longer search.%n",
-                                String.join(", ", passed.keySet()), Collections.min(passed.values()));
+                String report = "%s passed the failing run and at least %s more. Type s for a longer search."
+                        .formatted(String.join(", ", passed.keySet()), Collections.min(passed.values()));
+                runs.terminal().out().println(report);
             }
         }
     }
@@ -104,7 +102,8 @@ final class StressFailures {
                     page.write(
                             findings.card(), build.sources().files(), findings.traces(), findings.style(), List.of());
                     String result = isSameRun ? "still fails" : "passed the failing run, but fails in another";
-                    runs.terminal().out().printf("Stress test %s %s. Each save runs %s again.%n", id, result, ids());
+                    String report = "Stress test %s %s. Each save runs %s again.".formatted(id, result, ids());
+                    runs.terminal().out().println(report);
                     return Optional.of(new RunResult(ExitCode.DOES_NOT_HOLD, Optional.of(findings)));
                 }
             }
