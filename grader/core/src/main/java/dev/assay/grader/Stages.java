@@ -135,8 +135,9 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
         if (asked.manifest().goals().isEmpty()) {
             return GoalGrading.NONE;
         }
+        StudentTestRuns runs = resources.studentTests.cancelledBy(watcher::isCancelled);
         try {
-            return timer.in("examine", () -> GoalGrading.of(resources.studentTests, chosen, program, examined.review));
+            return timer.in("examine", () -> GoalGrading.of(runs, chosen, program, examined.review));
         } catch (StudentTestRuns.Trouble trouble) {
             throw new NoVerdict(trouble.getMessage(), trouble, Optional.of(examined.outcomes()));
         }

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -58,15 +59,21 @@ public final class StudentTestRuns {
     private final Compiler compiler;
     private final Examiner examiner;
     private final boolean countsPublicTests;
+    private final ExaminationProgress coverageProgress;
 
     /** Uses the caller's processes. The caller closes the compiler. */
     public StudentTestRuns(Installation installation, Compiler compiler, Examiner examiner) {
-        this(installation, compiler, examiner, false);
+        this(installation, compiler, examiner, false, ExaminationProgress.NONE);
     }
 
     private StudentTestRuns(
-            Installation installation, Compiler compiler, Examiner examiner, boolean countsPublicTests) {
+            Installation installation,
+            Compiler compiler,
+            Examiner examiner,
+            boolean countsPublicTests,
+            ExaminationProgress coverageProgress) {
         this.countsPublicTests = countsPublicTests;
+        this.coverageProgress = coverageProgress;
         this.installation = installation;
         this.compiler = compiler;
         this.examiner = examiner;
@@ -74,7 +81,20 @@ public final class StudentTestRuns {
 
     /** The same, except that the lab's public tests run like a student's own. It is for verifying a lab. */
     public StudentTestRuns countingPublicTests() {
-        return new StudentTestRuns(installation, compiler, examiner, true);
+        return new StudentTestRuns(installation, compiler, examiner, true, coverageProgress);
+    }
+
+    /**
+     * The same, except that measuring coverage, which is all that a check runs, ends with a {@link
+     * java.util.concurrent.CancellationException} once {@code isCancelled} holds. Another thread asks it.
+     */
+    public StudentTestRuns cancelledBy(BooleanSupplier isCancelled) {
+        return new StudentTestRuns(installation, compiler, examiner, countsPublicTests, new ExaminationProgress() {
+            @Override
+            public boolean isCancelled() {
+                return isCancelled.getAsBoolean();
+            }
+        });
     }
 
     /** The tests could not be run, through no fault of the student. This must never become a zero. */
@@ -270,7 +290,7 @@ public final class StudentTestRuns {
             SortedMap<String, byte[]> classes = new TreeMap<>(link(checked, program, jacoco::instrument));
             classes.put(ExaminationOrder.MEASURES_COVERAGE, new byte[0]);
             LinkedTests linked = new LinkedTests(
-                    lab, classes, checked.blocked(), request -> examiner.examine(request, ExaminationProgress.NONE));
+                    lab, classes, checked.blocked(), request -> examiner.examine(request, coverageProgress));
             BitSet reached = new BitSet();
             onProgram.putAll(linked.failures(tests, reached));
             return jacoco.coverage(reached);

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -438,6 +439,14 @@ class StudentTestRunsIT {
         assertThrows(StudentTestRuns.Trouble.class, () -> run(Map.of(), List.of(), Set.of("NoClear"), false));
     }
 
+    @Test
+    void measuringCoverageCanBeCancelled() {
+        String endless = IMPORTS + "class Own { @Test void loops() { while (true) new Stack().size(); } }";
+        assertThrows(
+                CancellationException.class,
+                () -> run(runs.cancelledBy(() -> true), Map.of("stack/Own.java", endless), List.of(), Set.of(), true));
+    }
+
     static List<String> attacks() throws IOException {
         try (Stream<Path> all = Files.list(ATTACKS)) {
             return all.map(file -> file.getFileName().toString()).sorted().toList();
@@ -474,6 +483,12 @@ class StudentTestRunsIT {
     /** The student's program is the reference solution after edits of the form {@code old => new}. */
     private static TestFindings run(Map<String, String> tests, List<String> edits, Set<String> bugs, boolean covers)
             throws StudentTestRuns.Trouble {
+        return run(runs, tests, edits, bugs, covers);
+    }
+
+    private static TestFindings run(
+            StudentTestRuns runner, Map<String, String> tests, List<String> edits, Set<String> bugs, boolean covers)
+            throws StudentTestRuns.Trouble {
         String text = files.get("project/src/main/java/stack/Stack.java");
         for (String edit : edits) {
             String[] oldAndNew = edit.split(" => ", 2);
@@ -485,7 +500,7 @@ class StudentTestRunsIT {
         List<SourceFile> sources = tests.entrySet().stream()
                 .map(test -> SourceFile.of(SubmittedSources.TEST_ROOT + test.getKey(), test.getValue()))
                 .toList();
-        return runs.run(lab, sources, assertInstanceOf(Compiled.Classes.class, program), bugs, covers);
+        return runner.run(lab, sources, assertInstanceOf(Compiled.Classes.class, program), bugs, covers);
     }
 
     private static Stream<TestFindings.Line> lines(TestFindings found) {
