@@ -263,9 +263,17 @@ public final class SourceRoles {
                 all.stream()
                         .filter(file -> project.isInTestFolder(file)
                                 || all.stream().anyMatch(file::extendsTestIn)
+                                || isNamedAsTest(file)
                                 || (file.isTestCode() && !isTested(file, all)))
                         .toList(),
                 all);
+    }
+
+    /** A test that {@code --tests} selects stays a test if other code uses it, as a course's own runner does. */
+    private boolean isNamedAsTest(JavaFile file) {
+        return file.declaresTests()
+                && file.isNamedLikeTest()
+                && new Globs("--tests", description.all(Field.TESTS)).select(file);
     }
 
     /** A class may check itself with a test method, and still be what other code uses. */

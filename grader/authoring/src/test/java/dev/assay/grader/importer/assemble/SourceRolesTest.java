@@ -102,14 +102,33 @@ class SourceRolesTest {
         assertTrue(sources.setup().project().usesTestLibraries());
     }
 
-    private JUnitSources sources() throws IOException {
+    @Test
+    void aSelectedTestStaysATestAlthoughTheCoursesRunnerUsesIt() throws IOException {
+        write("src/DriverTests.java", "class DriverTests { @org.junit.Test void adds() { new Bag(); } }");
+        write("src/Runner.java", "class Runner { Object tests = DriverTests.class; }");
+        write("src/Box.java", "class Box { @org.junit.Test void checks() {} }");
+        write("test/GradingTest.java", "class GradingTest { @org.junit.Test void opens() { new Box(); } }");
+
+        JUnitSources sources = sources("Driver*", "Grading*", "B*");
+
+        assertEquals(List.of("Bag.java", "Box.java"), paths(sources.reference()));
+        assertEquals(
+                List.of("BagTest.java", "DriverTests.java"),
+                paths(sources.publicTests().sources()));
+    }
+
+    private static List<String> paths(List<JUnitSources.Source> sources) {
+        return sources.stream().map(JUnitSources.Source::path).sorted().toList();
+    }
+
+    private JUnitSources sources(String... tests) throws IOException {
         ProjectDescription description = ProjectReader.read(
                 new ImportOptions(
                         project,
                         Optional.empty(),
                         Optional.empty(),
                         List.of("Grading*"),
-                        List.of(),
+                        List.of(tests),
                         List.of(),
                         false,
                         List.of(),
