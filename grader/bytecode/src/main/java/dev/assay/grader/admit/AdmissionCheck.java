@@ -77,6 +77,11 @@ public final class AdmissionCheck {
             return false;
         }
 
+        /** Whether {@link #select} leaves out the top-level classes that pose as nested classes of other people's code. */
+        default boolean removesImpostors() {
+            return false;
+        }
+
         /** Rewrites the classes {@code trapped}, by internal name, which were made of {@code compiled}. */
         Admission.Admitted rewrite(
                 Compiled.Classes compiled, Map<String, byte[]> trapped, ClassFile writer, RefusalCollector findings);
@@ -190,7 +195,9 @@ public final class AdmissionCheck {
             AllowList wider = allowed.andClasses(name -> further.contains(name.split("\\$", -1)[0]));
             RefusalCollector findings = new RefusalCollector(compiled.sources());
             ForbiddenSupertypes supertypes = new ForbiddenSupertypes(here, wider, compiled::isGiven);
-            new ClassScan(model, here, wider, replacements, ClassLimits.STANDARD, supertypes, findings).run();
+            new ClassScan(model, here, wider, replacements, ClassLimits.STANDARD, supertypes, findings)
+                    .acceptingNestedLook(rewriting.removesImpostors())
+                    .run();
             return findings.all();
         };
         models.entrySet().removeIf(one -> compiled.isGiven(one.getKey()) || scan.apply(one.getValue(), Set.of()).isEmpty());
@@ -248,7 +255,8 @@ public final class AdmissionCheck {
                 traps.put(name, new Traps(model));
             } else {
                 ClassScan scan = new ClassScan(model, here, allowed, replacements, limits, supertypes, findings)
-                        .keepingDeserializer(rewriting.trustsGivenCode());
+                        .keepingDeserializer(rewriting.trustsGivenCode())
+                        .acceptingNestedLook(rewriting.removesImpostors());
                 traps.put(name, rewriting.allowsAll() ? scan.checkSizesOnly() : scan.run());
             }
         });

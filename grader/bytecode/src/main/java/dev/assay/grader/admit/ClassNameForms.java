@@ -34,4 +34,9 @@ final class ClassNameForms {
     static String shown(String binary) {
         return binary.replaceAll("\\$\\d+(?=\\$|$)", ".<anonymous class>").replaceAll("\\$\\d*", ".");
     }
+
+    /** Whether a class name without its package starts or ends with a dollar sign, or has two in a row. */
+    static boolean looksGenerated(String name) {
+        return ("$" + name + "$").contains("$$");
+    }
 }

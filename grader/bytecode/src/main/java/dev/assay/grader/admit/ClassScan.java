@@ -79,6 +79,7 @@ final class ClassScan {
     private Optional<Refusal> inherited = Optional.empty();
 
     private boolean keepsDeserializer;
+    private boolean mayLookNested;
 
     private int line;
     /** Whether something forbidden has been found since this was last cleared. */
@@ -110,6 +111,12 @@ final class ClassScan {
         return this;
     }
 
+    /** Sets whether a top-level class may have a name such as {@code Parser$Actions}. */
+    ClassScan acceptingNestedLook(boolean accepts) {
+        mayLookNested = accepts;
+        return this;
+    }
+
     Traps run() {
         line = firstLine();
         inherited = supertypes.ofInstances(className).map(parent -> inheriting(className, parent))
@@ -120,7 +127,7 @@ final class ClassScan {
         annotations(model.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
                 .flatMap(attribute -> attribute.annotations().stream()));
         attributes(model.attributes().stream());
-        reservedName(model).ifPresent(this::refuseName);
+        reservedName(model, mayLookNested).ifPresent(this::refuseName);
         for (FieldModel field : model.fields()) {
             line = 0;
             own(field.fieldName().stringValue(), field.flags().has(AccessFlag.SYNTHETIC));
@@ -209,17 +216,20 @@ final class ClassScan {
     }
 
     /**
-     * The name in the source, if it is reserved. A top-level class with a dollar sign could pose as a nested class. A nested
-     * class could pose only as a generated one, whose binary name has two dollar signs in a row.
+     * The name in the source, if it is reserved. Any class could pose as a generated one, whose binary name has two dollar
+     * signs in a row. A top-level class with a dollar sign could also pose as a nested class.
+     *
+     * @param mayLookNested whether that would give this class nothing that a nested class of the student's own has not
      */
-    static Optional<String> reservedName(ClassModel model) {
+    static Optional<String> reservedName(ClassModel model, boolean mayLookNested) {
         Optional<InnerClassInfo> inner = model.findAttribute(Attributes.innerClasses()).stream()
                 .flatMap(attribute -> attribute.classes().stream())
                 .filter(one -> one.innerClass().equals(model.thisClass()))
                 .findFirst();
         return inner.isPresent()
-                ? inner.get().innerName().map(name -> name.stringValue()).filter(name -> ("$" + name + "$").contains("$$"))
-                : Optional.of(model.thisClass().asSymbol().displayName()).filter(name -> name.contains("$"));
+                ? inner.get().innerName().map(name -> name.stringValue()).filter(ClassNameForms::looksGenerated)
+                : Optional.of(model.thisClass().asSymbol().displayName())
+                        .filter(name -> mayLookNested ? ClassNameForms.looksGenerated(name) : name.contains("$"));
     }
 
     private void own(String member, boolean isMadeByCompiler) {

@@ -234,6 +234,11 @@ public final class JUnitLinker {
             }
 
             @Override
+            public boolean removesImpostors() {
+                return true;
+            }
+
+            @Override
             public int sizeFactor() {
                 return course.sizeFactor();
             }
@@ -313,11 +318,10 @@ public final class JUnitLinker {
      * A class with a {@linkplain ClassScan#reservedName reserved name} never reaches the test process. Its uses then
      * become traps, like those of any unknown class.
      */
-    private static void removeReservedNames(
-            Map<String, byte[]> own, Compiled.Classes compiled, RefusalCollector findings) {
+    private void removeReservedNames(Map<String, byte[]> own, Compiled.Classes compiled, RefusalCollector findings) {
         for (String name : List.copyOf(own.keySet())) {
             Optional<String> simple = name.contains("$") && own.containsKey(name) && !compiled.isGiven(name)
-                    ? ClassScan.reservedName(ClassFile.of().parse(own.get(name)))
+                    ? ClassScan.reservedName(ClassFile.of().parse(own.get(name)), !looksLikeCourseCode(name, compiled))
                     : Optional.empty();
             if (simple.isPresent()) {
                 own.keySet().removeIf(other -> (other + "$").startsWith(name + "$") && !compiled.isGiven(other));
@@ -330,6 +334,15 @@ public final class JUnitLinker {
                         "a name without a dollar sign, if your solution needs this class");
             }
         }
+    }
+
+    /** Whether a class has the binary name of a test's class, or of a member of a class that is not the student's. */
+    private boolean looksLikeCourseCode(String name, Compiled.Classes compiled) {
+        String outermost = TestLinkage.outermost(ClassNameForms.internal(name));
+        return tests.classes().containsKey(ClassNameForms.internal(name))
+                || tests.classes().containsKey(outermost)
+                || course.anyClassFile(outermost) != null
+                || compiled.isGiven(ClassNameForms.binary(outermost));
     }
 
     /** Students submit the tests' helper classes along with their own. Those that they do not use are left out. */

@@ -14,6 +14,8 @@ final class Replacements {
     private static final int COLUMNS = 3;
     private static final Advice OTHERWISE =
             new Advice("it is not on the allow-list", "your own code, or classes from java.lang and java.util");
+    private static final Advice RESERVED_NAME =
+            new Advice("its name is reserved for generated code", "a class name without a dollar sign");
     private static final Advice OTHER_EXCEPTION =
             new Advice("this exception is not on the allow-list", "your own exception class, or one from java.lang");
     private static final Advice OTHER_MEMBER = new Advice(
@@ -145,7 +147,7 @@ final class Replacements {
         return Optional.ofNullable(exact.get(className))
                 .or(() -> Optional.ofNullable(nested > 0 ? exact.get(className.substring(0, nested)) : null))
                 .or(() -> longestPrefix(className, 0))
-                .orElse(OTHERWISE);
+                .orElse(ClassNameForms.looksGenerated(className.replaceFirst(".*\\.", "")) ? RESERVED_NAME : OTHERWISE);
     }
 
     private Optional<Advice> longestPrefix(String name, int shortest) {

@@ -92,6 +92,7 @@ class JUnitRuntimesIT {
             }
         }));
         assertTrue(results.get("windowOpened").message().orElseThrow().contains("Model.java:18"));
+        assertTrue(card.refusals().stream().anyMatch(use -> use.message().endsWith("reserved for generated code")));
         if (runtime.equals("threads")) {
             assertTrue(results.get("waitsBesideTimer").message().orElseThrow().contains("in await (Work.java:"));
         }
