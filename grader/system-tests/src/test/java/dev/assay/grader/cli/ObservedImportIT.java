@@ -163,6 +163,7 @@ class ObservedImportIT {
                 class TillTest {
                     @Test void sum() { assert new Till().sum() == 0; }
                     @Test void exits() { System.exit(0); }
+                    @Test void hoards() { assert new long[100_000_000].length > 0; }
                     @Test void environment() { assert System.getenv("HOME") != null; }
                     @Test void reloads() throws Exception {
                         var places = new java.util.ArrayList<URL>();
@@ -180,6 +181,7 @@ class ObservedImportIT {
                 "This passes in plain JUnit, where it loads classes again",
                 "This also fails when JUnit runs the unchanged project in the sandbox",
                 "no network, display, environment variables",
+                "Tests get 512 MB of memory, even if",
                 "did not get past TillTest#exits")) {
             assertTrue(refused.err().contains(part), part + "\n" + refused.err());
         }

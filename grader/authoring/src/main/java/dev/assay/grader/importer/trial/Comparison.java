@@ -16,6 +16,7 @@ import dev.assay.grader.lab.InvalidLab;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,6 +104,7 @@ public record Comparison(
                 progress.accept(phase + results.running);
             }
         };
+        Map<String, List<String>> stoppedTests = new LinkedHashMap<>();
         for (List<String> left = new ArrayList<>(classes); !left.isEmpty(); ) {
             PlainOrder order = new PlainOrder(
                     left,
@@ -129,10 +131,18 @@ public record Comparison(
                         ? "Assay stopped it after %s of waiting. Check it for a deadlock or long sleeps."
                                 .formatted(results.idle.get(results.running))
                         : "Its process " + end.get();
-                notes.addCause("JUnit's run of the unchanged project did not get past %s. %s"
-                        .formatted(results.running, cause));
+                stoppedTests.computeIfAbsent(cause, _ -> new ArrayList<>()).add(results.running);
             }
         }
+        stoppedTests.forEach(this::noteStop);
         return results;
+    }
+
+    private void noteStop(String cause, List<String> tests) {
+        String advice = cause.contains("OutOfMemoryError: Java heap space")
+                ? "\nTests get 512 MB of memory, even if the build asks for more with -Xmx. Make their data smaller."
+                : "";
+        notes.addCause("JUnit's run of the unchanged project did not get past %s. %s%s"
+                .formatted(String.join(", ", tests), cause, advice));
     }
 }
