@@ -239,8 +239,8 @@ final class ClassScan {
     }
 
     private void refuseName(String name) {
-        refuse(Refusal.Rule.UNLISTED, "the name %s may not be used: it contains a dollar sign".formatted(name),
-                "a name without a dollar sign; this one is reserved for generated code");
+        refuse(Refusal.Rule.UNLISTED, "the name %s may not be used: with its dollar sign, it looks like generated code".formatted(name),
+                "a name without a dollar sign");
     }
 
     /** The line where the first method of the class begins: near enough for what has no line of its own. */

@@ -206,6 +206,7 @@ public final class JUnitLinker {
             public Compiled.Classes select(Compiled.Classes compiled, RefusalCollector findings) {
                 SortedMap<String, byte[]> own = new TreeMap<>(compiled.bytes());
                 own.keySet().removeIf(name -> course.has(TestLinkage.outermost(ClassNameForms.internal(name))));
+                own.keySet().removeIf(name -> course.has(ClassNameForms.internal(name)));
                 if (!allowsAll()) {
                     removeReservedNames(own, compiled, findings);
                 }
@@ -329,7 +330,7 @@ public final class JUnitLinker {
                         name,
                         0,
                         Refusal.Rule.UNLISTED,
-                        "the class %s was left out: its name contains a dollar sign"
+                        "the class %s was left out: with its dollar sign, it looks like generated code or like a part of a class of the course"
                                 .formatted(PrintableText.line(simple.get(), 200)),
                         "a name without a dollar sign, if your solution needs this class");
             }

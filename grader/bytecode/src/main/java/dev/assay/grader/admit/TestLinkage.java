@@ -217,9 +217,14 @@ final class TestLinkage {
 
     private Optional<Obstacle> findAbsence(String name) {
         String outermost = outermost(name);
-        if (tests.containsKey(name) && tests.containsKey(outermost) && submission.containsKey(outermost)) {
+        // A nested class X.Y has the same binary name as a top-level class X$Y.
+        Optional<String> shared = Stream.of(outermost, name)
+                .filter(one -> tests.containsKey(one) && submission.containsKey(one))
+                .findFirst();
+        if (tests.containsKey(name) && shared.isPresent()) {
             return Optional.of(new Obstacle(
-                    "Your class %s has the same name as a class of the tests. Rename it.".formatted(shown(outermost)),
+                    "Your class %s has the same name as a class of the tests. Rename it."
+                            .formatted(shown(shared.get())),
                     false));
         }
         if (classFile(name) == null) {

@@ -40,7 +40,7 @@ public final class Records {
                             switch (method.methodName().stringValue()) {
                                 case "equals" -> equals(code, self, components);
                                 case "hashCode" -> hashCode(code, self, components);
-                                default -> toString(code, self, components);
+                                default -> toString(code, self, simpleName(model), components);
                             }
                         });
             } else {
@@ -121,10 +121,20 @@ public final class Records {
         };
     }
 
-    private static void toString(CodeBuilder code, ClassDesc self, List<RecordComponentInfo> components) {
+    /** The name in the source, which may contain dollar signs. */
+    private static String simpleName(ClassModel model) {
+        return model.findAttribute(Attributes.innerClasses()).stream()
+                .flatMap(attribute -> attribute.classes().stream())
+                .filter(inner -> inner.innerClass().equals(model.thisClass()))
+                .flatMap(inner -> inner.innerName().stream())
+                .map(inner -> inner.stringValue())
+                .findFirst()
+                .orElse(model.thisClass().asSymbol().displayName());
+    }
+
+    private static void toString(CodeBuilder code, ClassDesc self, String name, List<RecordComponentInfo> components) {
         code.new_(BUILDER).dup().invokespecial(BUILDER, ConstantDescs.INIT_NAME, ConstantDescs.MTD_void);
-        String name = self.displayName();
-        String before = name.substring(name.lastIndexOf('$') + 1).replaceFirst("^[0-9]+(?=.)", "") + "[";
+        String before = name + "[";
         for (RecordComponentInfo component : components) {
             append(code.loadConstant(before + component.name().stringValue() + "="), ConstantDescs.CD_String);
             get(code, 0, self, component);
