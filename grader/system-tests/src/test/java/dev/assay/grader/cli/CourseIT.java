@@ -90,15 +90,15 @@ class CourseIT {
     @Test
     void overridesChangeWhatCountsAndTheScorecardSaysSo() throws Exception {
         Path overrides = Files.writeString(folder.resolve("overrides.json"), """
-                { "schema": "assay/overrides/v1", "lab": "raft-election", "parts": { "E": 30 }, "off": ["D2", "D5"] }
+                { "schema": "assay/overrides/v1", "lab": "raft-election", "parts": { "E": 30 }, "off": ["D1", "D2", "D3", "D5"] }
                 """);
         Program.Result result = new Program(folder).run(
                 "grade", "raft-election", project.toString(), "--overrides", overrides.toString(), "--out", "out");
         assertEquals(0, result.exitCode(), result.err());
         JsonObject score = JsonParser.parseString(Files.readString(folder.resolve("out/score.json"))).getAsJsonObject();
         assertEquals(100_00, score.get("score").getAsInt(), "the tests that it fails are off");
-        assertEquals("part E weighs 30; without D2, D5", score.getAsJsonObject("lab").get("overrides").getAsString());
-        assertTrue(result.out().contains("In this course: part E weighs 30; without D2, D5."), result.out());
+        assertEquals("part E weighs 30; without D1, D2, D3, D5", score.getAsJsonObject("lab").get("overrides").getAsString());
+        assertTrue(result.out().contains("In this course: part E weighs 30; without D1, D2, D3, D5."), result.out());
 
         Files.writeString(overrides, Files.readString(overrides).replace("D2", "Z9"));
         Program.Result wrong = new Program(folder).run(
