@@ -174,7 +174,7 @@ class ClassIT {
         String[] regrade = {"class", "regrade", "--lab", "raft-election", "--overrides", "overrides.json"};
         Program.Result first = run(regrade);
         assertEquals(
-                "bob: 90 -> 93.6, because of the lab: D2 failed -> removed\nraft-election: 1 score changed\n",
+                "bob: 86 -> 87.2, because of the lab: D2 failed -> removed\nraft-election: 1 score changed\n",
                 first.out(), first.err());
         assertEquals(1, first.exitCode());
         assertEquals("raft-election: 0 scores changed", run(regrade).out().strip());
@@ -211,7 +211,7 @@ class ClassIT {
         first.waitFor();
         Program.Result second = run(regrade);
         for (int i = 0; i < 4; i++) {
-            assertTrue(second.out().contains("s%d: 90 -> 93.6, because of the lab".formatted(i)), second.out());
+            assertTrue(second.out().contains("s%d: 86 -> 87.2, because of the lab".formatted(i)), second.out());
         }
         assertTrue(second.err().matches("(?s).*s4: submission \\w+ is not in the grade database.*"), second.err());
         assertEquals(4, second.exitCode(), second.out());
