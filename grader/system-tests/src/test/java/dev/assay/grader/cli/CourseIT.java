@@ -96,7 +96,8 @@ class CourseIT {
                 "grade", "raft-election", project.toString(), "--overrides", overrides.toString(), "--out", "out");
         assertEquals(0, result.exitCode(), result.err());
         JsonObject score = JsonParser.parseString(Files.readString(folder.resolve("out/score.json"))).getAsJsonObject();
-        assertEquals(100_00, score.get("score").getAsInt(), "the tests that it fails are off");
+        assertEquals(
+                99_13, score.get("score").getAsInt(), "only its failing public tests cost something: the cheapest test");
         assertEquals("part E weighs 30; without D1, D2, D3, D5", score.getAsJsonObject("lab").get("overrides").getAsString());
         assertTrue(result.out().contains("In this course: part E weighs 30; without D1, D2, D3, D5."), result.out());
 
