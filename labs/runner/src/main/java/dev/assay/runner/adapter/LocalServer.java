@@ -3,6 +3,7 @@ package dev.assay.runner.adapter;
 import dev.assay.runner.Environment;
 import java.io.File;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,8 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A private PostgreSQL or Redis, started from an installed binary, on a free port and in a temporary folder. */
@@ -52,6 +55,12 @@ public final class LocalServer implements AutoCloseable {
             "/Applications/Postgres.app/Contents/Versions", "",
             "C:/Program Files/PostgreSQL", "");
 
+    private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)*");
+
+    /** Orders folders by the versions in their names. A folder without one comes last. */
+    static final Comparator<File> NEWEST_FIRST =
+            Comparator.comparing(LocalServer::versionOf).reversed().thenComparing(Comparator.naturalOrder());
+
     private final Path folder;
     private final Path log;
     private volatile Process process;
@@ -73,15 +82,17 @@ public final class LocalServer implements AutoCloseable {
                 .flatMap(home -> Arrays.stream(
                                 Objects.requireNonNullElse(new File(home.getKey()).listFiles(), new File[0]))
                         .filter(version -> version.getName().startsWith(home.getValue())))
-                .sorted(Comparator.comparingInt(
-                                (File version) -> version.getName().length())
-                        .thenComparing(File::getName)
-                        .reversed())
+                .sorted(NEWEST_FIRST)
                 .map(version -> version.toPath().resolve("bin"));
         return Stream.concat(searchPath(), usual)
                 .filter(bin ->
                         Files.isExecutable(program(bin, "initdb")) && Files.isExecutable(program(bin, "postgres")))
                 .findFirst();
+    }
+
+    private static Version versionOf(File folder) {
+        Matcher version = VERSION.matcher(folder.getName());
+        return Version.parse(version.find() ? version.group() : "0");
     }
 
     /** The Redis or Valkey server on the path. */
