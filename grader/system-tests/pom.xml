@@ -42,6 +42,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
     </dependency>
@@ -92,6 +97,8 @@
                 <mkdir dir="${project.build.outputDirectory}"/>
                 <!-- The class Program records here which commands have had their real launch. -->
                 <delete dir="${project.build.directory}/launched"/>
+                <!-- The class PublishedSite keeps the handout site here, for the tests of one build. -->
+                <delete dir="${project.build.directory}/published"/>
               </target>
             </configuration>
           </execution>

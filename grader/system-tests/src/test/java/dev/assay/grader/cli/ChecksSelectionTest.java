@@ -15,12 +15,33 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The scripts in {@code .ci} must not leave out a check without saying so. */
 @DisabledOnOs(OS.WINDOWS)
 class ChecksSelectionTest {
+    private static final String COURSE = "grader/course/src/main/java/dev/assay/grader/course/";
+    private static final String CLI = "grader/cli/src/main/java/dev/assay/grader/cli/";
+
     @ParameterizedTest
     @CsvSource({
         "labs/chat/lab.json, lab chat, lab paxos",
         "solutions/raft-log/reference/A.java, lab raft-key-value, all",
         "labs/map-reduce/lab.json, step contracts, test ClassIT",
         "grader/course/src/main/java/A.java, test TermIT, step labs",
+        "grader/course/src/main/java/A.java, test CourseSiteIT, test TutorialsIT",
+        "grader/questions/src/main/java/A.java, test QuestionsIT, test FaultSweepTest",
+        COURSE + "write/CanvasColumn.java, test TermIT, test WorkersIT",
+        COURSE + "write/CanvasColumn.java, test CanvasColumnTest, test QuestionsIT",
+        COURSE + "write/CsvText.java, test QuestionsIT, all",
+        COURSE + "write/Unused.java, test WorkersIT, all",
+        CLI + "course/ClassExportCommand.java, test TermIT, test WorkersIT",
+        CLI + "course/WorkerCommand.java, test WorkersIT, test CheckIT",
+        CLI + "course/GradeCommand.java, test CheckIT, step contracts",
+        CLI + "author/VerifyCommand.java, step labs, all",
+        "grader/reports/src/main/java/A.java, generated all, all",
+        "grader/reports/src/main/java/A.java, test FaultSweepTest, step contracts",
+        "grader/authoring/src/main/java/dev/assay/grader/importer/A.java, test JUnitLabIT, test RunIT",
+        "grader/authoring/src/main/java/dev/assay/grader/importer/A.java, lab concurrent-gateway, all",
+        "grader/authoring/src/main/java/dev/assay/grader/verify/A.java, all, step labs",
+        "docs/tutorials/first-lab.md, test TutorialsIT, all",
+        "docs/how-to/deque/checkstyle.xml, test TutorialsIT, all",
+        "CHANGELOG.md, test PublishedIT, test TutorialsIT",
         "labs/simulator/src/main/java/A.java, all, lab simulator",
         "grader/course/pom.xml, all, step labs",
         "an unknown file, all, step labs"
