@@ -39,10 +39,7 @@ class HandoutSiteIT {
             System.err.println("HandoutSiteIT: there is no Chromium on the path, so nobody has looked at the handouts");
         }
         Assumptions.assumeTrue(program != null, "there is no Chromium on the path");
-        Path site = folder.resolve("site");
-        Program.Result result = new Program(Files.createDirectory(folder.resolve("scratch"))).run(
-                "publish", "handouts", "--out", site.toString());
-        assertEquals(0, result.exitCode(), result.out() + result.err());
+        Path site = PublishedSite.copyTo(folder.resolve("site"));
         try (Stream<Path> files = Stream.concat(Files.list(site), Stream.of(site.resolve("downloads/chat.html")))) {
             pages = files.filter(file -> file.toString().endsWith(".html")).sorted().map(Path::toUri).toList();
         }

@@ -2,6 +2,7 @@ package dev.assay.grader.cli;
 
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.compile.CompilerPool;
 import dev.assay.grader.lab.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,11 @@ import java.util.stream.Stream;
 /** The built program's cache, which CI prepares once. Tests that are not about caches share it. */
 final class PreparedCache {
     private static final Pattern PROJECT_CACHE = Pattern.compile("/(assay/[0-9a-f]{16})");
+    private static final CompilerPool COMPILERS = new CompilerPool();
+
+    static {
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(COMPILERS::close));
+    }
 
     private PreparedCache() {}
 
@@ -21,8 +27,9 @@ final class PreparedCache {
         return AotCaches.postponedIn(Installation.fromSystemProperties().cache(), _ -> {});
     }
 
+    /** Closing the compiler passes its warm process on to the next test in this JVM. */
     static Compiler compiler() {
-        return new Compiler(existing());
+        return COMPILERS.compiler(existing());
     }
 
     /** Copies the metered libraries into another cache folder. Start-up caches are valid for one path only. */

@@ -33,14 +33,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * What leaves the house is searched for what must stay in it. Every {@code assay publish ...} whose output people other
- * than instructors get has a line in {@link #PUBLISHED}.
+ * than instructors get has a line in {@link #PUBLISHED}, except for the {@link PublishedSite}.
  */
 @Tag("slow")
 @DisplayName("What leaves the house")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.CONCURRENT)
 class PublishedIT {
-    private static final List<String> PUBLISHED = List.of("students", "handouts", "classroom50");
+    private static final List<String> PUBLISHED = List.of("students", "classroom50");
 
     private static final long MOST_STUDENT_BYTES = 16_500_000;
 
@@ -57,6 +57,7 @@ class PublishedIT {
         for (String what : PUBLISHED) {
             publish(what, out.resolve(what));
         }
+        PublishedSite.copyTo(out.resolve("handouts"));
     }
 
     private static Path publish(String what, Path out, String... labs) throws Exception {

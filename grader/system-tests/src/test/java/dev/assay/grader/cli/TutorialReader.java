@@ -6,7 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,9 +31,18 @@ final class TutorialReader {
     private static final Pattern METHOD = Pattern.compile("(?ms)^( {4}public [^\n]*\\{\n).*?^ {4}}\n");
     private static final long TIMEOUT_SECONDS = 240;
 
+    /** A call of Assay in which a shell would only split words. */
+    private static final Pattern PLAIN_CALL =
+            Pattern.compile("(?<program>(?:\\./)?assay) (?<arguments>(?<name>[a-z-]+)(?: [\\w./-]+)*)");
+
+    /** The commands that a tutorial has started through a launcher that a warm grader can replace. */
+    private static final Set<String> LAUNCHED = ConcurrentHashMap.newKeySet();
+
     private final Path start;
     private final Path temporary;
     private final String launcher;
+
+    private Optional<Path> replaceable = Optional.empty();
 
     /** The {@code cd} and {@code export} commands so far, which each new shell repeats. */
     private String shellState = "";
@@ -38,6 +52,12 @@ final class TutorialReader {
         this.start = start;
         this.temporary = temporary;
         this.launcher = launcher;
+    }
+
+    /** Lets a {@link WarmGrader} stand in for this launcher of the built program, after each command's first launch. */
+    TutorialReader replacing(Path script) {
+        replaceable = Optional.of(script);
+        return this;
     }
 
     /** Returns the page with the actual output of its commands. */
@@ -98,6 +118,42 @@ final class TutorialReader {
 
     /** Returns both output streams, without progress and the notices that depend on the machine. */
     private String run(String command) throws Exception {
+        Matcher call = PLAIN_CALL.matcher(command);
+        boolean isWarm = call.matches() && isReplaceable(call.group("program")) && !LAUNCHED.add(call.group("name"));
+        Program.Result result = isWarm ? runWarm(call.group("arguments")) : runInShell(command);
+        // Exit code 1 reports a failed test, which the student's tutorial is about.
+        assertTrue(result.exitCode() <= 1, command + ": " + result.out());
+        return result.out()
+                .replaceAll("(?m)^(NOTE: Picked up|assay: (preparing|.*building a start-up)) .*\n", "")
+                .replaceAll(command.contains(" --from ") ? "(?m)^assay: .*\n" : "(?m)^assay: sandbox level .*\n", "");
+    }
+
+    /** A student project has its own launcher and jars, so its commands are always launched. */
+    private boolean isReplaceable(String program) throws Exception {
+        return Program.SHARES_GRADERS
+                && replaceable.isPresent()
+                && Files.isSameFile(
+                        replaceable.get(),
+                        Path.of(run("pwd").strip())
+                                .resolve(run("command -v " + program).strip()));
+    }
+
+    private Program.Result runWarm(String arguments) throws Exception {
+        Map<String, String> environment = new HashMap<>();
+        for (String variable : List.of(runInShell("env -0").out().split("\0"))) {
+            String[] nameAndValue = variable.split("=", 2);
+            environment.put(nameAndValue[0], nameAndValue[1]);
+        }
+        // The launcher unsets the first. The others are the shell's own, and would keep folders from sharing a grader.
+        environment.keySet().removeAll(Set.of("JDK_JAVA_OPTIONS", "PWD", "OLDPWD"));
+        return WarmGrader.run(
+                new WarmGrader.Settings(environment, true),
+                Path.of(run("pwd").strip()),
+                List.of("-Dassay.name=assay"),
+                List.of(arguments.split(" ")));
+    }
+
+    private Program.Result runInShell(String command) throws Exception {
         Path log = temporary.resolve("output");
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", shellState + command)
                 .directory(start.toFile())
@@ -117,10 +173,6 @@ final class TutorialReader {
             process.destroyForcibly();
             throw new AssertionError(command + " did not finish");
         }
-        String output = Files.readString(log);
-        // Exit code 1 reports a failed test, which the student's tutorial is about.
-        assertTrue(process.exitValue() <= 1, command + ": " + output);
-        return output.replaceAll("(?m)^(NOTE: Picked up|assay: (preparing|.*building a start-up)) .*\n", "")
-                .replaceAll(command.contains(" --from ") ? "(?m)^assay: .*\n" : "(?m)^assay: sandbox level .*\n", "");
+        return new Program.Result(process.exitValue(), Files.readString(log), "");
     }
 }

@@ -24,6 +24,10 @@ class TutorialsIT {
     @TempDir
     private Path temporary;
 
+    /** The readers' cache folder is part of their environment, which must be the same for them to share a grader. */
+    @TempDir
+    private static Path shared;
+
     private Path clone;
 
     /** The checkout's own launcher could start Maven, so the clone gets one that only starts the built program. */
@@ -103,7 +107,7 @@ class TutorialsIT {
     }
 
     private void follow(String name, String... milestones) throws Exception {
-        follow(new TutorialReader(clone, temporary, "./assay"), name, milestones);
+        follow(new TutorialReader(clone, shared, "./assay").replacing(clone.resolve("assay")), name, milestones);
     }
 
     /** The milestones are what the page's prose relies on, so they must appear even when the page is rewritten. */

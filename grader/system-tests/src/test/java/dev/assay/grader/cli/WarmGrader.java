@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,13 +25,21 @@ final class WarmGrader {
     /** The most recently used one comes first. */
     private static final Deque<WarmGrader> IDLE = new ConcurrentLinkedDeque<>();
 
-    private final Map<String, String> environment;
+    /**
+     * How the JVM is started. Only commands with equal settings share one.
+     *
+     * @param environment all of its environment variables
+     * @param mergesStreams whether standard error goes to standard output, in the order in which a terminal shows them
+     */
+    record Settings(Map<String, String> environment, boolean mergesStreams) {}
+
+    private final Settings settings;
     private final Path out = Files.createTempFile("warm", ".out");
     private final Path err = Files.createTempFile("warm", ".err");
     private final Process process;
 
-    private WarmGrader(Map<String, String> environment) throws IOException {
-        this.environment = environment;
+    private WarmGrader(Settings settings) throws IOException {
+        this.settings = settings;
         out.toFile().deleteOnExit();
         err.toFile().deleteOnExit();
         List<String> command =
@@ -40,8 +49,11 @@ final class WarmGrader {
         Path testClasses = Checkout.root().resolve("grader/system-tests/target/test-classes");
         command.addAll(
                 List.of("-cp", Program.classPath() + File.pathSeparator + testClasses, WarmGraderMain.class.getName()));
-        ProcessBuilder java = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(err.toFile()));
-        java.environment().putAll(environment);
+        Path errors = settings.mergesStreams() ? out : err;
+        ProcessBuilder java =
+                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()));
+        java.environment().keySet().retainAll(settings.environment().keySet());
+        java.environment().putAll(settings.environment());
         process = java.start();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::end));
     }
@@ -54,7 +66,14 @@ final class WarmGrader {
     static Program.Result run(
             Map<String, String> environment, Path folder, List<String> properties, List<String> arguments)
             throws IOException {
-        WarmGrader grader = borrow(environment);
+        Map<String, String> all = new HashMap<>(System.getenv());
+        all.putAll(environment);
+        return run(new Settings(all, false), folder, properties, arguments);
+    }
+
+    static Program.Result run(Settings settings, Path folder, List<String> properties, List<String> arguments)
+            throws IOException {
+        WarmGrader grader = borrow(settings);
         Program.Result result = grader.execute(folder, properties, arguments);
         if (result.exitCode() == ExitCode.TROUBLE) {
             // An internal error may leave files open or locked.
@@ -68,13 +87,13 @@ final class WarmGrader {
         return result;
     }
 
-    private static WarmGrader borrow(Map<String, String> environment) throws IOException {
+    private static WarmGrader borrow(Settings settings) throws IOException {
         for (WarmGrader idle : List.copyOf(IDLE)) {
-            if (idle.environment.equals(environment) && IDLE.remove(idle)) {
+            if (idle.settings.equals(settings) && IDLE.remove(idle)) {
                 return idle;
             }
         }
-        return new WarmGrader(environment);
+        return new WarmGrader(settings);
     }
 
     private Program.Result execute(Path folder, List<String> properties, List<String> arguments) throws IOException {
@@ -95,7 +114,7 @@ final class WarmGrader {
         timeout.cancel(false);
         if (exitCode < 0) {
             throw new AssertionError("assay %s crashed, or ran for more than %d s: %s"
-                    .formatted(String.join(" ", arguments), Program.PATIENCE_SECONDS, drain(err)));
+                    .formatted(String.join(" ", arguments), Program.PATIENCE_SECONDS, drain(out) + drain(err)));
         }
         return new Program.Result(exitCode, drain(out), drain(err));
     }

@@ -46,7 +46,7 @@ final class WeakenedLine implements AutoCloseable {
     }
 
     private final Lab lab;
-    private final Compiler compiler = PreparedCache.compiler();
+    private final Compiler compiler = new Compiler(PreparedCache.existing());
     private final Compiler.Contract contract;
     private final AdmissionCheck gate;
     private final Metering metering;
