@@ -26,6 +26,7 @@ import dev.assay.grader.importer.review.FailedTests;
 import dev.assay.grader.importer.review.ImportReview;
 import dev.assay.grader.importer.review.KnownLimits;
 import dev.assay.grader.importer.review.OutOfScope;
+import dev.assay.grader.importer.review.SuiteSetups;
 import dev.assay.grader.importer.trial.Candidate;
 import dev.assay.grader.importer.trial.Comparison;
 import dev.assay.grader.importer.trial.JdkAccess;
@@ -148,7 +149,7 @@ public final class ProjectImport {
         Observed observed = observe(found, built, project, earlier);
         RuntimeChoice.Choice choice = tryRuntimes(found.cases(), built.build(), observed, start, scratch);
         RuntimeChoice.Tried tried = choice.best();
-        LabManifest manifest = manifest(choice, found.cases(), start);
+        LabManifest manifest = manifest(choice, found.cases(), project, start);
         Candidate lab = tried.candidate();
         progress.accept("writing the lab");
         List<String> written = new LabWriter(pack, notes).write(manifest, lab.sources, lab.tests, project);
@@ -304,7 +305,8 @@ public final class ProjectImport {
         return choice.choose(runtimes, sources, observed.plain(), start.with(old.skipping(skipped)), scratch);
     }
 
-    private LabManifest manifest(RuntimeChoice.Choice choice, Optional<CaseTests> cases, LabManifest start)
+    private LabManifest manifest(
+            RuntimeChoice.Choice choice, Optional<CaseTests> cases, ProjectFiles project, LabManifest start)
             throws IOException {
         RuntimeChoice.Tried tried = choice.best();
         Candidate lab = tried.candidate();
@@ -317,7 +319,8 @@ public final class ProjectImport {
         ReferenceRun run = tried.run().get();
         JUnitSettings measured = run.manifest().junit().orElseThrow();
         LabManifest weighted = lab.tests.updated(start.with(measured), measured.classes(), run.cases());
-        List<String> failing = new FailedTests(tried, run)
+        SuiteSetups suites = new SuiteSetups(run.failures().isEmpty() ? List.of() : project.sources(List.of()));
+        List<String> failing = new FailedTests(tried, run, suites)
                 .skipped(description.is(Field.SKIP_FAILING), notes, failures, () -> allowing(choice.last()));
         List<String> skipped =
                 Stream.concat(measured.skipped().stream(), failing.stream()).toList();

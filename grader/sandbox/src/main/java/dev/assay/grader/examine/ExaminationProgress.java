@@ -15,6 +15,9 @@ public interface ExaminationProgress {
      */
     default void started(LabManifest.Test test, int index, int count) {}
 
+    /** The test that began last has not ended. This may be called several times a second, or never. */
+    default void stillRunning() {}
+
     /** A test has an outcome; a skipped one has never started. */
     default void finished(LabManifest.Test test, Outcome outcome) {}
 
@@ -39,6 +42,11 @@ public interface ExaminationProgress {
             @Override
             public void started(LabManifest.Test test, int index, int count) {
                 whole.started(test, done + index, done + count);
+            }
+
+            @Override
+            public void stillRunning() {
+                whole.stillRunning();
             }
 
             @Override

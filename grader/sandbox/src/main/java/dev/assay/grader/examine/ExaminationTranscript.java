@@ -112,7 +112,10 @@ final class ExaminationTranscript {
         switch (frame) {
             case Ready first -> ready = Optional.of(first);
             case Started started -> start(started);
-            case Working working -> isTracing |= working == Working.TRACING && recorded.isOptional();
+            case Working working -> {
+                isTracing |= working == Working.TRACING && recorded.isOptional();
+                progress.stillRunning();
+            }
             case Finished finished -> finish(finished);
             case Traced traced -> trace(traced);
             case Skipped skipped -> skip(skipped);

@@ -180,7 +180,7 @@ class ObservedImportIT {
                 "add --runtime standard --skip-failing to import the other 1 test",
                 "This passes in plain JUnit, where it loads classes again",
                 "This also fails when JUnit runs the unchanged project in the sandbox",
-                "no network, display, environment variables",
+                "no other hosts, display, environment variables",
                 "Tests get 512 MB of memory, even if",
                 "did not get past TillTest#exits")) {
             assertTrue(refused.err().contains(part), part + "\n" + refused.err());
@@ -216,7 +216,7 @@ class ObservedImportIT {
                 //// src/main/java/Audit.java
                 import java.lang.reflect.*;
                 public class Audit {
-                    static Object untested() throws Exception { return new java.net.ServerSocket(); }
+                    static Object untested() throws Exception { return new ProcessBuilder(); }
                     static <T> T of(Class<T> type, T target, java.util.List<String> calls) {
                         if (type.getMethods().length == 0) { throw new IllegalArgumentException(); }
                         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
@@ -226,7 +226,7 @@ class ObservedImportIT {
                     }
                 }
                 //// src/main/java/Server.java
-                class Server { Object open() { return new java.net.Socket(); } }
+                class Server { Object open() { return ProcessHandle.current(); } }
                 //// src/test/java/AuditTest.java
                 class AuditTest {
                     interface Till { int sum(); }
@@ -239,7 +239,7 @@ class ObservedImportIT {
         String refusal = importProject(project).err();
         String options =
                 refusal.lines().filter(line -> line.startsWith("--runtime")).collect(Collectors.joining());
-        assertTrue(options.contains("java.lang.reflect.Proxy") && !options.matches(".*(Socket|List).*"), refusal);
+        assertTrue(options.contains("java.lang.reflect.Proxy") && !options.matches(".*(Process|List).*"), refusal);
         assertTrue(importProject(project, "--allow", "Proxy").err().contains("full name"));
         assertTrue(importProject(project, options.replace("standard", "threads").split(" "))
                 .err()
@@ -261,7 +261,7 @@ class ObservedImportIT {
                 class Till {
                     static long save(int sum) throws Exception {
                         if (sum < 0) {
-                            new java.net.Socket().close();
+                            new ProcessBuilder().start();
                         }
                         try (var out = new ObjectOutputStream(new FileOutputStream("till"))) { out.writeInt(sum); }
                         return new File("till").length();
@@ -275,8 +275,9 @@ class ObservedImportIT {
                 """;
         String all = "--runtime standard --skip-failing --allow all";
         String refusal = importProject(project).err();
-        for (String part :
-                List.of("TillTest#saves uses files", "--skip-failing --allow java.io.ObjectOutputStream\n", all)) {
+        String streams = "--skip-failing --allow java.io.Externalizable,java.io.ObjectInput,java.io.ObjectInputStream,"
+                + "java.io.ObjectOutput,java.io.ObjectOutputStream\n";
+        for (String part : List.of("TillTest#saves uses files", streams, all)) {
             assertTrue(refusal.contains(part), part + "\n" + refusal);
         }
         assertEquals(1, refusal.lines().filter("TillTest#outdated"::equals).count(), refusal);

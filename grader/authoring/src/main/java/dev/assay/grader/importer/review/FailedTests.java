@@ -24,14 +24,19 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Decides what becomes of the tests that the solution fails, and explains them. */
-public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
+public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run, SuiteSetups suites) {
     private static final int MAX_CAUSES = 4;
 
     private static final String SANDBOX =
             "JUnit's run of the unchanged project used Assay's versions of Java and the test"
-                    + " libraries, and not the project's build. Its sandbox has no network, display, environment variables, other"
+                    + " libraries, and not the project's build. Its sandbox has no other hosts, display, environment variables, other"
                     + " programs or files outside the project, and cannot change a file's permissions or times. A test that needs"
                     + " one of these may pass in your own build.";
+
+    private static final String LONG_WAIT =
+            "\n    It also kept waiting when JUnit ran the unchanged project. If it is meant to"
+                    + " sleep that long, declare a timeout for it, such as @Timeout(240) or @Test(timeout = 240_000). An import then"
+                    + " waits for up to 240 seconds instead of 40.";
 
     /**
      * The methods to leave out. Unless they may be skipped, this reports them and then throws {@link InvalidLab} with the remedies.
@@ -44,6 +49,7 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
         List<Test> optional = all.stream().filter(tried::isOptional).toList();
         List<Test> required =
                 all.stream().filter(test -> !tried.isOptional(test)).toList();
+        suites.advice(required).ifPresent(notes::addCause);
         int count = run.manifest().tests().size();
         boolean hasGoals = !run.manifest().goals().isEmpty();
         boolean hasPointsLeft = run.manifest().tests().stream()
@@ -138,6 +144,9 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
             return "\n    This also fails when JUnit runs the unchanged project in the sandbox (%s)."
                     .formatted(PrintableText.line(
                             plain.failed.get(PlainResults.key(test.method())).replaceFirst(".*\\.", ""), 100));
+        }
+        if (plain.waitsLong(test) && run.failures().get(test).rule().equals(Outcome.CPU_TIME)) {
+            return LONG_WAIT;
         }
         // The comparison run measures nothing.
         if (!plain.passes(test.method()) || run.failures().get(test).rule().equals(Measurement.RULE)) {

@@ -128,7 +128,7 @@ public record Comparison(
             left.subList(0, left.indexOf(results.type) + (canResume ? 0 : 1)).clear();
             if (omitted.isEmpty() && !results.slow.contains(results.running)) {
                 String cause = results.idle.containsKey(results.running)
-                        ? "Assay stopped it after %s of waiting. Check it for a deadlock or long sleeps."
+                        ? "Assay stopped it after %s of waiting, and tried it in the lab, which waits longer."
                                 .formatted(results.idle.get(results.running))
                         : "Its process " + end.get();
                 stoppedTests.computeIfAbsent(cause, _ -> new ArrayList<>()).add(results.running);

@@ -102,7 +102,7 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
         return helped.isEmpty() ? Optional.empty() : Optional.of(offer(helped, needed(solution, refusals, isReached)));
     }
 
-    /** JDK classes that make all reached lines legal, none of which can be left out; empty if there are no such classes. */
+    /** The fewest JDK classes that make all reached lines legal, and their related ones; empty if no classes do that. */
     private Set<String> needed(
             Compiled.Classes solution, Function<Set<String>, List<Refusal>> refusals, Predicate<Refusal> isReached) {
         List<String> named = solution.bytes().values().stream()
@@ -121,6 +121,7 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
             return Set.of();
         }
         dropNeedless(named, needed, suffices);
+        needed.addAll(RelatedClasses.of(needed));
         tried.candidate().access.allowed().stream().filter(JdkAccess::isOfJdk).forEach(needed::add);
         return needed;
     }
@@ -132,7 +133,7 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
         String options = "--runtime standard %s--allow ".formatted(left > 0 ? "--skip-failing " : "");
         String narrow = classes.isEmpty()
                 ? ""
-                : "To allow the JDK classes that the solution needs, add these options. Warning: %s.\n%s\n"
+                : "To allow the JDK classes that the solution needs, and those that usually go with them, add these options. Warning: %s.\n%s\n"
                         .formatted(RISK, options + String.join(",", classes));
         return "Allowing more classes would help %s.%s\n%sTo allow every class and rely on the sandbox alone, add %s. Warning: %s."
                 .formatted(

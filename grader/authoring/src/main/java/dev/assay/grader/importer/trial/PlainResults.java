@@ -163,6 +163,11 @@ public final class PlainResults {
         return fails(test) && ticks.getOrDefault(key(test.method()), 0) >= LONG_TICKS;
     }
 
+    /** Whether the test, or the class around it, was stopped because it only waited. */
+    public boolean waitsLong(LabManifest.Test test) {
+        return idle.containsKey(key(test.method())) || idle.containsKey(UnselectedTests.outermost(test.method()));
+    }
+
     /** Whether JUnit ignored the test, or gave it up because of an assumption. */
     public boolean skips(LabManifest.Test test) {
         return skipped.contains(key(test.method())) && !fails(test);

@@ -9,15 +9,23 @@ public class TestProgress implements ExaminationProgress {
     private final String phase;
     private final Consumer<String> progress;
     private int runs;
+    private String step;
 
     public TestProgress(String phase, Consumer<String> progress) {
         this.phase = phase;
         this.progress = progress;
+        step = phase;
     }
 
     @Override
     public void started(LabManifest.Test test, int index, int count) {
         runs += index == 0 ? 1 : 0;
-        progress.accept("%s, run %d, test %d of %d: %s".formatted(phase, runs, index + 1, count, test.method()));
+        step = "%s, run %d, test %d of %d: %s".formatted(phase, runs, index + 1, count, test.method());
+        progress.accept(step);
+    }
+
+    @Override
+    public void stillRunning() {
+        progress.accept(step);
     }
 }
