@@ -133,6 +133,15 @@ class HouseTest {
     }
 
     @Test
+    @DisplayName("the loopback network depends only on the JDK")
+    void loopback() {
+        classes().that().resideInAPackage("dev.assay.exam.child.loopback..")
+                .should().onlyDependOnClassesThat()
+                .resideInAnyPackage("dev.assay.exam.child.loopback..", "java..", "com.sun.management..")
+                .check(LABS);
+    }
+
+    @Test
     @DisplayName("a lab's contract is made of the kit and itself, so a student can read all of it")
     void contract() {
         classes().that(describe("are in a lab's contract", type -> type.getSource().stream()

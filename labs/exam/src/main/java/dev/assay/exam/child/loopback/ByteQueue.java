@@ -1,0 +1,47 @@
+package dev.assay.exam.child.loopback;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** The unread bytes of a connection, in one array that grows on demand. */
+final class ByteQueue {
+    private static final int MAX_IDLE_BYTES = 1 << 17;
+
+    /** The bytes are between its position and its limit. */
+    private ByteBuffer bytes = ByteBuffer.allocate(0);
+
+    static long remaining(List<ByteBuffer> buffers) {
+        return buffers.stream().mapToLong(ByteBuffer::remaining).sum();
+    }
+
+    /** Moves as many bytes as fit. */
+    static void move(ByteBuffer from, ByteBuffer into) {
+        int count = Math.min(from.remaining(), into.remaining());
+        into.put(from.slice(from.position(), count));
+        from.position(from.position() + count);
+    }
+
+    int size() {
+        return bytes.remaining();
+    }
+
+    /** Takes the next {@code count} bytes from the sources, which must have as many. */
+    void add(List<ByteBuffer> sources, int count) {
+        int needed = size() + count;
+        if (bytes.limit() + count > bytes.capacity()) {
+            bytes = ByteBuffer.allocate(needed + needed / 2).put(bytes).flip();
+        }
+        ByteBuffer free = bytes.limit(bytes.limit() + count).slice(bytes.limit() - count, count);
+        sources.forEach(source -> move(source, free));
+    }
+
+    /** Returns how many bytes the targets have taken. */
+    int moveTo(List<ByteBuffer> targets) {
+        int before = size();
+        targets.forEach(target -> move(bytes, target));
+        if (size() == 0) {
+            bytes = bytes.capacity() > MAX_IDLE_BYTES ? ByteBuffer.allocate(0) : bytes.limit(0);
+        }
+        return before - size();
+    }
+}

@@ -1,0 +1,93 @@
+package dev.assay.exam.child.loopback;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.channels.spi.AsynchronousChannelProvider;
+import java.nio.channels.spi.SelectorProvider;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/** Replaces this JVM's network with one in memory, and tells the test process what a test has done with it. */
+public final class Loopback {
+    /** The JDK creates providers without arguments, so they find the network here. */
+    private static volatile Network installed;
+
+    private final Network network;
+
+    /**
+     * A call that is waiting.
+     *
+     * @param description its name and port, such as "accept on port 8080"
+     * @param place has the stack of the waiting thread
+     */
+    public record BlockedCall(String description, Throwable place) {}
+
+    private Loopback(Network network) {
+        this.network = network;
+    }
+
+    /**
+     * Installs the network for the rest of the JVM's life. The JVM must open {@code java.net} to this class.
+     *
+     * @param isOfTest whether a thread may be starting a server, unlike those of the test process itself
+     * @param hasTime whether the running test can afford to wait for a server that is starting
+     * @throws IOException if the JVM already has other socket factories
+     */
+    @SuppressWarnings("deprecation") // The factories have no successor.
+    public static Loopback install(Predicate<Thread> isOfTest, BooleanSupplier hasTime) throws IOException {
+        Network network = new Network(isOfTest, hasTime);
+        installed = network;
+        Socket.setSocketImplFactory(new LoopbackSocket.Factory(network, false));
+        ServerSocket.setSocketFactory(new LoopbackSocket.Factory(network, true));
+        DatagramSocket.setDatagramSocketImplFactory(new LoopbackDatagramSocket.Factory(network));
+        LocalNames.install();
+        System.setProperty(SelectorProvider.class.getName(), LoopbackProvider.class.getName());
+        System.setProperty(AsynchronousChannelProvider.class.getName(), RefusingProvider.class.getName());
+        // The JDK loads providers with the system class loader, which each test replaces.
+        boolean areReplaced = SelectorProvider.provider() instanceof LoopbackProvider
+                && AsynchronousChannelProvider.provider() instanceof RefusingProvider;
+        System.clearProperty(SelectorProvider.class.getName());
+        System.clearProperty(AsynchronousChannelProvider.class.getName());
+        if (!areReplaced) {
+            throw new IOException("channels were used before the loopback was installed");
+        }
+        return new Loopback(network);
+    }
+
+    static Network installed() {
+        return Objects.requireNonNull(installed, "the loopback is not installed");
+    }
+
+    /** Forgets the unsupported calls, and the ports that connections have waited for. */
+    public void beginTest() {
+        network.beginTest();
+    }
+
+    /** The unsupported calls since {@link #beginTest}, each once and in order. */
+    public List<String> unsupportedCalls() {
+        return List.copyOf(network.unsupportedCalls);
+    }
+
+    /** The calls that are waiting now, in no particular order. Never blocks. */
+    public List<BlockedCall> blockedCalls() {
+        return List.copyOf(network.blockedCalls);
+    }
+
+    /** Whether a socket was opened since {@link #beginTest}. */
+    public boolean wasUsed() {
+        synchronized (network) {
+            return network.wasUsed;
+        }
+    }
+
+    /** Whether the next test could meet a port or a pooled connection. */
+    public boolean hasOpenSockets() {
+        synchronized (network) {
+            return network.openSockets > 0;
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package dev.assay.exam.child.loopback;
+
+import java.io.IOException;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousCloseException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.IllegalBlockingModeException;
+import java.util.List;
+import java.util.Objects;
+
+/** What the loopback's channels share: the rules for blocking, closing and interrupts. */
+interface LoopbackChannel {
+    interface Call<T> {
+        T make(Wait wait) throws IOException;
+    }
+
+    Endpoint endpoint();
+
+    boolean isOpen();
+
+    boolean isBlocking();
+
+    /** Calls the protected {@code begin}, after which an interrupt closes the channel. */
+    void beginBlocking();
+
+    void endBlocking(boolean isComplete) throws AsynchronousCloseException;
+
+    /** Those of the endpoint's ready operations that a selector reports. Needs the network's monitor. */
+    default int reportedOps(int readyOps) {
+        return readyOps;
+    }
+
+    default void requireOpen() throws ClosedChannelException {
+        if (!isOpen()) {
+            throw new ClosedChannelException();
+        }
+    }
+
+    default void requireBlocking() {
+        if (!isBlocking()) {
+            throw new IllegalBlockingModeException();
+        }
+    }
+
+    /** @param timeoutMillis 0 for no limit; only the channel's socket has one */
+    default <T> T call(int timeoutMillis, Call<T> call) throws IOException {
+        requireOpen();
+        if (!isBlocking()) {
+            try {
+                return call.make(Wait.NONE);
+            } catch (SocketException e) {
+                requireOpen();
+                throw e;
+            }
+        }
+        boolean isComplete = false;
+        try {
+            beginBlocking();
+            T result = call.make(Wait.ofChannel(timeoutMillis));
+            isComplete = true;
+            return result;
+        } finally {
+            endBlocking(isComplete);
+        }
+    }
+
+    static List<ByteBuffer> range(ByteBuffer[] buffers, int offset, int length) {
+        Objects.checkFromIndexSize(offset, length, buffers.length);
+        return List.of(buffers).subList(offset, offset + length);
+    }
+
+    static List<ByteBuffer> writable(List<ByteBuffer> targets) {
+        if (targets.stream().anyMatch(ByteBuffer::isReadOnly)) {
+            throw new IllegalArgumentException("Read-only buffer");
+        }
+        return targets;
+    }
+}

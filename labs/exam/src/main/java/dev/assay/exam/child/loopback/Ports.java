@@ -1,0 +1,77 @@
+package dev.assay.exam.child.loopback;
+
+import static java.net.StandardSocketOptions.SO_REUSEADDR;
+import static java.net.StandardSocketOptions.SO_REUSEPORT;
+
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The bound ports of one protocol. All methods need the network's monitor. */
+final class Ports {
+    /** Linux's range of ephemeral ports. */
+    private static final int FIRST = 32_768;
+
+    private static final int COUNT = 28_232;
+
+    /** Coprime to the count. Free ports are scattered, so that a test can bind a neighbor of one. */
+    private static final int STRIDE = 8_597;
+
+    private final Map<Integer, List<Endpoint>> bound = new HashMap<>();
+    private int last;
+
+    /** Returns the address with its port, which is a free one if 0 was wanted. */
+    InetSocketAddress bind(Endpoint socket, InetSocketAddress wanted) throws BindException {
+        InetAddress host = wanted.getAddress();
+        if (!host.isAnyLocalAddress() && !host.isLoopbackAddress()) {
+            throw new BindException("Cannot assign requested address");
+        }
+        InetSocketAddress address = wanted.getPort() == 0 ? new InetSocketAddress(host, freePort()) : wanted;
+        if (at(address).anyMatch(other -> !canShare(other, socket))) {
+            throw new BindException("Address already in use");
+        }
+        bound.computeIfAbsent(address.getPort(), _ -> new ArrayList<>()).addFirst(socket);
+        return Addresses.unnamed(address);
+    }
+
+    int freePort() throws BindException {
+        for (int i = 0; i < COUNT; i++) {
+            last = (last + STRIDE) % COUNT;
+            if (!bound.containsKey(FIRST + last)) {
+                return FIRST + last;
+            }
+        }
+        throw new BindException("Address already in use");
+    }
+
+    private static boolean canShare(Endpoint earlier, Endpoint later) {
+        boolean bothReusePort = earlier.options.value(SO_REUSEPORT) && later.options.value(SO_REUSEPORT);
+        boolean bothReuseAddress = earlier.options.value(SO_REUSEADDR) && later.options.value(SO_REUSEADDR);
+        return bothReusePort || (bothReuseAddress && !(earlier instanceof Listener));
+    }
+
+    /** The sockets whose binding overlaps this address: specific ones before wildcards, and later before earlier. */
+    Stream<Endpoint> at(InetSocketAddress address) {
+        InetAddress host = address.getAddress();
+        return bound.getOrDefault(address.getPort(), List.of()).stream()
+                .filter(one -> host.isAnyLocalAddress() || isWildcard(one) || host.equals(one.local.getAddress()))
+                .sorted(Comparator.comparing(Ports::isWildcard));
+    }
+
+    private static boolean isWildcard(Endpoint socket) {
+        return socket.local.getAddress().isAnyLocalAddress();
+    }
+
+    void release(Endpoint socket) {
+        List<Endpoint> all = socket.local == null ? null : bound.get(socket.local.getPort());
+        if (all != null && all.remove(socket) && all.isEmpty()) {
+            bound.remove(socket.local.getPort());
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package dev.assay.exam.child.loopback;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.MulticastSocket;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
+import java.nio.channels.AsynchronousSocketChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Programs for what only our loopback does. They stay on 127.0.0.1 and free ports, because their JVM has no sandbox.
+ * {@code SocketLabIT} tries wildcards and other hosts inside the sandbox.
+ */
+final class OwnScenarios {
+    static final Map<String, Scenarios.Program> ALL = new LinkedHashMap<>();
+
+    static Loopback loopback;
+
+    private OwnScenarios() {}
+
+    /** Keeps a thread running until the program ends, or until it is told to start a server. */
+    private static void compute(Transcript t, BooleanSupplier starts, InetSocketAddress port) {
+        AtomicBoolean hasEnded = new AtomicBoolean();
+        Thread thread = Thread.ofPlatform().start(() -> {
+            while (!hasEnded.get() && !starts.getAsBoolean()) {
+                Thread.onSpinWait();
+            }
+            try (ServerSocket server = new ServerSocket(port.getPort(), 5, port.getAddress())) {
+                if (!hasEnded.get()) {
+                    server.accept().getOutputStream().write(42);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        t.keep(() -> {
+            hasEnded.set(true);
+            thread.join();
+        });
+    }
+
+    private static InetSocketAddress unusedPort() throws Exception {
+        try (Socket socket = new Socket()) {
+            socket.bind(Transcript.FREE_PORT);
+            return new InetSocketAddress(Transcript.LOCAL, socket.getLocalPort());
+        }
+    }
+
+    private static boolean isConnecting() {
+        return loopback.blockedCalls().stream()
+                .anyMatch(call -> call.description().startsWith("connect"));
+    }
+
+    /** Whether a connect is decided at once, which shows without a clock that it has not waited. */
+    private static Object connectWithoutBlocking(Transcript t, InetSocketAddress port) throws Exception {
+        SocketChannel channel = t.keep(SocketChannel.open());
+        channel.configureBlocking(false);
+        channel.connect(port);
+        return channel.finishConnect() ? "connected" : "pending";
+    }
+
+    static {
+        ALL.put("slow server", t -> {
+            InetSocketAddress port = unusedPort();
+            compute(t, OwnScenarios::isConnecting, port);
+            t.see(
+                    "read",
+                    () -> t.keep(new Socket(port.getAddress(), port.getPort()))
+                            .getInputStream()
+                            .read());
+        });
+        ALL.put("slow server and selector", t -> {
+            InetSocketAddress port = unusedPort();
+            AtomicBoolean starts = new AtomicBoolean();
+            compute(t, starts::get, port);
+            SocketChannel channel = t.keep(SocketChannel.open());
+            Selector selector = t.keep(Selector.open());
+            channel.configureBlocking(false);
+            t.see("before", () -> List.of(channel.connect(port), channel.finishConnect()));
+            channel.register(selector, SelectionKey.OP_CONNECT);
+            t.see("ready", selector::selectNow);
+            starts.set(true);
+            t.see("after", () -> List.of(selector.select(), channel.finishConnect()));
+        });
+        ALL.put("no server", t -> {
+            InetSocketAddress port = unusedPort();
+            t.see("idle", () -> connectWithoutBlocking(t, port));
+            compute(t, () -> false, port);
+            t.run("timeout", () -> t.keep(new Socket()).connect(port, 30));
+            t.see("again", () -> connectWithoutBlocking(t, port));
+            InetSocketAddress second = unusedPort();
+            t.see("limit", () -> new Socket(second.getAddress(), second.getPort()));
+            t.see("after the limit", () -> connectWithoutBlocking(t, unusedPort()));
+        });
+        ALL.put("stopped server", t -> {
+            ServerSocket server = t.listener();
+            server.close();
+            compute(t, () -> false, unusedPort());
+            t.see("connect", () -> connectWithoutBlocking(t, (InetSocketAddress) server.getLocalSocketAddress()));
+        });
+        ALL.put("unsupported calls", t -> {
+            MulticastSocket socket = t.keep(new MulticastSocket(Transcript.FREE_PORT));
+            t.run("time to live", () -> socket.setTimeToLive(1));
+            t.see("option", () -> socket.setOption(StandardSocketOptions.IP_MULTICAST_LOOP, true));
+            t.see("asynchronous", AsynchronousSocketChannel::open);
+            t.see("Unix", () -> SocketChannel.open(StandardProtocolFamily.UNIX));
+            t.run("urgent", () -> t.sockets().client().sendUrgentData(1));
+            t.see("recorded", loopback::unsupportedCalls);
+        });
+        ALL.put("blocked calls", t -> {
+            ServerSocket listener = t.listener();
+            var pair = t.sockets();
+            DatagramSocket socket = t.datagramSocket();
+            t.start(listener::accept);
+            t.start(pair.client().getInputStream()::read);
+            t.start(Thread.ofVirtual(), pair.server().getInputStream()::read);
+            t.start(() -> Scenarios.receive(socket, 1));
+            while (loopback.blockedCalls().size() < 4) {
+                Thread.sleep(1);
+            }
+            t.see(
+                    "calls",
+                    () -> loopback.blockedCalls().stream()
+                            .map(Loopback.BlockedCall::description)
+                            .sorted()
+                            .toList());
+        });
+        ALL.put("open sockets", t -> {
+            t.see("before", () -> List.of(loopback.wasUsed(), loopback.hasOpenSockets()));
+            ServerSocket listener = t.listener();
+            new Socket(Transcript.LOCAL, listener.getLocalPort()).close();
+            t.see("open", loopback::hasOpenSockets);
+            listener.close();
+            t.see("after", () -> List.of(loopback.wasUsed(), loopback.hasOpenSockets()));
+        });
+        ALL.put("flood of datagrams", t -> {
+            DatagramSocket socket = t.datagramSocket();
+            DatagramPacket packet =
+                    new DatagramPacket(new byte[1000], 1000, InetAddress.getLoopbackAddress(), socket.getLocalPort());
+            for (int i = 0; i < 20_000; i++) {
+                socket.send(packet);
+            }
+            socket.setSoTimeout(1);
+            int[] count = {0};
+            t.run("drain", () -> {
+                for (; ; count[0]++) {
+                    socket.receive(packet);
+                }
+            });
+            t.see("received", () -> count[0]);
+        });
+    }
+}
