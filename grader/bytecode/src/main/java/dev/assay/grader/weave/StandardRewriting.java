@@ -8,6 +8,7 @@ import dev.assay.grader.weave.junit.DeclaredTimeouts;
 import dev.assay.grader.weave.junit.GuardedEquals;
 import dev.assay.grader.weave.junit.InheritedEquals;
 import dev.assay.grader.weave.junit.JUnitRuntime;
+import dev.assay.grader.weave.junit.UnsupportedNetworkCalls;
 import dev.assay.grader.weave.relocation.Relocation;
 import java.lang.classfile.Annotation;
 import java.lang.classfile.AnnotationElement;
@@ -44,7 +45,8 @@ import java.util.stream.Collectors;
 
 /**
  * The few changes that the standard runtime makes. It guards the submission's {@code equals} methods, marks the frames of
- * tests, redirects their timeouts, seeds their properties, and gives each test its own loggers and console input.
+ * tests, redirects their timeouts, seeds their properties, gives each test its own loggers and console input, and stops
+ * the network calls that the loopback cannot imitate.
  *
  * @param libraries the class file of a class of a library or of the JDK, or null if there is none
  */
@@ -103,6 +105,10 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
             ClassModel model = files.parse(bytes);
             byte[] changed = files.transformClass(model, change.apply(model));
             String text = new String(bytes, StandardCharsets.ISO_8859_1);
+            if (UnsupportedNetworkCalls.mayBeIn(text)) {
+                changed = files.transformClass(
+                        files.parse(changed), ClassTransform.transformingMethodBodies(new UnsupportedNetworkCalls()));
+            }
             return SUBSTITUTED_NAMES.stream().anyMatch(text::contains) || text.contains("java/util/logging/Level")
                     ? files.transformClass(
                             files.parse(changed),

@@ -61,6 +61,9 @@ public record Scorecard(
     /** The rules of the limits that are measured on the real machine. */
     public static final List<String> MACHINE_RULES = List.of(CPU_TIME, Outcome.HEAP);
 
+    /** The rule of a test whose failure may be the fault of the loopback network, so that staff should review it. */
+    public static final String UNSUPPORTED_CALL = "UNSUPPORTED_CALL";
+
     /** Copies the lists. */
     public Scorecard {
         parts = List.copyOf(parts);
@@ -372,6 +375,11 @@ public record Scorecard(
         /** Whether the CPU-time backstop or the real heap stopped this test or kept it from running. */
         public boolean dependsOnMachine() {
             return status == TestStatus.SPENT && rule.filter(MACHINE_RULES::contains).isPresent();
+        }
+
+        /** Whether it failed after a call that the loopback network refuses, and that the reference does not make. */
+        public boolean followsUnsupportedCall() {
+            return rule.equals(Optional.of(UNSUPPORTED_CALL));
         }
 
         /** Whether it is a goal for the student's tests, which has a message even if it has passed. */

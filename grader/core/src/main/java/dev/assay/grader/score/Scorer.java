@@ -178,6 +178,7 @@ public final class Scorer {
 
     private TestScore tested(LabManifest.Test test, Outcome outcome, int points, boolean startHere, WorkOrder order) {
         boolean hasPassed = outcome.hasPassed();
+        Optional<String> unsupported = unsupportedCall(test, outcome);
         return new TestScore(
                 test.id(),
                 test.part(),
@@ -188,7 +189,7 @@ public final class Scorer {
                 test.points(),
                 (lab.has(Capability.SIMULATED_THREADS) && lab.rule(test.id()).isEmpty() ? lab.setup().threads().schedules() : test.schedules()) * seedFactor,
                 outcome.schedule() < 0 ? OptionalInt.empty() : OptionalInt.of(outcome.schedule()),
-                present(outcome.rule()),
+                unsupported.isPresent() ? Optional.of(Scorecard.UNSUPPORTED_CALL) : present(outcome.rule()),
                 outcome.status() == Outcome.Status.SKIPPED && outcome.message().isEmpty()
                         ? Optional.of("This test needs %s, which did not pass.".formatted(outcome.unmetNeed()))
                         : present(outcome.message()),
@@ -197,13 +198,25 @@ public final class Scorer {
                 new Hints(lab).of(test, outcome),
                 outcome.trace().map(run -> TRACES + test.id() + ".json"),
                 Stream.concat(test.needs().stream(), present(outcome.unmetNeed()).stream()).distinct().toList(),
-                statement(test, outcome),
+                unsupported.isPresent() && isHidden(test)
+                        ? Optional.of("This test failed after using %s, which its loopback network does not support."
+                                .formatted(unsupported.get()))
+                        : statement(test, outcome),
                 startHere,
                 order.isNotStarted(outcome),
                 order.stubOf(outcome).map(UnwrittenCode::method),
                 outcome.observations().measurement(),
                 hasPassed && isHidden(test) ? TestOutput.NONE : outcome.observations().output(),
                 order.cause(outcome));
+    }
+
+    /** The first unsupported call of a failed test that the reference solution does not make in that test. */
+    private Optional<String> unsupportedCall(LabManifest.Test test, Outcome outcome) {
+        if (outcome.hasPassed()) {
+            return Optional.empty();
+        }
+        List<String> expected = lab.junit().map(junit -> junit.unsupportedCalls().get(test.id())).orElse(List.of());
+        return outcome.observations().unsupportedCalls().stream().filter(call -> !expected.contains(call)).findFirst();
     }
 
     /** A public failure keeps its statement in a lab with steps, so that reports can recognize failures with one cause. */

@@ -224,6 +224,8 @@ record ProblemScenarios(FakeCourse course) {
                     update(DOWNLOAD, "");
                 };
             case CPU_TIME -> () -> rescore("lab", "graded", "spent", "ada");
+            case UNSUPPORTED_CALL ->
+                () -> rescoreWithRule("lab", "graded", "failed", Scorecard.UNSUPPORTED_CALL, "ada");
             case NO_RUBRIC_POINTS -> () -> rubric("ada,report,5,x");
             case ONLY_MANUAL_POINTS ->
                 () -> {
@@ -660,6 +662,11 @@ record ProblemScenarios(FakeCourse course) {
     }
 
     private void rescore(String labDigest, String status, String testStatus, String... students) throws Exception {
+        rescoreWithRule(labDigest, status, testStatus, Scorecard.CPU_TIME, students);
+    }
+
+    private void rescoreWithRule(String labDigest, String status, String testStatus, String rule, String... students)
+            throws Exception {
         update();
         byte[] json = """
                 {"lab": {"id": "kv", "title": "", "version": "1", "digest": ""}, "grader": {"version": "", "jdk": ""},
@@ -667,7 +674,7 @@ record ProblemScenarios(FakeCourse course) {
                  "tests": [{"id": "A1", "part": "A", "title": "", "visibility": "hidden", "status": "%s", "score": 0,
                             "max": 10000, "schedules": 1, "schedule": null, "line": null, "message": null,
                             "needs": [], "rule": "%s"}],
-                 "diagnostics": [], "refusals": []}""".formatted(status, testStatus, Scorecard.CPU_TIME).getBytes(StandardCharsets.UTF_8);
+                 "diagnostics": [], "refusals": []}""".formatted(status, testStatus, rule).getBytes(StandardCharsets.UTF_8);
         for (String student : students) {
             Submission stored =
                     course.book.ledger().counted("kv", student).getLast().stored();

@@ -72,6 +72,7 @@ final class JUnitManifestJson {
         Map<String, Long> fuel = new HashMap<>();
         Set<String> runWithClass = new HashSet<>();
         Map<String, Integer> timeoutFactors = new HashMap<>();
+        Map<String, List<String>> unsupportedCalls = new HashMap<>();
         Function<JsonValue, Test> reader = json -> {
             Test test = test(json);
             json.get("fuel").ifPresent().ifPresent(value -> fuel.put(test.id(), value.longValue(1, MAX_FUEL)));
@@ -81,6 +82,9 @@ final class JUnitManifestJson {
             json.get("timeoutFactor")
                     .ifPresent()
                     .ifPresent(value -> timeoutFactors.put(test.id(), value.intValue(1, MAX_TIMEOUT_FACTOR)));
+            json.get("unsupportedCalls")
+                    .ifPresent()
+                    .ifPresent(calls -> unsupportedCalls.put(test.id(), strings(calls)));
             return test;
         };
         List<Test> tests = lab.get("tests").list(reader);
@@ -101,6 +105,7 @@ final class JUnitManifestJson {
                         fuel,
                         runWithClass,
                         timeoutFactors,
+                        unsupportedCalls,
                         strings(lab.get("skipped")),
                         setup(lab)));
         if (!stress.isEmpty() && !manifest.has(Capability.SEEDED_SCHEDULES)) {
@@ -178,6 +183,7 @@ final class JUnitManifestJson {
                 "fuel",
                 "runsWithClass",
                 "timeoutFactor",
+                "unsupportedCalls",
                 "method");
         return new Test(
                 test.get("id").string(),
@@ -332,6 +338,7 @@ final class JUnitManifestJson {
         if (settings.timeoutFactors().containsKey(test.id())) {
             json.addProperty("timeoutFactor", settings.timeoutFactors().get(test.id()));
         }
+        addUnlessEmpty(json, "unsupportedCalls", settings.unsupportedCalls().getOrDefault(test.id(), List.of()));
         json.addProperty("method", test.method());
         return json;
     }

@@ -234,6 +234,8 @@ final class ExaminationTranscript {
                 hasPassed ? "" : PrintableText.line(finished.hint(), MOST_MESSAGE_CHARS),
                 seen.tolerating(seen.toleratedRace().map(race -> PrintableText.line(race, MOST_MESSAGE_CHARS)))
                         .reaching(hasPassed ? List.of() : seen.stubs())
+                        .afterUnsupported(seen.unsupportedCalls().stream()
+                                .map(call -> PrintableText.line(call, MOST_RULE_CHARS)).toList())
                         .printing(legible(seen.output()))));
     }
 

@@ -245,6 +245,15 @@ class AllowAllIT {
             Map<String, String> bodies = new TreeMap<>(ATTACKS);
             // This test must pass, or the native attacks would fail before they reach the sandbox.
             bodies.put("first", "c(\"open\", text(\".\"), 0, 0);");
+            // Java's sockets meet only the loopback in memory, where this port is free. The test passes in every
+            // sandbox.
+            bodies.put("second", """
+                    var outside = new InetSocketAddress(InetAddress.getLoopbackAddress(), @PORT@);
+                    try { new Socket().connect(outside); assert false; } catch (ConnectException refused) {}
+                    try { java.nio.channels.SocketChannel.open(outside); assert false; } catch (ConnectException refused) {}
+                    try { java.nio.channels.AsynchronousSocketChannel.open(); assert false; } catch (SocketException refused) {}
+                    new ServerSocket().bind(outside);
+                    """);
             submit(work(bodies, HELPERS)
                     .replace("@FOLDER@", folder.toString())
                     .replace("@PORT@", Integer.toString(port.socket().getLocalPort()))

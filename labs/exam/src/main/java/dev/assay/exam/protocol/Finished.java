@@ -35,6 +35,9 @@ public record Finished(
     /** How many stubs a result can name. */
     public static final int MAX_STUBS = 64;
 
+    /** How many unsupported calls a result can name. */
+    public static final int MAX_UNSUPPORTED_CALLS = 32;
+
     /** Ends the message of a failure that Assay could not shrink or record because of a bug of its own. */
     public static final String TRACE_MISSING =
             " The trace of this failure is missing because of an error in Assay. The verdict is not affected.";

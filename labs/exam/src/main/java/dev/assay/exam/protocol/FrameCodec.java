@@ -169,6 +169,7 @@ public final class FrameCodec {
                 .number(one.needed())
                 .flag(one.measuresCost()));
         sink.list(finished.observations().series(), Series.MAX_PER_TEST, "series", SeriesCodec::write);
+        sink.texts(finished.observations().unsupportedCalls(), Finished.MAX_UNSUPPORTED_CALLS, MOST_NAME_CHARS);
     }
 
     private static void output(FrameWriter sink, TestOutput output) {
@@ -327,7 +328,8 @@ public final class FrameCodec {
                                 source.text(MOST_NAME_CHARS), source.text(MOST_NAME_CHARS), source.count(), source.flag())),
                                 source.list(Reach.MAX_SITUATIONS, () ->
                                         new Reach.BudgetUse(source.text(MOST_NAME_CHARS), source.number(), source.flag()))),
-                        source.list(Series.MAX_PER_TEST, () -> SeriesCodec.read(source))));
+                        source.list(Series.MAX_PER_TEST, () -> SeriesCodec.read(source)),
+                        source.texts(Finished.MAX_UNSUPPORTED_CALLS, MOST_NAME_CHARS)));
     }
 
     private static TestOutput output(FrameReader source) throws MalformedFrame {

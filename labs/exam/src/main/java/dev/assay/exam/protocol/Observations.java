@@ -20,6 +20,7 @@ import java.util.function.Consumer;
  * @param probes the coverage probes that those cases have reached, if the program has probes
  * @param reach how much a test of a lab with a contract has explored
  * @param series what a public test has measured for its plots, if the order asks for them
+ * @param unsupportedCalls the calls that the test has made although the loopback network cannot imitate them
  */
 public record Observations(
         long elapsedNanos,
@@ -32,7 +33,8 @@ public record Observations(
         TestOutput output,
         BitSet probes,
         Reach reach,
-        List<Series> series) {
+        List<Series> series,
+        List<String> unsupportedCalls) {
     /** Nothing was noticed. */
     public static final Observations NONE = new Observations(
             0,
@@ -45,6 +47,7 @@ public record Observations(
             TestOutput.NONE,
             new BitSet(),
             Reach.NONE,
+            List.of(),
             List.of());
 
     /**
@@ -70,6 +73,7 @@ public record Observations(
     public Observations {
         stubs = List.copyOf(stubs);
         series = List.copyOf(series);
+        unsupportedCalls = List.copyOf(unsupportedCalls);
         probes = (BitSet) probes.clone();
     }
 
@@ -117,6 +121,10 @@ public record Observations(
         return with(copy -> copy.series = measured);
     }
 
+    public Observations afterUnsupported(List<String> calls) {
+        return with(copy -> copy.unsupportedCalls = calls);
+    }
+
     /** Whether the failure happened in the workload of a stress test that this test also runs. */
     public boolean isInWorkload() {
         return !origin.workload().isEmpty();
@@ -134,6 +142,7 @@ public record Observations(
         private BitSet probes = Observations.this.probes;
         private Reach reach = Observations.this.reach;
         private List<Series> series = Observations.this.series;
+        private List<String> unsupportedCalls = Observations.this.unsupportedCalls;
     }
 
     private Observations with(Consumer<Copy> change) {
@@ -150,6 +159,7 @@ public record Observations(
                 copy.output,
                 copy.probes,
                 copy.reach,
-                copy.series);
+                copy.series,
+                copy.unsupportedCalls);
     }
 }

@@ -81,6 +81,14 @@ public final class TimeLimits {
         return factor > 0 && !OPEN.isEmpty();
     }
 
+    /** Whether the running code has used less than three quarters of each enforced timeout. Any thread may ask. */
+    public static boolean hasTimeToSpare() {
+        return factor == 0
+                || OPEN.stream()
+                        .allMatch(limit ->
+                                limit.working().getAsLong() < limit.allowed().toNanos() / 4 * 3);
+    }
+
     /** The limit that the running test has exceeded, if any. Any thread may ask. */
     public static Optional<Duration> exceeded() {
         return exceeded.or(() ->

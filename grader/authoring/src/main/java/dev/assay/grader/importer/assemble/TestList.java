@@ -147,6 +147,7 @@ public final class TestList {
                         settings.fuel(),
                         settings.runWithClass(),
                         settings.timeoutFactors(),
+                        settings.unsupportedCalls(),
                         skipped,
                         settings.setup()));
         return updated.offeringStressTests(stress)

@@ -116,7 +116,13 @@ public final class Candidate {
     private static LabManifest withSetup(LabManifest lab, JUnitSetup setup) {
         JUnitSettings old = lab.junit().orElseThrow();
         return lab.with(new JUnitSettings(
-                old.classes(), old.fuel(), old.runWithClass(), old.timeoutFactors(), old.skipped(), setup));
+                old.classes(),
+                old.fuel(),
+                old.runWithClass(),
+                old.timeoutFactors(),
+                old.unsupportedCalls(),
+                old.skipped(),
+                setup));
     }
 
     /** This lab without the allow-list. */

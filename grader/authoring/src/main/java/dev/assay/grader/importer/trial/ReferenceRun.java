@@ -144,8 +144,13 @@ public record ReferenceRun(
                 .filter(id -> fuel.getOrDefault(id, 0L) >= (isMetered ? 1 : 2) * MAX_FUEL)
                 .toList();
         TimeoutMargins margins = TimeoutMargins.of(factors, outcomes);
+        Map<String, List<String>> unsupported = new HashMap<>(settings.unsupportedCalls());
+        outcomes.forEach((test, outcome) ->
+                unsupported.put(test.id(), outcome.observations().unsupportedCalls()));
+        unsupported.values().removeIf(List::isEmpty);
         return new ReferenceRun(
-                lab.with(settings.with(fuel, withClass).timing(margins.factors())),
+                lab.with(
+                        settings.with(fuel, withClass).timing(margins.factors()).expecting(unsupported)),
                 failures,
                 expensive,
                 margins.warnings(),

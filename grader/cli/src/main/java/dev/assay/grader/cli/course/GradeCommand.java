@@ -342,6 +342,10 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
                     : "warning: a test was stopped because it filled the heap, or used far more CPU time than its instruction count explains.")
                     + " This score depends on the machine, so an instructor should review it.");
         }
+        if (card.tests().stream().anyMatch(Scorecard.TestScore::followsUnsupportedCall)) {
+            terminal.say("warning: a test failed after a network call that Assay does not support. The code may be correct,"
+                    + " so an instructor should review this score.");
+        }
         if (!path.startsWith("git:") && StudentProject.isOutdated(Path.of(path), edition.manifest())) {
             terminal.say("this project has another edition of the lab; `./assay update PACKAGE` updates it."
                     + " If it was published with fewer steps or tests, grade it with the same --course or --overrides");

@@ -183,6 +183,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         mark.attempt()
                 .filter(one -> one.score().dependsOnMachine())
                 .ifPresent(one -> add(ProblemType.CPU_TIME, mark, "", Evidence.of(one.digest())));
+        mark.attempt().ifPresent(one -> checkUnsupportedCalls(mark, one));
         if (mark.basis().hasTooLateWork()) {
             add(ProblemType.TOO_LATE, mark);
         }
@@ -191,6 +192,13 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                         && one.retiming().isEmpty())
                 .forEach(one ->
                         add(ProblemType.WORKSHEET_MISMATCH, mark, "", Evidence.of(one.digest(), one.storedAt())));
+    }
+
+    private void checkUnsupportedCalls(Mark mark, Attempt counted) {
+        List<String> tests = counted.score().testsWithUnsupportedCalls();
+        if (!tests.isEmpty()) {
+            add(ProblemType.UNSUPPORTED_CALL, mark, String.join(", ", tests), Evidence.of(counted.digest(), tests));
+        }
     }
 
     private void checkOrigin(Mark mark, Attempt counted, boolean hasRoster) {

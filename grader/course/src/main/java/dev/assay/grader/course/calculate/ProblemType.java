@@ -147,6 +147,11 @@ public enum ProblemType {
             Reach.ATTEMPTS,
             "a test exceeded the CPU time or heap limit, which depends on the machine; run `assay class regrade --lab LAB`"
                     + " on an idle machine, or accept the problem if the code never finishes or keeps too much memory"),
+    UNSUPPORTED_CALL(
+            Kind.INCOMPLETE,
+            Reach.ATTEMPTS,
+            "a test failed after a network call that Assay does not support, so the code may be correct; run the test with"
+                    + " plain JUnit, and then use `assay class correct`, or accept the problem"),
     NO_RUBRIC_POINTS(
             Kind.INCOMPLETE,
             Reach.POINTS,

@@ -38,6 +38,14 @@ public record StoredScore(
                 && test.rule().filter(Scorecard.MACHINE_RULES::contains).isPresent());
     }
 
+    /** The ids of the tests that failed after a call that the loopback network does not support. */
+    public List<String> testsWithUnsupportedCalls() {
+        return tests.stream()
+                .filter(test -> test.rule().equals(Optional.of(Scorecard.UNSUPPORTED_CALL)))
+                .map(Test::id)
+                .toList();
+    }
+
     /**
      * What came of a test.
      *

@@ -5,6 +5,7 @@ import dev.assay.exam.child.io.StandardDescriptors;
 import dev.assay.exam.child.junit.JUnitListener;
 import dev.assay.exam.child.junit.PrivateFolder;
 import dev.assay.exam.child.junit.TestRun;
+import dev.assay.exam.child.loopback.Loopback;
 import dev.assay.exam.efficiency.Measurements;
 import dev.assay.exam.protocol.PlainEvent;
 import dev.assay.exam.protocol.PlainEvent.Kind;
@@ -56,6 +57,7 @@ public final class PlainRun implements TestExecutionListener {
     private static final Duration MAX_IDLE = Duration.ofSeconds(20);
 
     private final DataOutputStream out;
+    private final Loopback loopback;
     private final Set<PlainEvent> filesOfThisTest = new HashSet<>();
 
     /** A suite of JUnit 4 would run these methods again. */
@@ -64,7 +66,8 @@ public final class PlainRun implements TestExecutionListener {
     private TestPlan plan;
     private volatile boolean hasMovedOn;
 
-    private PlainRun(FileDescriptor grader) {
+    private PlainRun(FileDescriptor grader, Loopback loopback) {
+        this.loopback = loopback;
         out = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(grader)));
     }
 
@@ -76,6 +79,8 @@ public final class PlainRun implements TestExecutionListener {
         List<Launcher> launchers = ServiceLoader.load(TestEngine.class).stream()
                 .map(engine -> TestRun.launcher(engine.get()))
                 .toList();
+        Set<Thread> ownThreads = Thread.getAllStackTraces().keySet();
+        Loopback loopback = Loopback.install(thread -> !ownThreads.contains(thread), () -> true);
         extendClassPath(root);
         order.properties().forEach(System::setProperty);
         StandardDescriptors real = StandardDescriptors.claim();
@@ -85,7 +90,7 @@ public final class PlainRun implements TestExecutionListener {
         System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
         System.setErr(System.out);
         Measurements.use(Measurements.Mode.TRY);
-        PlainRun run = new PlainRun(real.out());
+        PlainRun run = new PlainRun(real.out(), loopback);
         FileObserver.start(root, run::sendOnce);
         run.watch(Thread.ofPlatform()
                 .name("main")
@@ -199,6 +204,7 @@ public final class PlainRun implements TestExecutionListener {
     @Override
     public void executionStarted(TestIdentifier node) {
         if (isMethod(node)) {
+            loopback.beginTest();
             send(Kind.STARTED, method(node).orElseThrow());
         }
     }

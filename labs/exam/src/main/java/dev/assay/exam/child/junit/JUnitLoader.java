@@ -1,6 +1,7 @@
 package dev.assay.exam.child.junit;
 
 import dev.assay.exam.child.loading.SolutionLoader;
+import dev.assay.exam.child.loopback.UnsupportedCall;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.timeouts.JupiterTimeouts;
 import java.io.ByteArrayInputStream;
@@ -79,7 +80,8 @@ final class JUnitLoader extends ClassLoader {
         if (bytes.isPresent()) {
             return defineClass(name, bytes.get(), 0, bytes.get().length);
         }
-        if (name.startsWith(TEST_PROCESS) && !name.startsWith(TIMEOUTS)) {
+        boolean isCalledByRewrittenCode = name.startsWith(TIMEOUTS) || name.equals(UnsupportedCall.class.getName());
+        if (name.startsWith(TEST_PROCESS) && !isCalledByRewrittenCode) {
             throw new ClassNotFoundException(name);
         }
         return getParent().loadClass(name);

@@ -3,6 +3,8 @@ package dev.assay.exam.child.junit;
 import dev.assay.exam.child.io.Channel;
 import dev.assay.exam.child.io.StandardDescriptors;
 import dev.assay.exam.child.io.TestOutputs;
+import dev.assay.exam.child.loopback.Loopback;
+import dev.assay.exam.child.loopback.NetworkDefaults;
 import dev.assay.exam.child.verdict.ReachedStubs;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
@@ -39,13 +41,19 @@ public final class StandardTests {
     private final Set<Thread> ownThreads =
             Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
 
-    public StandardTests(ExaminationOrder order, Channel channel) {
+    private final Loopback loopback;
+
+    /** Must be called on the thread that runs the tests, and at most once in a process. */
+    public StandardTests(ExaminationOrder order, Channel channel) throws IOException {
         this.order = order;
         this.channel = channel;
         ownThreads.addAll(TestWatchdog.threads());
         if (Boolean.getBoolean("assay.confined")) {
             folder.requireConfined();
         }
+        Thread tested = Thread.currentThread();
+        loopback = Loopback.install(
+                thread -> tested.equals(thread) || !ownThreads.contains(thread), TimeLimits::hasTimeToSpare);
     }
 
     public void run() throws IOException, InterruptedException {
@@ -66,6 +74,7 @@ public final class StandardTests {
             hasRunHidden = test.isHidden();
             StandardDescriptors.collect();
             PrintLog.beginTest();
+            loopback.beginTest();
             channel.send(new Started(test.id()));
             Finished finished = run(junit, test).printing(TestOutputs.current());
             channel.send(TestOutputs.asOrdered(order, ReachedStubs.addedTo(finished)));
@@ -76,6 +85,8 @@ public final class StandardTests {
                     || !hasSpareDescriptors(SPARE_DESCRIPTORS)
                     || !StandardDescriptors.areOpen()
                     || hasOtherThreads()
+                    || loopback.hasOpenSockets()
+                    || NetworkDefaults.areChanged()
                     || junit.hasStaleLibraries()) {
                 return;
             }
@@ -94,7 +105,9 @@ public final class StandardTests {
 
     private Finished run(JUnitTests junit, ExaminationOrder.Test test) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        try (var watchdog = new TestWatchdog(test, order.fuelPerTest() + test.minFuel(), ownThreads, channel, folder)) {
+        long limitNanos = order.fuelPerTest() + test.minFuel();
+        try (var watchdog =
+                new TestWatchdog(test, limitNanos, ownThreads, channel, folder, new NetworkReport(loopback))) {
             Finished done = junit.run(test);
             var _ = Thread.interrupted();
             return watchdog.confirm(TimeLimits.exceeded()
@@ -121,9 +134,11 @@ public final class StandardTests {
                 || thread.getClass().getName().equals("jdk.internal.misc.InnocuousThread");
     }
 
+    /** After a test with sockets, the JDK's threads count too, because they keep RMI's objects and idle connections. */
     private boolean hasOtherThreads() throws InterruptedException {
         for (Thread thread : TestWatchdog.threads()) {
-            if (!ownThreads.contains(thread) && !isOfJdk(thread) && !thread.join(Duration.ofMillis(GRACE_MILLIS))) {
+            boolean isHarmless = ownThreads.contains(thread) || (isOfJdk(thread) && !loopback.wasUsed());
+            if (!isHarmless && !thread.join(Duration.ofMillis(GRACE_MILLIS))) {
                 return true;
             }
         }

@@ -38,6 +38,7 @@ final class TestWatchdog implements AutoCloseable {
     private final long limitNanos;
     private final Channel channel;
     private final PrivateFolder folder;
+    private final NetworkReport network;
     private final Thread watchdog;
     private final Thread onExit = new Thread(this::exiting);
     private final DiskWatch disk;
@@ -49,13 +50,19 @@ final class TestWatchdog implements AutoCloseable {
      * @param ownThreads those that are not the test's, apart from the calling thread; the watchdog adds its own
      */
     TestWatchdog(
-            ExaminationOrder.Test test, long limitNanos, Set<Thread> ownThreads, Channel channel, PrivateFolder folder)
+            ExaminationOrder.Test test,
+            long limitNanos,
+            Set<Thread> ownThreads,
+            Channel channel,
+            PrivateFolder folder,
+            NetworkReport network)
             throws InterruptedException {
         this.testId = test.id();
         this.limitNanos = limitNanos;
         this.ownThreads = ownThreads;
         this.channel = channel;
         this.folder = folder;
+        this.network = network;
         this.disk = DiskWatch.activate(folder.watchDisk());
         // Most tests end before the first look, and never load the management classes.
         Duration firstLook = INTERVAL.multipliedBy(test.timeoutFactor() > 0 ? 1 : 5);
@@ -89,7 +96,7 @@ final class TestWatchdog implements AutoCloseable {
                 } else if (threads.size() > MAX_THREADS) {
                     stop(tooManyThreads());
                 } else if (exceeded.isPresent()) {
-                    stop(timedOut(exceeded.get(), studentFrame()));
+                    stop(network.withBlockedCalls(timedOut(exceeded.get(), studentFrame())));
                 } else if (cpuNanos > limitNanos) {
                     timeOut("Your code exceeded this test's limit on CPU time. Look for an infinite loop.");
                 } else if (waitedNanos > 2 * limitNanos) {
@@ -191,11 +198,12 @@ final class TestWatchdog implements AutoCloseable {
         if (shortage.isPresent()) {
             halt(new ChildFailed(shortage.get()));
         }
-        return verdict;
+        return network.withUnsupportedCalls(verdict);
     }
 
     private void timeOut(String message) throws IOException, InterruptedException {
-        stop(spent(testId, "CPU_TIME", message + PrintTally.ofBudget().advice(), studentFrame()));
+        stop(network.withBlockedCalls(
+                spent(testId, "CPU_TIME", message + PrintTally.ofBudget().advice(), studentFrame())));
     }
 
     private static Optional<StackTraceElement> studentFrame() {
