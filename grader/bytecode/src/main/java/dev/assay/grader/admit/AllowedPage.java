@@ -76,7 +76,7 @@ public final class AllowedPage {
 
                 ## In the other runtimes
                 The rules above are those of the default runtime. A lab with simulated threads also allows the row **Threads**.
-                The standard runtime allows all three rows, and has real time and randomness. What these rows allow is not excluded
+                The standard runtime allows all of these rows, and has real time and randomness. What these rows allow is not excluded
                 there, apart from the exclusions in the last table. In a student project, this page
                 and `./assay allowed` show only the rules of that lab.
 
@@ -90,7 +90,7 @@ public final class AllowedPage {
                 # What you may use in a JUnit lab
                 Write ordinary Java. This lab allows all classes of the JDK and of the libraries that it supplies.
 
-                Your code is graded in a sandbox, where it cannot use the network, open windows, start programs, create links, change
+                Your code is graded in a sandbox, where it cannot reach other hosts, open windows, start programs, create links, change
                 permissions, or open files outside its own folder. Do not use native code or `Unsafe`. A test fails if it reaches
                 `System.exit`. Each test gets about 10 seconds of CPU time, 512 MB of memory and a folder of 256 MB.
 
@@ -118,9 +118,9 @@ public final class AllowedPage {
             topics.replace("Regular expressions", "`Pattern` and `Matcher`.");
         }
         String forbidden = switch (runtime) {
-            case DETERMINISTIC -> "threads, files, ";
-            case THREADS -> "files, ";
-            case STANDARD -> "";
+            case DETERMINISTIC -> "threads, files, the network";
+            case THREADS -> "files, the network";
+            case STANDARD -> "other hosts";
         };
         String limits = switch (runtime) {
             case DETERMINISTIC -> BUDGETS + "\n" + LIBRARY + NO_THREADS;
@@ -137,7 +137,7 @@ public final class AllowedPage {
         };
         return """
                 # What you may use in a JUnit lab
-                Write ordinary Java. Your code may not use %sthe network,
+                Write ordinary Java. Your code may not use %s,
                 windows, reflection, `System.exit` (unless the lab has input and output cases) or libraries that the lab does not supply. `./assay check --all` lists each forbidden use with its file, line, reason
                 and replacement. Only the tests that reach a forbidden use fail. A class that extends a forbidden class, such as `JFrame`,
                 fails only the tests that create an instance of it. A class name may not start or end with `$`, have two in a row, or begin with

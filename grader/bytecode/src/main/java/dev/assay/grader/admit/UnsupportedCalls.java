@@ -23,7 +23,11 @@ record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting, CourseCode 
                             + "|java/nio/channels/.*",
                     "cannot use files; keep test data in the source, or, if you are the lab's author, read it from"
                             + " src/test/resources with getResourceAsStream"),
-            new Rule("java/net/(\\w*Socket|Inet|http/).*|java/sql/DriverManager#.*", "cannot use the network"),
+            new Rule(
+                    "java/net/(\\w*Socket|Inet|http/|HttpURLConnection).*|java/rmi/(Naming|registry/|server/Unicast).*"
+                            + "|com/sun/net/httpserver/HttpServer#.*",
+                    "can use sockets only in the standard runtime"),
+            new Rule("java/sql/DriverManager#.*", "cannot use the network"),
             new Rule("javax/swing/.*|javax/imageio/.*|java/awt/(?!geom/|Color#).*", "cannot use windows or graphics"),
             new Rule(
                     "java/lang/(Process\\w*|Runtime)#.*|java/lang/System#(exit|console|setSecurityManager)"

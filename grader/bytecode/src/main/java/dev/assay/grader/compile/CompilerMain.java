@@ -56,7 +56,7 @@ final class CompilerMain {
 
     /** Common imports with which an attempt with java.base alone would be wasted. The result does not depend on this list. */
     private static final Pattern IMPORT_BEYOND_BASE = Pattern.compile(
-            "import (static )?(java\\.(awt|beans|sql|util\\.logging)|javax|javafx|junit|org\\.junit|com\\.sun|sun)\\.");
+            "import (static )?(java\\.(awt|beans|net\\.http|rmi|sql|util\\.logging)|javax|javafx|junit|org\\.junit|com\\.sun|sun)\\.");
 
     private static final Pattern RESERVED_PACKAGE =
             Pattern.compile("(java|javax|jdk|sun|com\\.sun|dev\\.assay|org\\.junit)(\\..*)?");

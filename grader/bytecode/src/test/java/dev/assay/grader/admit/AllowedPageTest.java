@@ -38,7 +38,7 @@ class AllowedPageTest {
         assertTrue(threads.contains("may not use files,") && threads.contains("| **Threads** |"), threads);
         assertFalse(threads.matches("(?s).*(only one thread|has no effect|\\*\\*Files).*"), threads);
         String standard = AllowedPage.markdown(JUnitRuntime.STANDARD);
-        assertTrue(standard.contains("may not use the network") && standard.contains("| **Files** |"), standard);
+        assertTrue(standard.contains("may not use other hosts") && standard.contains("| **Files** |"), standard);
         assertFalse(standard.matches("(?s).*(only one thread|clock is virtual|instruction|same values).*"), standard);
         assertFalse(AllowedPage.markdown(JUnitRuntime.DETERMINISTIC).contains("**Threads**"));
     }

@@ -84,7 +84,7 @@ class PromisedClassesTest {
     static void findClasses() throws IOException, ClassNotFoundException {
         AllowList widest = AllowList.of(JUnitRuntime.STANDARD).and("allow-list-libraries.txt");
         Set<String> names = new TreeSet<>(widest.namedMembers().keySet());
-        for (String module : List.of("java.base", "java.desktop", "java.logging")) {
+        for (String module : List.of("java.base", "java.desktop", "java.logging", "java.net.http")) {
             try (var reader = ModuleFinder.ofSystem().find(module).orElseThrow().open()) {
                 reader.list()
                         .filter(file -> file.endsWith(".class"))

@@ -21,8 +21,9 @@ public final class JavaRuntime {
             "java.base", "java.compiler", "java.logging", "java.management", "jdk.compiler", "jdk.management",
             "jdk.unsupported", "jdk.zipfs", "jdk.localedata", "jdk.charsets");
 
-    /** The assertion libraries name classes of these modules, and submissions may use {@code java.awt.Point}. */
-    private static final List<String> FOR_JUNIT_LABS = List.of("java.desktop", "java.sql", "java.instrument", "java.naming");
+    /** The assertion libraries name classes of these modules, and submissions may use {@code java.awt.Point}, HTTP and RMI. */
+    private static final List<String> FOR_JUNIT_LABS = List.of(
+            "java.desktop", "java.sql", "java.instrument", "java.naming", "java.net.http", "jdk.httpserver", "java.rmi");
 
     private final Path jdk;
     private final String processor;
