@@ -106,6 +106,17 @@ class TutorialsIT {
                 "4 of 6 branches (66%); 90% needed. Missed: Shipping.java:7, 10");
     }
 
+    @Test
+    @DisplayName("for a client and a server imports them without options, and finds a server that serves one client")
+    void clientAndServer() throws Exception {
+        follow(
+                "how-to/client-and-server.md",
+                "needs the standard runtime",
+                "uses sockets",
+                "50 / 100",
+                "servesTwoClients");
+    }
+
     private void follow(String name, String... milestones) throws Exception {
         follow(new TutorialReader(clone, shared, "./assay").replacing(clone.resolve("assay")), name, milestones);
     }
