@@ -42,6 +42,8 @@ public record PlainEvent(Kind kind, String subject) {
         RELOADED,
         /** A class loader of the project or of its libraries has defined a class. */
         DEFINED,
+        /** A socket was opened. */
+        OPENED_SOCKET,
         /** The process is alive. The subject is its CPU time since the last such event, in nanoseconds. */
         WORKING,
         /** The current test has used too much CPU time, so the process ends. */

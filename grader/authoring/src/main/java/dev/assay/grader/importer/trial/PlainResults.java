@@ -52,6 +52,9 @@ public final class PlainResults {
     /** By test or class, something that it has done and that only the standard runtime offers. */
     private final Map<String, String> standardUses = new TreeMap<>();
 
+    /** The tests and classes that have opened a socket. */
+    private final Set<String> socketUsers = new TreeSet<>();
+
     private final Map<String, Integer> ticks = new TreeMap<>();
     private final Map<String, Long> cpuNanos = new TreeMap<>();
     private String thrown = "";
@@ -100,6 +103,7 @@ public final class PlainResults {
             case IDLE -> idle.put(running, subject);
             case LOADED -> loaded.add(subject);
             case OPENED_BY_PATH -> standardUses.put(running, "uses files");
+            case OPENED_SOCKET -> socketUsers.add(running);
             case DEFINED -> standardUses.put(running, "uses a class loader of its own");
             case RELOADED -> reloading.add(running);
             case INSPECTED, READ, UPDATED, REPLACED -> {
@@ -127,12 +131,19 @@ public final class PlainResults {
         }
     }
 
-    /** Why a test or class that has not failed needs the standard runtime. */
+    /**
+     * Why a test or class that has not failed needs the standard runtime. With sockets, a failed one counts too, because it
+     * may only have met a port that an earlier test left open.
+     */
     Optional<String> needForStandardRuntime() {
         return standardUses.keySet().stream()
                 .filter(name -> !failed.containsKey(name) && !unselected.contains(name))
                 .map(name -> name + " " + standardUses.get(name))
-                .findFirst();
+                .findFirst()
+                .or(() -> socketUsers.stream()
+                        .filter(name -> !unselected.contains(name))
+                        .map(name -> name + " uses sockets")
+                        .findFirst());
     }
 
     /** Whether the tests that have passed needed much CPU time in all. */
@@ -163,9 +174,13 @@ public final class PlainResults {
         return fails(test) && ticks.getOrDefault(key(test.method()), 0) >= LONG_TICKS;
     }
 
-    /** Whether the test, or the class around it, was stopped because it only waited. */
+    /** Whether the test or its class was stopped because it only waited, or the test has passed after polling for long. */
     public boolean waitsLong(LabManifest.Test test) {
-        return idle.containsKey(key(test.method())) || idle.containsKey(UnselectedTests.outermost(test.method()));
+        String method = key(test.method());
+        boolean polls = passes(method)
+                && ticks.getOrDefault(method, 0) >= 4 * LONG_TICKS
+                && cpuNanos.get(method) < LONG_COMPUTATION.toNanos();
+        return polls || idle.containsKey(method) || idle.containsKey(UnselectedTests.outermost(method));
     }
 
     /** Whether JUnit ignored the test, or gave it up because of an assumption. */

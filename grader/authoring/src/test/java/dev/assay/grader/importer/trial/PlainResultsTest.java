@@ -30,6 +30,18 @@ class PlainResultsTest {
     }
 
     @Test
+    void aTestWithSocketsNeedsTheStandardRuntimeEvenIfItFails() {
+        PlainResults results = new PlainResults();
+        results.take(new PlainEvent(Kind.STARTED, "TillTest#serves"));
+        results.take(new PlainEvent(Kind.OPENED_SOCKET, ""));
+        results.take(new PlainEvent(Kind.FAILED, "TillTest#serves"));
+        assertEquals(Optional.of("TillTest#serves uses sockets"), results.needForStandardRuntime());
+
+        results.unselect("TillTest#serves");
+        assertEquals(Optional.empty(), results.needForStandardRuntime());
+    }
+
+    @Test
     void onlyTheCpuTimeOfPassingTestsAsksForTheOptimizingCompiler() {
         PlainResults results = new PlainResults();
         for (String method : List.of("TillTest#sorts", "TillTest#loops")) {
