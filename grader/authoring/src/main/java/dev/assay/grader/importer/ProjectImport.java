@@ -344,7 +344,7 @@ public final class ProjectImport {
         }
         progress.accept("looking for the JDK classes that the solution needs");
         TestProgress watcher = new TestProgress("without the allow-list", progress);
-        return new JdkAccess(tried, program, compiler).advice(request -> examiner.examine(request, watcher));
+        return new JdkAccess(tried, program, compiler).advice(request -> examiner.examine(request, watcher), notes);
     }
 
     /** Every submission passes the instructor's tests if the whole program is supplied, so a goal gets their points. */

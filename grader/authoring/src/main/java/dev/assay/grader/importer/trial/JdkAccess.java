@@ -10,6 +10,7 @@ import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.lab.Capability;
@@ -72,9 +73,10 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
     /**
      * Runs the tests that the allow-list has stopped without that list, and observes which forbidden lines they reach.
      *
+     * @param notes gets the failures that the allow-list has concealed
      * @return the complete options for the next import; empty if allowing classes would not help
      */
-    public Optional<String> advice(Function<ExaminationRequest, ExaminationResult> examine) {
+    public Optional<String> advice(Function<ExaminationRequest, ExaminationResult> examine, Notes notes) {
         Candidate candidate = tried.candidate();
         Compiled.Classes solution = candidate.compile(program, compiler);
         var refusals = AdmissionCheck.of(candidate.lab, program, compiler).refusalsAllowing(solution);
@@ -89,13 +91,19 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
         Predicate<Refusal> isReached = _ -> true;
         // Without a comparison run there may be no sandbox, so nothing runs that the instructor has not allowed.
         if (tried.plain().isPresent()) {
-            Map<Test, Outcome> passes = ReferenceRun.of(
-                            open,
-                            helped,
-                            _ -> false,
-                            Candidate.asReference(admitted),
-                            new Repeats(examine, tried.plain().get(), _ -> true))
-                    .passes();
+            ReferenceRun run = ReferenceRun.of(
+                    open,
+                    helped,
+                    _ -> false,
+                    Candidate.asReference(admitted),
+                    new Repeats(examine, tried.plain().get(), _ -> true));
+            List<String> concealed = run.failures().entrySet().stream()
+                    .map(failure -> failure.getKey().method() + ": " + tried.explanation(failure.getValue()))
+                    .toList();
+            if (!concealed.isEmpty()) {
+                notes.addCause("These tests also fail if all classes are allowed:\n" + Notes.lines(concealed));
+            }
+            Map<Test, Outcome> passes = run.passes();
             helped = List.copyOf(passes.keySet());
             isReached = place -> probes.isReached(place, passes.values());
         }
