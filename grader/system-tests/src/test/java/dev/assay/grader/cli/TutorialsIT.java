@@ -111,8 +111,7 @@ class TutorialsIT {
     void clientAndServer() throws Exception {
         follow(
                 "how-to/client-and-server.md",
-                "needs the standard runtime",
-                "uses sockets",
+                "Standard runtime",
                 "50 / 100",
                 "servesTwoClients");
     }
