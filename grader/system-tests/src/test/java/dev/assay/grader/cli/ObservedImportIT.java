@@ -277,7 +277,8 @@ class ObservedImportIT {
         String refusal = importProject(project).err();
         String streams = "--skip-failing --allow java.io.Externalizable,java.io.ObjectInput,java.io.ObjectInputStream,"
                 + "java.io.ObjectOutput,java.io.ObjectOutputStream\n";
-        for (String part : List.of("TillTest#saves uses files", streams, all, "classes are allowed:\nTillTest#outdated: ")) {
+        for (String part :
+                List.of("TillTest#saves uses files", streams, all, "classes are allowed:\nTillTest#outdated: ")) {
             assertTrue(refusal.contains(part), part + "\n" + refusal);
         }
         assertEquals(1, refusal.lines().filter("TillTest#outdated"::equals).count(), refusal);

@@ -48,6 +48,13 @@ class SocketImportIT {
                 // START
                 public void testGreets() throws Exception { assertEquals(7, new java.net.Socket("localhost", 5000).getInputStream().read()); }
             }
+            //// test/TwinTest.java
+            public class TwinTest extends junit.framework.TestCase {
+                public void testGetsTheSamePort() throws Exception {
+                    Server.start();
+                    assertEquals(7, new java.net.Socket("localhost", 5000).getInputStream().read());
+                }
+            }
             //// test/SecretTest.java
             public class SecretTest extends junit.framework.TestCase {
                 public void testUrls() throws Exception { assertEquals("nothing", Server.read("hidden-marker")); }
@@ -133,7 +140,8 @@ class SocketImportIT {
         assertTrue(
                 imported.out().contains("because ServerTest") && imported.out().contains("uses sockets"),
                 imported.out());
-        assertAllPass(2, STUDENT);
+        assertTrue(imported.out().contains("The lab agrees with an unrewritten JUnit run"), imported.out());
+        assertAllPass(3, STUDENT);
     }
 
     @Test

@@ -109,11 +109,7 @@ class TutorialsIT {
     @Test
     @DisplayName("for a client and a server imports them without options, and finds a server that serves one client")
     void clientAndServer() throws Exception {
-        follow(
-                "how-to/client-and-server.md",
-                "Standard runtime",
-                "50 / 100",
-                "servesTwoClients");
+        follow("how-to/client-and-server.md", "Standard runtime", "50 / 100", "servesTwoClients");
     }
 
     private void follow(String name, String... milestones) throws Exception {

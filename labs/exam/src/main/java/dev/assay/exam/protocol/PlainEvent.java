@@ -50,7 +50,7 @@ public record PlainEvent(Kind kind, String subject) {
         TOO_SLOW,
         /** The run ends, because a test has waited without computing for as long as the subject says. */
         IDLE,
-        /** All classes have run. */
+        /** The last class that began has ended, and the process runs no further ones. */
         DONE,
         /** The run has loaded the class with this internal name. These events come just before {@link #DONE}. */
         LOADED

@@ -91,7 +91,7 @@ public record Comparison(
                 .toList();
     }
 
-    /** If a test ends the process, another process runs the remaining tests. */
+    /** If a test ends the process, or a class leaves a socket open, another process runs the remaining tests. */
     private PlainResults run(Set<String> omitted, List<String> classes) throws IOException {
         PlainResults results = new PlainResults();
         boolean usesMockito = LibraryAccess.testsUseMockito(copy.build())
@@ -116,7 +116,8 @@ public record Comparison(
             Optional<String> end = examiner.runPlainly(
                     new PlainExamination(order, zip -> copy.addTo(zip, omitted), events), usesMockito);
             if (end.isEmpty()) {
-                break;
+                left.subList(0, left.indexOf(results.type) + 1).clear();
+                continue;
             }
             if (!results.slow.isEmpty() && !skipsFailing) {
                 throw new InvalidLab(

@@ -152,6 +152,10 @@ public final class PlainRun implements TestExecutionListener {
                                 .build(),
                         this);
             }
+            // The next class could meet a server that this one has left running, so it gets a new process.
+            if (loopback.hasOpenSockets()) {
+                break;
+            }
         }
         FileObserver.reportLoadedClasses(name -> send(Kind.LOADED, name));
         send(Kind.DONE, "");
@@ -192,6 +196,7 @@ public final class PlainRun implements TestExecutionListener {
                 return;
             }
             StandardDescriptors.trim();
+            reportSockets();
             send(Kind.WORKING, String.valueOf(usedNanos));
         }
     }
@@ -204,6 +209,7 @@ public final class PlainRun implements TestExecutionListener {
     @Override
     public void executionStarted(TestIdentifier node) {
         if (isMethod(node)) {
+            reportSockets();
             loopback.beginTest();
             send(Kind.STARTED, method(node).orElseThrow());
         }
@@ -223,6 +229,8 @@ public final class PlainRun implements TestExecutionListener {
             sendForAll(result.getStatus() == TestExecutionResult.Status.FAILED ? Kind.FAILED : Kind.SKIPPED, node);
         }
         if (isMethod(node)) {
+            reportSockets();
+            loopback.beginTest();
             send(Kind.FINISHED, method(node).orElseThrow());
             if (node.getUniqueIdObject().getEngineId().equals(Optional.of("junit-vintage"))) {
                 done.add(method(node).orElseThrow());
@@ -242,6 +250,12 @@ public final class PlainRun implements TestExecutionListener {
 
     private Optional<String> method(TestIdentifier node) {
         return plan.getParent(node).flatMap(this::method).or(() -> JUnitListener.method(node));
+    }
+
+    private void reportSockets() {
+        if (loopback.wasUsed()) {
+            sendOnce(new PlainEvent(Kind.OPENED_SOCKET, ""));
+        }
     }
 
     private synchronized void sendOnce(PlainEvent event) {
