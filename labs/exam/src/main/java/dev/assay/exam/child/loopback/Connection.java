@@ -188,7 +188,7 @@ final class Connection extends Endpoint {
     }
 
     /** Linux doubles the sizes that a program asks for. */
-    private long room() {
+    private int room() {
         long windowBytes = 2L * options.value(SO_SNDBUF) + 2L * peer.options.value(SO_RCVBUF);
         return Math.clamp(windowBytes, MIN_WINDOW_BYTES, MAX_WINDOW_BYTES) - peer.unread.size();
     }

@@ -43,7 +43,7 @@ interface LoopbackChannel {
         }
     }
 
-    /** @param timeoutMillis 0 for no limit; only the channel's socket has one */
+    /** Makes a call in the channel's mode. Only the channel's socket has a timeout; 0 means none. */
     default <T> T call(int timeoutMillis, Call<T> call) throws IOException {
         requireOpen();
         if (!isBlocking()) {

@@ -67,7 +67,7 @@ final class StartingServers {
         Thread[] threads = new Thread[2 * root.activeCount()];
         return Arrays.stream(threads, 0, root.enumerate(threads))
                 .filter(thread -> !(thread instanceof Watcher) && isOfTest.test(thread))
-                .filter(thread -> excluded.stream().noneMatch(one -> one == thread))
+                .filter(thread -> excluded.stream().noneMatch(one -> one.threadId() == thread.threadId()))
                 .filter(thread -> states.contains(thread.getState()))
                 .count();
     }

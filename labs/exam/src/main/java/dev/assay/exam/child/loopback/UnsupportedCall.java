@@ -11,6 +11,7 @@ public final class UnsupportedCall {
      *
      * @throws SocketException always
      */
+    @SuppressWarnings("DoNotCallSuggester") // Only generated code calls it.
     public static void refuse(String call) throws SocketException {
         throw Loopback.installed().unsupported(call);
     }

@@ -38,7 +38,7 @@ record CallSequence(Kind kind, List<Call> calls) implements Serializable {
         CLOSE
     }
 
-    /** @param socket 0 or 1 */
+    /** A call on socket 0 or 1. */
     record Call(int socket, Operation operation, int size) implements Serializable {}
 
     private interface End {

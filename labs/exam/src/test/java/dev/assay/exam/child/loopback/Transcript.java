@@ -43,7 +43,7 @@ final class Transcript implements AutoCloseable {
         }
     }
 
-    /** @param settling how long the network gets to deliver what a call has sent */
+    /** After each call, the network gets the time {@code settling} to deliver what it has sent. */
     Transcript(Duration settling) {
         this.settling = settling;
     }
