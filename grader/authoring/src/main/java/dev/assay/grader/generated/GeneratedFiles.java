@@ -49,10 +49,10 @@ public final class GeneratedFiles {
      *
      * @return the mistakes in the lab's sources that prevented an update; empty if both are up to date now
      */
-    public List<String> updateManifestAndSkeleton(Verifier verifier, PackBuild build)
+    public List<String> updateManifestAndSkeleton(Verifier verifier, PackBuild build, Consumer<String> report)
             throws IOException, DiscoveryFailed {
         try {
-            if (verifier.writeManifest(labId).isPresent()) {
+            if (verifier.writeManifest(labId, report).isPresent()) {
                 updated.accept("labs/%s/lab.json".formatted(labId));
                 program.packOf(labId).ifPresent(build::update);
             }

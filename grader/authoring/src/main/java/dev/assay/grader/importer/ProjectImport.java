@@ -7,6 +7,8 @@ import dev.assay.grader.importer.assemble.AssertingClasses;
 import dev.assay.grader.importer.assemble.CompilableSources;
 import dev.assay.grader.importer.assemble.LabWriter;
 import dev.assay.grader.importer.assemble.NamedFiles;
+import dev.assay.grader.importer.assemble.PointEdits;
+import dev.assay.grader.importer.assemble.PointUpdate;
 import dev.assay.grader.importer.assemble.ProjectLibraries;
 import dev.assay.grader.importer.assemble.SourceRoles;
 import dev.assay.grader.importer.assemble.TestList;
@@ -18,6 +20,7 @@ import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Surefire;
 import dev.assay.grader.importer.files.EarlierImport;
+import dev.assay.grader.importer.files.ImportRecord;
 import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
@@ -143,16 +146,25 @@ public final class ProjectImport {
         JdkAccess.check(description, start);
         ProjectFiles project = new ProjectFiles(description);
         EarlierImport earlier = EarlierImport.in(pack, start);
+        ImportRecord record = ImportRecord.in(pack, start.id());
         Found found = find(project, start, earlier);
         checkScope(found, project, start);
         Built built = compile(found, project, start, scratch);
         Observed observed = observe(found, built, project, earlier);
         RuntimeChoice.Choice choice = tryRuntimes(found.cases(), built.build(), observed, start, scratch);
         RuntimeChoice.Tried tried = choice.best();
-        LabManifest manifest = manifest(choice, found.cases(), project, start);
+        LabManifest listed = listed(choice, project, start);
         Candidate lab = tried.candidate();
+        Map<String, Integer> cases = tried.run().orElseThrow().cases();
+        PointUpdate points = PointUpdate.of(edits(pack, start, record, cases), listed, lab.tests, cases);
+        if (!start.tests().isEmpty()) {
+            points.report().ifPresent(notes::add);
+        }
+        LabManifest manifest = completed(points.manifest(), lab, found.cases());
+        requireHiddenTestsKept(start, manifest);
+        record = new ImportRecord(points.unit(), points.declared());
         progress.accept("writing the lab");
-        List<String> written = new LabWriter(pack, notes).write(manifest, lab.sources, lab.tests, project);
+        List<String> written = new LabWriter(pack, notes).write(manifest, lab.sources, lab.tests, project, record);
         String handout = "handouts/%s.md".formatted(manifest.id());
         new ImportReview(tried, notes).write(Map.of(handout, JUnitSources.text(pack.resolve(handout), handout)));
         BareAssertions.note(manifest, lab.build).ifPresent(notes::add);
@@ -305,8 +317,8 @@ public final class ProjectImport {
         return choice.choose(runtimes, sources, observed.plain(), start.with(old.skipping(skipped)), scratch);
     }
 
-    private LabManifest manifest(
-            RuntimeChoice.Choice choice, Optional<CaseTests> cases, ProjectFiles project, LabManifest start)
+    /** The manifest with the tests that the solution passes. */
+    private LabManifest listed(RuntimeChoice.Choice choice, ProjectFiles project, LabManifest start)
             throws IOException {
         RuntimeChoice.Tried tried = choice.best();
         Candidate lab = tried.candidate();
@@ -318,15 +330,40 @@ public final class ProjectImport {
         }
         ReferenceRun run = tried.run().get();
         JUnitSettings measured = run.manifest().junit().orElseThrow();
-        LabManifest weighted = lab.tests.updated(start.with(measured), measured.classes(), run.cases());
+        LabManifest all = lab.tests.updated(start.with(measured), measured.classes());
         SuiteSetups suites = new SuiteSetups(run.failures().isEmpty() ? List.of() : project.sources(List.of()));
         List<String> failing = new FailedTests(tried, run, suites)
                 .skipped(description.is(Field.SKIP_FAILING), notes, failures, () -> allowing(choice.last()));
         List<String> skipped =
                 Stream.concat(measured.skipped().stream(), failing.stream()).toList();
-        LabManifest manifest = lab.tests.updated(weighted.with(measured.skipping(skipped)), measured.classes());
+        return lab.tests.updated(all.with(measured.skipping(skipped)), measured.classes());
+    }
+
+    /** A lab without recorded tests is compared with the annotations of the tests in the pack. */
+    private PointEdits edits(Path pack, LabManifest start, ImportRecord record, Map<String, Integer> cases)
+            throws IOException {
+        if (start.tests().isEmpty() || !record.tests().isEmpty()) {
+            return PointEdits.in(pack, start, record);
+        }
+        try {
+            JUnitBuild old = JUnitBuild.of(JUnitSources.read(pack, start.id()), program, compiler);
+            return PointEdits.in(
+                    pack,
+                    start,
+                    record.with(0, new TestList(old.publicTests(), old.hiddenTests()).declared(start, cases)));
+        } catch (InvalidLab e) {
+            notes.add(
+                    "Warning: the earlier tests in the pack do not compile, so all their points and titles count as your edits.");
+            return PointEdits.in(pack, start, record);
+        }
+    }
+
+    /** Adds a goal if students write only tests. */
+    private LabManifest completed(LabManifest weighted, Candidate lab, Optional<CaseTests> cases) throws IOException {
+        LabManifest manifest = weighted;
         if (lab.sources.isAllSupplied() && manifest.goals().isEmpty()) {
-            manifest = lab.tests.updated(forTestingCourse(manifest), measured.classes());
+            manifest = lab.tests.updated(
+                    forTestingCourse(manifest), manifest.junit().orElseThrow().classes());
         }
         if (lab.sources.isAllSupplied()) {
             new ModelTests(program, compiler, examiner)
@@ -334,7 +371,6 @@ public final class ProjectImport {
                             new Lab(manifest, lab.lab.folder()),
                             cases.map(tests -> tests.removeFrom(lab.sources)).orElse(lab.sources));
         }
-        requireHiddenTestsKept(start, manifest);
         return manifest;
     }
 

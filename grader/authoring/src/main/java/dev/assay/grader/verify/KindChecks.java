@@ -8,7 +8,10 @@ import dev.assay.grader.examine.DiscoveredTests;
 import dev.assay.grader.examine.DiscoveryFailed;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.importer.assemble.AssertingClasses;
+import dev.assay.grader.importer.assemble.PointEdits;
+import dev.assay.grader.importer.assemble.PointUpdate;
 import dev.assay.grader.importer.assemble.TestList;
+import dev.assay.grader.importer.files.ImportRecord;
 import dev.assay.grader.importer.trial.JdkAccess;
 import dev.assay.grader.importer.trial.ManifestUpdate;
 import dev.assay.grader.intake.SubmittedSources;
@@ -20,11 +23,13 @@ import dev.assay.grader.solution.SolutionExaminer;
 import dev.assay.grader.verify.SolutionReader.Solutions;
 import dev.assay.grader.verify.VerifyReport.Role;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The steps of a verification that differ between labs with a contract and JUnit labs. */
@@ -35,8 +40,8 @@ sealed interface KindChecks {
                 : new OfContractLab(lab, installation, compiler, exam);
     }
 
-    /** Writes the lab's tests into its manifest, and returns the file if it has changed. */
-    Optional<Path> writeManifest() throws DiscoveryFailed, IOException;
+    /** Writes the lab's tests into its manifest, and returns the file if it has changed. Changed points are reported. */
+    Optional<Path> writeManifest(Consumer<String> report) throws DiscoveryFailed, IOException;
 
     /** Compares the manifest with the tests. Returns why the solutions cannot be examined; empty if they can. */
     List<String> checkManifest(VerifyFindings findings);
@@ -66,19 +71,40 @@ sealed interface KindChecks {
     record OfJUnitLab(Lab lab, Installation installation, Compiler compiler, Verifier.Exam exam, Style style)
             implements KindChecks {
         @Override
-        public Optional<Path> writeManifest() throws IOException {
-            return ManifestUpdate.write(installation, lab, compiler, exam::examine);
+        public Optional<Path> writeManifest(Consumer<String> report) throws IOException {
+            return ManifestUpdate.write(installation, lab, compiler, exam::examine, report);
         }
 
         @Override
         public List<String> checkManifest(VerifyFindings findings) {
             JdkAccess.warning(lab.manifest().setup()).ifPresent(findings.warnings::add);
             String id = lab.manifest().id();
-            return TestList.of(lab).isListedIn(lab.stated())
+            TestList tests = TestList.of(lab);
+            boolean isListed = tests.isListedIn(lab.stated());
+            if (isListed && !followsSources(tests)) {
+                findings.problems.add(
+                        "labs/%s/lab.json has outdated points or titles; run `assay verify %1$s` without --check"
+                                .formatted(id));
+            }
+            return isListed
                     ? List.of()
                     : List.of(
                             "labs/%s/lab.json does not list the tests that the lab has; run `assay verify %s` without --check"
                                     .formatted(id, id));
+        }
+
+        private boolean followsSources(TestList tests) {
+            LabManifest stated = lab.stated();
+            Path pack = installation.checkout(stated.id());
+            try {
+                ImportRecord record = ImportRecord.in(pack, stated.id());
+                return record.tests().isEmpty()
+                        || PointUpdate.of(PointEdits.in(pack, stated, record), stated, tests, Map.of())
+                                .changes()
+                                .isEmpty();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         /** An imported solution may have forbidden calls that no test reaches, such as in its main method. */
@@ -130,7 +156,7 @@ sealed interface KindChecks {
         }
 
         @Override
-        public Optional<Path> writeManifest() throws DiscoveryFailed, IOException {
+        public Optional<Path> writeManifest(Consumer<String> report) throws DiscoveryFailed, IOException {
             return ManifestCheck.write(installation, exam, lab.manifest().id());
         }
 

@@ -64,6 +64,8 @@ final class ClassScan {
     private static final Pattern RESERVED_MEMBERS = Pattern.compile("(?s).*\\$\\$.*|(identity|shadow|init|clinit)\\$"
             + "|(paid|lambda|access|this|val)\\$.+|\\$(VALUES|values|assertionsDisabled|(jacoco|Switch|SWITCH|deserialize).*)");
 
+    private static final String RESERVED_NAME = "the name %s may not be used: with its dollar sign, it looks like generated code";
+
     private static final String PRINT_STREAM = "java.io.PrintStream";
 
     private final ClassModel model;
@@ -130,7 +132,9 @@ final class ClassScan {
         reservedName(model, mayLookNested).ifPresent(this::refuseName);
         for (FieldModel field : model.fields()) {
             line = 0;
-            own(field.fieldName().stringValue(), field.flags().has(AccessFlag.SYNTHETIC));
+            if (forbidsName(field.fieldName().stringValue(), field.flags().flagsMask())) {
+                traps.remove(field);
+            }
             declared(field.fieldTypeSymbol());
             annotations(field.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
                     .flatMap(attribute -> attribute.annotations().stream()));
@@ -232,15 +236,17 @@ final class ClassScan {
                         .filter(name -> mayLookNested ? ClassNameForms.looksGenerated(name) : name.contains("$"));
     }
 
-    private void own(String member, boolean isMadeByCompiler) {
-        if (!isMadeByCompiler && RESERVED_MEMBERS.matcher(member).matches()) {
-            refuseName(member);
+    /** A member with a reserved name is removed, and each use gets a trap, so that none reaches a generated member. */
+    private boolean forbidsName(String member, int flags) {
+        boolean isReserved = (flags & AccessFlag.SYNTHETIC.mask()) == 0 && RESERVED_MEMBERS.matcher(member).matches();
+        if (isReserved) {
+            forbid(Refusal.Rule.UNLISTED, RESERVED_NAME.formatted(member), "a name without a dollar sign");
         }
+        return isReserved;
     }
 
     private void refuseName(String name) {
-        refuse(Refusal.Rule.UNLISTED, "the name %s may not be used: with its dollar sign, it looks like generated code".formatted(name),
-                "a name without a dollar sign");
+        refuse(Refusal.Rule.UNLISTED, RESERVED_NAME.formatted(name), "a name without a dollar sign");
     }
 
     /** The line where the first method of the class begins: near enough for what has no line of its own. */
@@ -269,7 +275,9 @@ final class ClassScan {
             }
             return;
         }
-        own(name, method.flags().has(AccessFlag.SYNTHETIC));
+        if (forbidsName(name, method.flags().flagsMask())) {
+            traps.remove(method);
+        }
         if (method.flags().has(AccessFlag.NATIVE)) {
             refuse(Refusal.Rule.NATIVE, name + " is a native method, which is not allowed", "a method written in Java");
         }
@@ -404,6 +412,10 @@ final class ClassScan {
         }
         // A lambda inherits its interface's code. The other links may call the methods of their arguments.
         boolean isLambda = name.contains("LambdaMetafactory");
+        if (isLambda) {
+            // The lambda's class would declare a method of this name.
+            forbidsName(link.name().stringValue(), 0);
+        }
         Consumer<ClassDesc> named = isLambda ? this::mentioned : this::type;
         typesOf(link.typeSymbol()).forEach(named);
         isForbidden |= isLambda
@@ -499,6 +511,7 @@ final class ClassScan {
             Optional<MethodTypeDesc> type) {
         boolean isAdmitted = declared.isEmpty() ? world.isLinkedLater(ownerName) : switch (declared.get().origin()) {
             case STUDENT -> {
+                forbidsName(name, declared.get().flags());
                 if (name.equals("<init>")) {
                     inherits(ownerName, supertypes::ofInstances);
                 }

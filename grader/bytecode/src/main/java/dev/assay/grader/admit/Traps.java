@@ -1,5 +1,6 @@
 package dev.assay.grader.admit;
 
+import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
@@ -39,7 +40,7 @@ final class Traps {
     /** For each method, the source line by the index of a code element. */
     private final IdentityHashMap<MethodModel, Map<Integer, Integer>> places = new IdentityHashMap<>();
 
-    private final Set<MethodModel> removed = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<ClassElement> removed = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** The source line of each method that becomes a trap as a whole. */
     private final IdentityHashMap<MethodModel, Integer> replaced = new IdentityHashMap<>();
@@ -59,9 +60,9 @@ final class Traps {
         places.computeIfAbsent(method, _ -> new TreeMap<>()).put(index, line);
     }
 
-    /** Marks a method that only the JVM would call. */
-    void remove(MethodModel method) {
-        removed.add(method);
+    /** Marks a method that only the JVM would call, or a member whose uses all have traps. */
+    void remove(ClassElement member) {
+        removed.add(member);
     }
 
     /** Marks a method of which nothing may run. */
@@ -93,7 +94,7 @@ final class Traps {
                                     .forEach(parts);
                             parts.withCode(code -> write(code, method));
                         });
-            } else if (!(element instanceof MethodModel method && removed.contains(method))) {
+            } else if (!removed.contains(element)) {
                 builder.with(element);
             }
         });

@@ -227,7 +227,7 @@ public record JUnitSources(
                 .toList();
     }
 
-    static Path labFolder(Path pack, String id) {
+    public static Path labFolder(Path pack, String id) {
         return pack.resolve("labs").resolve(id);
     }
 

@@ -28,6 +28,9 @@ public final class LabReplacement {
     /** Lists the digest of each imported file, so that the next import can tell which ones were edited. */
     private static final String RECORD = "imported.sha256";
 
+    /** The file beside the manifest in which an import records what it took from the project. */
+    public static final String IMPORTED = "imported.json";
+
     private LabReplacement() {}
 
     /** The files in the pack that were edited or added since the last import, and that these files would overwrite. */
@@ -47,8 +50,9 @@ public final class LabReplacement {
         return edited;
     }
 
-    /** Replaces the lab's sources, libraries, solution and manifest. The paths start in the pack. */
-    public static void write(Path pack, LabManifest manifest, SortedMap<Path, byte[]> files) throws IOException {
+    /** Replaces the lab's sources, libraries, solution, manifest and {@link #IMPORTED}. The paths start in the pack. */
+    public static void write(Path pack, LabManifest manifest, String imported, SortedMap<Path, byte[]> files)
+            throws IOException {
         String id = manifest.id();
         Path draft = pack.resolve(STAGING).resolve(id + ".draft");
         delete(draft);
@@ -62,6 +66,7 @@ public final class LabReplacement {
         }
         Files.writeString(JUnitSources.labFolder(draft, id).resolve(RECORD), record);
         Files.writeString(JUnitSources.labFolder(draft, id).resolve(Lab.MANIFEST), manifest.json());
+        Files.writeString(JUnitSources.labFolder(draft, id).resolve(IMPORTED), imported);
         Files.move(draft, draft.resolveSibling(id + READY), StandardCopyOption.ATOMIC_MOVE);
         complete(pack);
     }
@@ -74,7 +79,7 @@ public final class LabReplacement {
             String id = name.substring(0, name.length() - READY.length());
             Path ready = staging.resolve(name);
             List<Path> parts = new ArrayList<>(folders(ready, id));
-            Stream.of(RECORD, Lab.MANIFEST)
+            Stream.of(RECORD, IMPORTED, Lab.MANIFEST)
                     .map(JUnitSources.labFolder(ready, id)::resolve)
                     .forEach(parts::add);
             for (Path part : parts.stream().filter(Files::exists).toList()) {

@@ -13,9 +13,16 @@ import java.util.OptionalDouble;
  * @param classTitle the display name of that class, or else its simple name
  * @param isDisabled whether it or its class has {@code @Disabled}, {@code @Ignore} or a condition
  * @param points the {@code max_score} of its {@code @GradedTest}, if it has that annotation
+ * @param statesVisibility whether that annotation sets {@code visibility}
  */
 public record TestMethod(
-        String method, String title, String testClass, String classTitle, boolean isDisabled, OptionalDouble points) {
+        String method,
+        String title,
+        String testClass,
+        String classTitle,
+        boolean isDisabled,
+        OptionalDouble points,
+        boolean statesVisibility) {
     /** The name of the method. */
     public String name() {
         return withoutParameters().substring(method.indexOf('#') + 1);

@@ -139,7 +139,10 @@ public final class TestMethods {
                 binary(name(top)),
                 title(top),
                 isDisabled || isDisabled(method),
-                points);
+                points,
+                graded.stream()
+                        .flatMap(one -> one.elements().stream())
+                        .anyMatch(one -> one.name().equalsString("visibility")));
     }
 
     private boolean isTest(MethodModel method, boolean isJUnit3) {

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -111,6 +112,18 @@ public record LabManifest(
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
                 guidance, junit, rules, goals);
+    }
+
+    /** This JUnit lab with its points divided in proportion to weights, which are given by the id of each test, rule and goal. */
+    public LabManifest withWeights(Map<String, Double> weights) {
+        double total = weights.values().stream().mapToDouble(Double::doubleValue).sum();
+        // Whole weights, so fine that only the shares are rounded noticeably.
+        ToIntFunction<String> weight = id -> (int) Math.round(weights.get(id) * 1e9 / total);
+        LabManifest scaled = ofJUnit(id, title, version, fuelPerTest, parts,
+                tests.stream().map(test -> test.withPoints(weight.applyAsInt(test.id()))).toList(),
+                rules.stream().map(rule -> rule.withPoints(weight.applyAsInt(rule.id()))).toList(),
+                goals.stream().map(goal -> goal.withPoints(weight.applyAsInt(goal.id()))).toList(), List.of(), junit.orElseThrow());
+        return copy(scaled.parts, scaled.tests, design, guidance, junit, scaled.rules).withGoals(scaled.goals);
     }
 
     /** This manifest with other goals, unchecked. */
@@ -334,6 +347,11 @@ public record LabManifest(
         /** The same test with other points, in hundredths. */
         public Test withPoints(int others) {
             return new Test(id, part, title, visibility, others, schedules, hint, feedback, needs, method, hintFor);
+        }
+
+        /** The same test with another title. */
+        public Test withTitle(String other) {
+            return new Test(id, part, other, visibility, points, schedules, hint, feedback, needs, method, hintFor);
         }
 
         /** The same test, which needs others. */

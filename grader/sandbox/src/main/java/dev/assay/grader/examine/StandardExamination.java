@@ -20,7 +20,8 @@ import java.util.Set;
 /**
  * One examination in the standard runtime. A process that stops a test at a limit ends, and a new process runs the
  * remaining tests. If a process ends without a verdict, the test runs once more. It fails if the process then ends
- * itself again. If that process is killed from outside, there is no grade.
+ * itself again. If that process is killed from outside, there is no grade. A test that runs out of memory
+ * after other tests also runs once more, because the JDK may have kept their objects alive.
  */
 final class StandardExamination {
     /** A test's CPU time in nanoseconds is this many times the lab's budget of instructions. */
@@ -97,6 +98,7 @@ final class StandardExamination {
             throws MalformedFrame, ExaminationTranscript.Nonsense, ExaminationTranscript.GivenUp {
         Optional<String> repeated = running;
         running = Optional.empty();
+        int finishedBefore = transcript.outcomes().size();
         try {
             FrameCodec.write(child.orders(), remaining());
             for (Frame frame = FrameCodec.read(child.answers());
@@ -122,9 +124,11 @@ final class StandardExamination {
                 return;
             }
             if (code.getAsInt() == OUT_OF_MEMORY) {
-                String text =
-                        "Your code used up the 512 MB of memory. Look for a collection or string that keeps growing.";
-                take(Finished.stopped(running.get(), "MEMORY", text, "", 0));
+                if (transcript.outcomes().size() == finishedBefore) {
+                    String text =
+                            "Your code needed more than this lab's limit of 512 MB of memory. Look for a collection or string that keeps growing.";
+                    take(Finished.stopped(running.get(), "MEMORY", text, "", 0));
+                }
             } else if (running.equals(repeated)) {
                 take(Finished.exited(running.get(), "", 0));
             }

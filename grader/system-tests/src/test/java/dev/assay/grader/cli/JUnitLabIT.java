@@ -304,7 +304,8 @@ class JUnitLabIT {
 
         Files.writeString(manifest, Files.readString(manifest).replace("\"points\": 75", "\"points\": 25"));
         Path tests = folder.resolve("pack/labs/counter/src/hidden/java/CounterTest.java");
-        Files.writeString(tests, Files.readString(tests).replaceFirst("}\\s*$", "@Test public void added() {} }"));
+        Files.writeString(
+                tests, Files.readString(tests).replaceFirst("}\\s*$", "@Test @GradedTest public void added() {} }"));
         Program.Result verify = assay.run("verify", "counter", "--labs", "pack", "--mutants");
         assertEquals(List.of(33_34, 33_33, 33_33), points(manifest));
         assertEquals(1, verify.exitCode(), verify.out() + verify.err());

@@ -162,9 +162,18 @@ public final class AssertingClasses {
         return reached.stream().anyMatch(ASSERTION)
                 ? !procedures.isEmpty() || !testAsserts
                 : reached.contains(ERROR)
+                        && reached(call, next -> isPartOfCheck(next, call)).contains(ERROR)
                         && !testAsserts
                         && procedures.stream()
                                 .anyMatch(method -> method.methodTypeSymbol().parameterCount() > 0);
+    }
+
+    /** An {@code assert} in another class is that class's own invariant, unless its method does nothing but check. */
+    private boolean isPartOfCheck(String call, String check) {
+        return topLevel(call).equals(topLevel(check))
+                || (methods(call).allMatch(method -> method.flags().has(AccessFlag.STATIC))
+                        && !returnsValue(call)
+                        && !effects.computeIfAbsent(call, this::hasEffects));
     }
 
     private Set<String> reached(String start) {

@@ -1,8 +1,10 @@
 package dev.assay.grader.importer.assemble;
 
+import dev.assay.grader.importer.files.ImportRecord;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
@@ -20,14 +22,15 @@ import java.util.stream.Stream;
 /** Writes an imported lab into its pack, and adds to the notes what the instructor should know. */
 public record LabWriter(Path pack, Notes notes) {
     /** Returns a line for each place in the pack that says what is in it. */
-    public List<String> write(LabManifest manifest, JUnitSources sources, TestList tests, ProjectFiles project)
+    public List<String> write(
+            LabManifest manifest, JUnitSources sources, TestList tests, ProjectFiles project, ImportRecord record)
             throws IOException {
         String id = manifest.id();
         List<String> written = new ArrayList<>();
         NewPack.create(pack);
         SortedMap<Path, byte[]> files = sources.files(id);
         saveEdits(id, LabReplacement.edits(pack, id, files));
-        LabReplacement.write(pack, manifest, files);
+        LabReplacement.write(pack, manifest, record.json(), files);
         long hidden =
                 manifest.tests().stream().filter(LabManifest.Test::isHidden).count();
         written.add("labs/%s: %s and %s in %s; edit their points in lab.json"
@@ -66,6 +69,11 @@ public record LabWriter(Path pack, Notes notes) {
                 .toList();
         if (tests.hasGradedTests() && !sources.isAllSupplied() && !pointless.isEmpty()) {
             notes.add("Points follow @GradedTest, so these tests have none: " + Notes.list(pointless));
+        }
+        if (tests.methods().stream().anyMatch(TestMethod::statesVisibility)) {
+            notes.add(
+                    "The import ignores the visibility of @GradedTest. Use --public and --hidden to choose the tests that"
+                            + " students get, and each test's \"feedback\" in lab.json for what they learn of a hidden one (docs/reference/formats.md).");
         }
         if (!sources.libraries().isEmpty()) {
             notes.add(

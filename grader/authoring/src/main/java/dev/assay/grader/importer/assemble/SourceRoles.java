@@ -383,9 +383,14 @@ public final class SourceRoles {
                         && !globs.select(file)
                         && !published.select(file))
                 .toList();
-        if (!invisible.isEmpty()) {
+        // A course's copy of the annotation goes wherever a test needs it.
+        List<JavaFile> annotation = invisible.stream()
+                .filter(file -> file.types().stream().allMatch(type -> type.matches("(.*\\.)?GradedTest"))
+                        && !file.usesTestLibrary())
+                .toList();
+        if (invisible.size() > annotation.size()) {
             notes.add("Hidden, because they have @GradedTest or were hidden before; --public GLOB publishes them: "
-                    + Notes.places(invisible));
+                    + Notes.places(JavaFile.without(invisible, annotation)));
         }
         // A suite that lists such classes is hidden with them.
         List<JavaFile> dependent = tests.stream()
@@ -396,7 +401,9 @@ public final class SourceRoles {
                 concat(invisible, dependent), all.stream().filter(globs::select).toList());
         List<JavaFile> openTests = JavaFile.without(tests, secret);
         List<JavaFile> openHelpers = JavaFile.usedBy(openTests, JavaFile.without(all, openTests));
-        List<JavaFile> leaked = openHelpers.stream().filter(secret::contains).toList();
+        List<JavaFile> leaked = JavaFile.without(openHelpers, annotation).stream()
+                .filter(secret::contains)
+                .toList();
         if (!leaked.isEmpty()) {
             throw new InvalidLab(
                     List.of(("public tests use %s, which would be hidden; hide those tests too, or move what"

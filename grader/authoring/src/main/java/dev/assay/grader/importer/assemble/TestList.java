@@ -1,6 +1,7 @@
 package dev.assay.grader.importer.assemble;
 
 import dev.assay.grader.importer.cases.CaseTests;
+import dev.assay.grader.importer.files.ImportRecord.Declared;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestMethod;
@@ -18,7 +19,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** The tests that the jars of a JUnit lab contain, and how a manifest lists them. A part is a test class. */
 public final class TestList {
-    private static final int ONE_POINT = 100;
+    static final int ONE_POINT = 100;
 
     /** The public tests, then the hidden ones. */
     private final Map<TestMethod, Visibility> tests = new LinkedHashMap<>();
@@ -67,14 +67,9 @@ public final class TestList {
 
     /**
      * A manifest with these tests. Those that it lists already keep their ids, order, titles, points and hints. New ones
-     * get the average of those points; if there are none, they follow {@code @GradedTest} or else get equal shares.
+     * get the average of those points, or else equal shares, until a {@link PointUpdate} sets them.
      */
     public LabManifest updated(LabManifest old, List<String> testedClasses) {
-        return updated(old, testedClasses, Map.of());
-    }
-
-    /** The same, where Gradescope's points count once for each of a method's cases. */
-    public LabManifest updated(LabManifest old, List<String> testedClasses, Map<String, Integer> cases) {
         JUnitSettings settings = old.junit().orElseThrow();
         Map<String, TestMethod> byMethod = new LinkedHashMap<>();
         tests.keySet().forEach(test -> byMethod.put(test.method(), test));
@@ -95,9 +90,7 @@ public final class TestList {
             }
         }
         stress.forEach(test -> byMethod.remove(test.method()));
-        Optional<Integer> average = listed.isEmpty()
-                ? Optional.empty()
-                : Optional.of(listed.stream().mapToInt(Test::points).sum() / listed.size());
+        int average = (int) listed.stream().mapToInt(Test::points).average().orElse(ONE_POINT);
         List<Part> parts = new ArrayList<>(old.parts());
         Set<String> takenIds =
                 old.declaredTests().stream().map(Test::id).collect(Collectors.toCollection(HashSet::new));
@@ -117,7 +110,7 @@ public final class TestList {
                             part,
                             method.title(),
                             tests.get(method),
-                            average.orElseGet(() -> weight(method, cases.getOrDefault(method.method(), 1))),
+                            average,
                             1,
                             "",
                             LabManifest.Feedback.HINT,
@@ -176,8 +169,22 @@ public final class TestList {
         }
     }
 
+    /** What the sources say about those tests of a manifest that they have, given the number of cases by method. */
+    public List<Declared> declared(LabManifest lab, Map<String, Integer> cases) {
+        Map<String, TestMethod> byMethod = new HashMap<>();
+        tests.keySet().forEach(test -> byMethod.put(test.method(), test));
+        return lab.tests().stream()
+                .filter(test -> byMethod.containsKey(test.method()))
+                .map(test -> {
+                    TestMethod source = byMethod.get(test.method());
+                    int count = cases.getOrDefault(test.method(), 1);
+                    return new Declared(test.id(), test.method(), source.title(), weight(source, count), count);
+                })
+                .toList();
+    }
+
     /** Whether any test states its points. */
-    boolean hasGradedTests() {
+    public boolean hasGradedTests() {
         return tests.keySet().stream().anyMatch(test -> test.points().orElse(0) > 0);
     }
 

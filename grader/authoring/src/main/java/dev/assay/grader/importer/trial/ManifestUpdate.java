@@ -3,20 +3,27 @@ package dev.assay.grader.importer.trial;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.importer.assemble.PointEdits;
+import dev.assay.grader.importer.assemble.PointUpdate;
 import dev.assay.grader.importer.assemble.TestList;
+import dev.assay.grader.importer.files.ImportRecord;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.pack.JUnitSources;
+import dev.assay.grader.pack.LabReplacement;
 import dev.assay.grader.solution.SolutionExaminer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Brings the lab.json of a JUnit lab up to date after its tests were edited in the pack. */
@@ -24,9 +31,10 @@ public final class ManifestUpdate {
     private ManifestUpdate() {}
 
     /**
-     * Lists new tests with budgets from the reference solution, and removes tests that no longer exist. The file stays
-     * as it is if neither the tests nor the students' classes have changed.
+     * Lists new tests with budgets from the reference solution, and removes tests that no longer exist. Points and titles
+     * follow the sources unless they were edited. The file stays as it is if nothing has changed.
      *
+     * @param report gets a message about the tests that have changed, or differ from their annotations
      * @return the file, if it has changed
      * @throws InvalidLab if the lab is left without tests or points, or the reference solution fails a new test
      */
@@ -34,34 +42,34 @@ public final class ManifestUpdate {
             Installation installation,
             Lab lab,
             Compiler compiler,
-            Function<ExaminationRequest, ExaminationResult> examine)
+            Function<ExaminationRequest, ExaminationResult> examine,
+            Consumer<String> report)
             throws IOException {
         LabManifest old = lab.manifest();
         Path pack = installation.checkout(old.id());
         JUnitSources sources = JUnitSources.read(pack, old.id());
         TestList tests = TestList.of(lab);
-        if (tests.isListedIn(old)
-                && sources.testedClasses().equals(old.junit().orElseThrow().classes())) {
-            return Optional.empty();
-        }
-        LabManifest updated = tests.updated(old, sources.testedClasses());
+        ImportRecord record = ImportRecord.in(pack, old.id());
+        boolean isListed = tests.isListedIn(old)
+                && sources.testedClasses().equals(old.junit().orElseThrow().classes());
+        LabManifest updated = isListed ? old : tests.updated(old, sources.testedClasses());
         TestList.requireClosedTestsKept(old, updated);
-        List<String> problems = updated.problems("labs/%s/lab.json".formatted(old.id()));
-        if (!problems.isEmpty()) {
-            throw new InvalidLab(problems);
+        if (!isListed) {
+            requireValid(updated);
         }
         List<LabManifest.Test> added = updated.tests().stream()
                 .filter(test -> old.test(test.id()).isEmpty())
                 .toList();
-        SortedMap<String, byte[]> reference = new SolutionExaminer(
-                        installation, new Lab(updated, lab.folder()), compiler, examine)
-                .classes(SubmittedSources.of(
-                        sources.reference().stream()
-                                .map(JUnitSources.Source::file)
-                                .toList(),
-                        List.of()));
+        SortedMap<String, byte[]> reference = isListed && !tests.hasGradedTests()
+                ? new TreeMap<>()
+                : new SolutionExaminer(installation, new Lab(updated, lab.folder()), compiler, examine)
+                        .classes(SubmittedSources.of(
+                                sources.reference().stream()
+                                        .map(JUnitSources.Source::file)
+                                        .toList(),
+                                List.of()));
         // What is wrong with the reference solution is reported by the verification that follows.
-        if (!reference.isEmpty()) {
+        if (!reference.isEmpty() && !isListed) {
             ReferenceRun run = ReferenceRun.of(new Lab(updated, lab.folder()), added, _ -> false, reference, examine);
             // A test is measured only when it is added, so it is not added before it passes.
             if (!run.failures().isEmpty()) {
@@ -74,8 +82,32 @@ public final class ManifestUpdate {
             }
             updated = run.manifest();
         }
-        Path file = pack.resolve("labs").resolve(old.id()).resolve(Lab.MANIFEST);
-        Files.writeString(file, updated.json());
+        // A max_score counts once for each case, and only a run shows how many there are.
+        Map<String, Integer> cases = reference.isEmpty() || !tests.hasGradedTests()
+                ? Map.of()
+                : ReferenceRun.of(new Lab(updated, lab.folder()), updated.tests(), _ -> false, reference, examine)
+                        .cases();
+        ImportRecord earlier = record.tests().isEmpty() ? record.with(0, tests.declared(old, cases)) : record;
+        PointUpdate points = PointUpdate.of(PointEdits.in(pack, old, earlier), updated, tests, cases);
+        points.report().ifPresent(report);
+        if (isListed && points.changes().isEmpty()) {
+            return Optional.empty();
+        }
+        requireValid(points.manifest());
+        Path file = JUnitSources.labFolder(pack, old.id()).resolve(Lab.MANIFEST);
+        if (tests.hasGradedTests() || !record.tests().isEmpty()) {
+            Files.writeString(
+                    file.resolveSibling(LabReplacement.IMPORTED),
+                    record.with(points.unit(), points.declared()).json());
+        }
+        Files.writeString(file, points.manifest().json());
         return Optional.of(file);
+    }
+
+    private static void requireValid(LabManifest lab) {
+        List<String> problems = lab.problems("labs/%s/lab.json".formatted(lab.id()));
+        if (!problems.isEmpty()) {
+            throw new InvalidLab(problems);
+        }
     }
 }

@@ -127,6 +127,16 @@ public final class RuntimeChoice {
                     .toList();
         }
 
+        /** Whether a test needs {@code --allow} or more memory, so that no earlier runtime can pass it. */
+        boolean needsOptions() {
+            Stream<LabManifest.Test> withoutMemory = run.stream()
+                    .flatMap(done -> done.failures().entrySet().stream())
+                    .filter(failure ->
+                            failure.getValue().rule().equals("MEMORY") && candidate.runtime() == JUnitRuntime.STANDARD)
+                    .map(Map.Entry::getKey);
+            return Stream.concat(stoppedByAllowList().stream(), withoutMemory).anyMatch(test -> !isOptional(test));
+        }
+
         /** The first of the mismatches. */
         String reason() {
             return run.flatMap(done -> done.failures().entrySet().stream()
@@ -253,10 +263,11 @@ public final class RuntimeChoice {
             }
         }
         Tried last = tried.getLast();
-        // A runtime can still win if the last one fails the same test.
-        tried.replaceAll(one -> last.failing().stream()
-                        .anyMatch(
-                                test -> test.equals(defeats.get(one.candidate().runtime())))
+        // A runtime can still win if the last one fails the same test, unless the next try needs the last one anyway.
+        tried.replaceAll(one -> !last.needsOptions()
+                        && last.failing().stream()
+                                .anyMatch(test ->
+                                        test.equals(defeats.get(one.candidate().runtime())))
                 ? run(one.candidate(), plain, true, last.failing())
                 : one);
         Tried best = Collections.min(tried, Comparator.comparingLong(Tried::mismatches));

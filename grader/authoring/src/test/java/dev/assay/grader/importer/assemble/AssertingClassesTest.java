@@ -23,6 +23,9 @@ class AssertingClassesTest {
             [Check] | void test() { Check.equal(1, Calc.one()); assertTrue(true); }
             []      | void test() { Fill.with(new int[1], Calc.one()); } void test2() { int[] a = {0}; Fill.with(a, 1); assertEquals(1, a[0]); }
             []      | void test() { Check.equal(1, 1); }
+            []      | void test() { Engine.run(1); }
+            [Sure]  | void test() { Sure.isOne(1); }
+            [Sure]  | void test() { Sure.isPositive(1); }
             []      | void test() { new Account().add(Calc.one()); }
             []      | void test() { assertDoesNotThrow(() -> Check.equal(1, Calc.one())); }
             []      | void test() { Check.equal(1, Calc.one()); } void test2() { assertThrows(Exception.class, () -> Check.equal(1, 2)); }
@@ -36,11 +39,14 @@ class AssertingClassesTest {
             class Check { static void equal(int a, int b) { if (a != b) throw new IllegalStateException(); } }
             class Account { int sum; void add(int a) { if (a < 0) throw new IllegalArgumentException(); sum += a; } }
             class Fill { static void with(int[] a, int b) { a[0] = b; assert a[0] == b; } }
+            class Plan { static int of(int a) { assert a > 0; return a; } static void require(boolean b) { assert b; } }
+            class Engine { static void run(int a) { System.out.println(Plan.of(a)); } }
+            class Sure { static void isOne(int a) { assert a == Calc.one(); } static void isPositive(int a) { Plan.require(a > 0); } }
             class CalcTest { %s }
             """.formatted(tests));
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", file.toString()));
         TreeMap<String, byte[]> solution = new TreeMap<>();
-        for (String name : new String[] {"Calc", "Same", "Check", "Account", "Fill"}) {
+        for (String name : new String[] {"Calc", "Same", "Check", "Account", "Fill", "Plan", "Engine", "Sure"}) {
             solution.put(name, Files.readAllBytes(folder.resolve(name + ".class")));
         }
         TestJar jar = new TestJar(

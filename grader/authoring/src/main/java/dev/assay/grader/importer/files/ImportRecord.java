@@ -1,0 +1,69 @@
+package dev.assay.grader.importer.files;
+
+import com.google.gson.GsonBuilder;
+import dev.assay.grader.io.InvalidJson;
+import dev.assay.grader.io.JsonSyntax;
+import dev.assay.grader.io.JsonValue;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.pack.JUnitSources;
+import dev.assay.grader.pack.LabReplacement;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * What an import took from a project and {@code lab.json} does not show. It lies beside that file.
+ *
+ * @param unit how many hundredths of a point {@code lab.json} had for one unit of weight; 0 if that is unknown
+ * @param tests what the sources said about each test
+ */
+public record ImportRecord(double unit, List<Declared> tests) {
+    /** The record of a new lab, and of one that was imported before records were kept. */
+    public static final ImportRecord NONE = new ImportRecord(0, List.of());
+
+    /**
+     * What the source of a test declares.
+     *
+     * @param weight its {@code max_score} in hundredths, for all its cases together
+     */
+    public record Declared(String id, String method, String title, int weight, int cases) {}
+
+    /** Reads a lab's record, and throws {@link InvalidLab} if it is damaged. */
+    public static ImportRecord in(Path pack, String id) throws IOException {
+        Path file = JUnitSources.labFolder(pack, id).resolve(LabReplacement.IMPORTED);
+        if (Files.notExists(file)) {
+            return NONE;
+        }
+        try {
+            return JsonValue.read(
+                    JUnitSources.text(file, file.toString()),
+                    JsonSyntax.LENIENT,
+                    json -> new ImportRecord(
+                            json.get("unit").decimal().doubleValue(),
+                            json.get("tests")
+                                    .list(test -> new Declared(
+                                            test.get("id").string(),
+                                            test.get("method").string(),
+                                            test.get("title").string(),
+                                            test.get("weight").intValue(0, Integer.MAX_VALUE),
+                                            test.get("cases").intValue(0, Integer.MAX_VALUE)))));
+        } catch (InvalidJson e) {
+            throw new InvalidLab(List.of("%s is damaged; restore or delete it: %s".formatted(file, e.getMessage())));
+        }
+    }
+
+    /** This record with other tests. */
+    public ImportRecord with(double otherUnit, List<Declared> otherTests) {
+        return new ImportRecord(otherUnit, otherTests);
+    }
+
+    /** The text of the file. */
+    public String json() {
+        return new GsonBuilder()
+                        .setPrettyPrinting()
+                        .disableHtmlEscaping()
+                        .create()
+                        .toJson(this) + "\n";
+    }
+}
