@@ -20,6 +20,7 @@ import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Surefire;
 import dev.assay.grader.importer.files.EarlierImport;
+import dev.assay.grader.importer.files.HandoutChoice;
 import dev.assay.grader.importer.files.ImportRecord;
 import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.Notes;
@@ -28,6 +29,7 @@ import dev.assay.grader.importer.review.BareAssertions;
 import dev.assay.grader.importer.review.FailedTests;
 import dev.assay.grader.importer.review.ImportReview;
 import dev.assay.grader.importer.review.KnownLimits;
+import dev.assay.grader.importer.review.MissingLibraries;
 import dev.assay.grader.importer.review.OutOfScope;
 import dev.assay.grader.importer.review.SuiteSetups;
 import dev.assay.grader.importer.trial.Candidate;
@@ -52,6 +54,7 @@ import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Test;
+import dev.assay.grader.lab.ProjectSettings;
 import dev.assay.grader.pack.JUnitBuild;
 import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
@@ -147,10 +150,14 @@ public final class ProjectImport {
         ProjectFiles project = new ProjectFiles(description);
         EarlierImport earlier = EarlierImport.in(pack, start);
         ImportRecord record = ImportRecord.in(pack, start.id());
+        Optional<String> chosenHandout = HandoutChoice.of(description, record);
         Found found = find(project, start, earlier);
         checkScope(found, project, start);
         Built built = compile(found, project, start, scratch);
-        Observed observed = observe(found, built, project, earlier);
+        List<String> data = Stream.concat(record.data().stream(), description.all(Field.DATA).stream())
+                .distinct()
+                .toList();
+        Observed observed = observe(found, built, project, earlier, data);
         RuntimeChoice.Choice choice = tryRuntimes(found.cases(), built.build(), observed, start, scratch);
         RuntimeChoice.Tried tried = choice.best();
         LabManifest listed = listed(choice, project, start);
@@ -159,10 +166,16 @@ public final class ProjectImport {
         PointUpdate points = PointUpdate.of(edits(pack, start, record, cases), listed, lab.tests, cases);
         if (!start.tests().isEmpty()) {
             points.report().ifPresent(notes::add);
+        } else if (chosenHandout.isEmpty() && description.one(Field.STATEMENT).isEmpty()) {
+            HandoutChoice.advice(project).ifPresent(notes::add);
         }
         LabManifest manifest = completed(points.manifest(), lab, found.cases());
         requireHiddenTestsKept(start, manifest);
-        record = new ImportRecord(points.unit(), points.declared());
+        List<String> mainResources = lab.sources.publicTests().resources().keySet().stream()
+                .filter(path -> project.contents().containsKey("src/main/resources/" + path)
+                        && !project.contents().containsKey("src/test/resources/" + path))
+                .toList();
+        record = new ImportRecord(points.unit(), points.declared(), data, chosenHandout, mainResources);
         progress.accept("writing the lab");
         List<String> written = new LabWriter(pack, notes).write(manifest, lab.sources, lab.tests, project, record);
         String handout = "handouts/%s.md".formatted(manifest.id());
@@ -233,23 +246,37 @@ public final class ProjectImport {
         List<String> ofCompiler = KnownLimits.ofCompiler(description, project);
         List<String> ofProcessors = KnownLimits.annotationProcessors(all, description);
         Stream.concat(ofProcessors.stream(), ofCompiler.stream()).forEach(notes::addLimit);
+        MissingLibraries.javaFx(all).ifPresent(notes::addLimit);
+        MissingLibraries.inProject(all, description, project).forEach(notes::addLimit);
         progress.accept("compiling the project");
         JUnitSources sources = new CompilableSources(program, compiler, notes)
                 .of(all, release, skipsFailing, found.cases().map(CaseTests::program));
+        notes.keepOnly(
+                sources.reference().stream().map(JUnitSources.Source::place).toList());
         JUnitBuild build = build(sources, release);
         ofCompiler.forEach(notes::addCause);
         if (skipsFailing && !ofProcessors.isEmpty()) {
             notes.add("Assay runs no annotation processors, so any test that needs one is skipped.");
         }
+        JUnitSources lab = usable(
+                libraries.withMainLibraries(sources, build),
+                build,
+                !start.tests().isEmpty());
+        // A lab that moves to another runtime loses its heap.
+        boolean staysStandard = !Capability.METERING.isOf(
+                Optional.of(description.one(Field.RUNTIME).orElse(start.setup().runtime())));
+        int heap = description
+                .one(Field.HEAP)
+                .orElse(
+                        staysStandard
+                                ? start.setup().project().heapMegabytes()
+                                : ProjectSettings.DEFAULT_HEAP_MEGABYTES);
         return new Built(
-                usable(
-                        libraries.withMainLibraries(sources, build),
-                        build,
-                        !start.tests().isEmpty()),
-                build);
+                lab.with(lab.libraries(), lab.setup().with(lab.setup().project().withHeap(heap))), build);
     }
 
-    private Observed observe(Found found, Built built, ProjectFiles project, EarlierImport earlier) throws IOException {
+    private Observed observe(Found found, Built built, ProjectFiles project, EarlierImport earlier, List<String> data)
+            throws IOException {
         JUnitSources sources = built.sources();
         Surefire surefire = found.surefire();
         Optional<PlainResults> plain = Optional.empty();
@@ -278,7 +305,7 @@ public final class ProjectImport {
         }
         List<String> leftOut = new ArrayList<>();
         sources = files.addTo(
-                selected(sources, built.build(), surefire, plain, leftOut), project, description, earlier, notes);
+                selected(sources, built.build(), surefire, plain, leftOut), project, description, earlier, data, notes);
         return new Observed(sources, plain, leftOut);
     }
 
@@ -294,6 +321,7 @@ public final class ProjectImport {
         List<JUnitRuntime> runtimes = description.one(Field.RUNTIME).isPresent() || keepsRuntime
                 ? List.of(description.one(Field.RUNTIME).orElse(start.setup().runtime()))
                 : choice.worthTrying(sources, build, observed.plain());
+        runtimes = choice.withHeap(runtimes, sources.setup().project().heapMegabytes(), start);
         if (cases.isPresent()) {
             sources = cases.get().addTo(sources);
         } else if (start.has(Capability.CONSOLE_PROGRAM)) {

@@ -2,6 +2,7 @@ package dev.assay.grader.mutate;
 
 import dev.assay.grader.Parallel;
 import dev.assay.grader.coverage.Coverage;
+import dev.assay.grader.examine.Jobs;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -38,7 +39,7 @@ public final class MutantExamination {
         List<LabManifest.Test> tests = lab.manifest().tests().stream()
                 .filter(test -> test.points() > 0 || lab.manifest().isRequired(test))
                 .toList();
-        int atOnce = Runtime.getRuntime().availableProcessors();
+        int atOnce = Jobs.forLabs(List.of(lab));
         Coverage coverage = solutions.coverage(program, all -> all.withTests(tests).withReference(reference), atOnce);
         SolutionExaminer selective = solutions.using(coverage);
         TestOrder order = new TestOrder(tests, coverage::wallMillis);

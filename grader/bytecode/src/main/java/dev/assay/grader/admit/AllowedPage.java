@@ -86,7 +86,7 @@ public final class AllowedPage {
 
     /** The page for one JUnit lab. */
     public static String markdown(JUnitSetup setup) {
-        return !setup.allowsAll() ? markdown(setup.runtime()) : """
+        String page = !setup.allowsAll() ? markdown(setup.runtime()) : """
                 # What you may use in a JUnit lab
                 Write ordinary Java. This lab allows all classes of the JDK and of the libraries that it supplies.
 
@@ -96,6 +96,7 @@ public final class AllowedPage {
 
                 Staff can see where your code uses reflection, class loaders, native code or file descriptors.
                 """;
+        return page.replace("512 MB of memory", setup.project().heapMegabytes() + " MB of memory");
     }
 
     /** The page for a runtime's allow-list. A topic of a later allow-list replaces the earlier topic of the same title. */

@@ -50,6 +50,7 @@ final class JUnitManifestJson {
                 "mainLibraries",
                 "allowsExit",
                 "computesLong",
+                "heapMegabytes",
                 "properties",
                 "sourceFolders",
                 "schedules",
@@ -143,6 +144,10 @@ final class JUnitManifestJson {
         if (setup.project().allowsExit() && !setup.has(Capability.METERING)) {
             lab.get("runtime").expected("\"deterministic\" or \"threads\" in a lab with allowsExit");
         }
+        if (setup.project().heapMegabytes() != ProjectSettings.DEFAULT_HEAP_MEGABYTES
+                && setup.has(Capability.METERING)) {
+            lab.get("runtime").expected("\"standard\" in a lab with heapMegabytes");
+        }
         if (setup.libraryClasses().contains(JUnitSetup.ALL) && !setup.allowsAll()) {
             lab.get("runtime").expected("\"standard\" in a lab whose libraryClasses has \"all\"");
         }
@@ -161,7 +166,12 @@ final class JUnitManifestJson {
                 lab.get("usesTestLibraries").ifPresent().map(JsonValue::bool).orElse(false),
                 strings(lab.get("mainLibraries")),
                 lab.get("allowsExit").ifPresent().map(JsonValue::bool).orElse(false),
-                lab.get("computesLong").ifPresent().map(JsonValue::bool).orElse(false));
+                lab.get("computesLong").ifPresent().map(JsonValue::bool).orElse(false),
+                lab.get("heapMegabytes")
+                        .ifPresent()
+                        .map(size ->
+                                size.intValue(ProjectSettings.MIN_HEAP_MEGABYTES, ProjectSettings.MAX_HEAP_MEGABYTES))
+                        .orElse(ProjectSettings.DEFAULT_HEAP_MEGABYTES));
     }
 
     private static Part part(JsonValue part) {
@@ -255,6 +265,9 @@ final class JUnitManifestJson {
         }
         if (setup.project().computesLong() && !setup.has(Capability.METERING)) {
             json.addProperty("computesLong", true);
+        }
+        if (setup.project().heapMegabytes() != ProjectSettings.DEFAULT_HEAP_MEGABYTES) {
+            json.addProperty("heapMegabytes", setup.project().heapMegabytes());
         }
         if (!setup.project().properties().isEmpty()) {
             json.add(

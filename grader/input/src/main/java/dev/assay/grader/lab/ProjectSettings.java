@@ -14,6 +14,7 @@ import java.util.TreeMap;
  * @param mainLibraries file names of the lab's jars that submissions are compiled with even if the solution does not use them
  * @param allowsExit whether submissions may call {@code System.exit}; only in a metered runtime
  * @param computesLong whether the tests run long enough for the JVM's optimizing compiler to pay; only in the standard runtime
+ * @param heapMegabytes the heap of the test process, from 128 to 4096; only in the standard runtime
  */
 public record ProjectSettings(
         SortedMap<String, String> properties,
@@ -21,7 +22,14 @@ public record ProjectSettings(
         boolean usesTestLibraries,
         List<String> mainLibraries,
         boolean allowsExit,
-        boolean computesLong) {
+        boolean computesLong,
+        int heapMegabytes) {
+    /** The heap of a test process, unless a lab in the standard runtime sets another. */
+    public static final int DEFAULT_HEAP_MEGABYTES = 512;
+
+    public static final int MIN_HEAP_MEGABYTES = 128;
+    public static final int MAX_HEAP_MEGABYTES = 4096;
+
     /** The settings of a lab whose manifest states none. */
     public static final ProjectSettings NONE = new ProjectSettings(new TreeMap<>(), List.of(), false, List.of());
 
@@ -38,16 +46,24 @@ public record ProjectSettings(
             List<String> sourceFolders,
             boolean usesTestLibraries,
             List<String> mainLibraries) {
-        this(properties, sourceFolders, usesTestLibraries, mainLibraries, false, false);
+        this(properties, sourceFolders, usesTestLibraries, mainLibraries, false, false, DEFAULT_HEAP_MEGABYTES);
     }
 
     /** The same settings, but submissions may call {@code System.exit}. */
     public ProjectSettings allowingExit() {
-        return new ProjectSettings(properties, sourceFolders, usesTestLibraries, mainLibraries, true, computesLong);
+        return new ProjectSettings(
+                properties, sourceFolders, usesTestLibraries, mainLibraries, true, computesLong, heapMegabytes);
     }
 
     /** The same settings, for tests that compute for a long time. */
     public ProjectSettings computingLong() {
-        return new ProjectSettings(properties, sourceFolders, usesTestLibraries, mainLibraries, allowsExit, true);
+        return new ProjectSettings(
+                properties, sourceFolders, usesTestLibraries, mainLibraries, allowsExit, true, heapMegabytes);
+    }
+
+    /** The same settings with another heap. */
+    public ProjectSettings withHeap(int megabytes) {
+        return new ProjectSettings(
+                properties, sourceFolders, usesTestLibraries, mainLibraries, allowsExit, computesLong, megabytes);
     }
 }

@@ -104,15 +104,16 @@ final class ChildFactory implements ChildProcess.Source {
     /** Extends the command line of the deterministic runtime, so that both use the same start-up cache. */
     private JvmStart standard(Lab lab) throws IOException {
         JvmStart usual = start(lab);
-        List<String> flags = standardFlags(usual.flags(), TestLibraries.neededBy(lab, installation));
+        List<String> flags = standardFlags(usual.flags(), TestLibraries.neededBy(lab, installation),
+                lab.manifest().setup().project().heapMegabytes());
         flags.addAll(NativeAccess.denials(lab));
         flags.addAll(lab.manifest().setup().project().computesLong() ? JvmStart.LONG_RUN : List.of());
         return new JvmStart(flags, usual.classPath(), MAIN);
     }
 
     @Override
-    public ChildProcess startPlainRun(boolean usesMockito) throws IOException {
-        List<String> flags = standardFlags(JvmChildProcess.FLAGS, usesMockito ? installation.testLibraries() : List.of());
+    public ChildProcess startPlainRun(boolean usesMockito, int heapMegabytes) throws IOException {
+        List<String> flags = standardFlags(JvmChildProcess.FLAGS, usesMockito ? installation.testLibraries() : List.of(), heapMegabytes);
         flags.add("--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED");
         flags.addAll(JvmStart.LONG_RUN);
         Path agent = installation.childJars().stream()
@@ -123,9 +124,10 @@ final class ChildFactory implements ChildProcess.Source {
                 new JvmStart(flags, classPath, PLAIN_MAIN), CacheUse.none("different class path"), Optional.empty());
     }
 
-    private static List<String> standardFlags(List<String> usual, List<Path> testLibraries) {
+    private static List<String> standardFlags(List<String> usual, List<Path> testLibraries, int heapMegabytes) {
         List<String> flags = new ArrayList<>(usual);
         flags.removeIf(flag -> flag.matches("-XX:hashCode=.*|-Xss.*|-Xmn.*"));
+        flags.replaceAll(flag -> flag.startsWith("-Xmx") ? "-Xmx" + heapMegabytes + "m" : flag);
         flags.addAll(List.of("-Dassay.runtime=standard", "-Djava.awt.headless=true", "-Dstdout.encoding=UTF-8", "-Xss2m",
                 "-XX:+ExitOnOutOfMemoryError", "-XX:ActiveProcessorCount=4", "-XX:MaxJavaStackTraceDepth=256",
                 "-XX:MaxMetaspaceSize=512m", "-XX:MaxDirectMemorySize=256m"));

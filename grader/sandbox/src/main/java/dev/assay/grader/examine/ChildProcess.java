@@ -87,7 +87,7 @@ interface ChildProcess extends AutoCloseable {
         }
 
         /** Starts a confined child for the comparison run of an import. */
-        default ChildProcess startPlainRun(boolean usesMockito) throws IOException {
+        default ChildProcess startPlainRun(boolean usesMockito, int heapMegabytes) throws IOException {
             throw new IOException("there is no such child");
         }
 

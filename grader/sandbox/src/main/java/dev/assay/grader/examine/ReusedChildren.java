@@ -89,8 +89,8 @@ final class ReusedChildren implements ChildProcess.Source {
     }
 
     @Override
-    public ChildProcess startPlainRun(boolean usesMockito) throws IOException {
-        return source.startPlainRun(usesMockito);
+    public ChildProcess startPlainRun(boolean usesMockito, int heapMegabytes) throws IOException {
+        return source.startPlainRun(usesMockito, heapMegabytes);
     }
 
     @Override

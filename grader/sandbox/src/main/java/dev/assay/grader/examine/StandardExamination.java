@@ -126,7 +126,12 @@ final class StandardExamination {
             if (code.getAsInt() == OUT_OF_MEMORY) {
                 if (transcript.outcomes().size() == finishedBefore) {
                     String text =
-                            "Your code needed more than this lab's limit of 512 MB of memory. Look for a collection or string that keeps growing.";
+                            "Your code needed more than this lab's limit of %d MB of memory. Look for a collection or string that keeps growing."
+                                    .formatted(request.lab()
+                                            .manifest()
+                                            .setup()
+                                            .project()
+                                            .heapMegabytes());
                     take(Finished.stopped(running.get(), "MEMORY", text, "", 0));
                 }
             } else if (running.equals(repeated)) {

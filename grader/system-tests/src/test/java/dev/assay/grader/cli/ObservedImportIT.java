@@ -181,7 +181,8 @@ class ObservedImportIT {
                 "This passes in plain JUnit, where it loads classes again",
                 "This also fails when JUnit runs the unchanged project in the sandbox",
                 "no other hosts, display, environment variables",
-                "Tests get 512 MB of memory, even if",
+                "The lab gives tests 512 MB of memory, even if",
+                "add --runtime standard --heap 2048",
                 "did not get past TillTest#exits")) {
             assertTrue(refused.err().contains(part), part + "\n" + refused.err());
         }

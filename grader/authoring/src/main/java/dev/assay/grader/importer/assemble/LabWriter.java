@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,7 +51,9 @@ public record LabWriter(Path pack, Notes notes) {
                         sources.starter().isEmpty()
                                 ? "the marks in the solution"
                                 : "labs/%s/src/starter".formatted(id)));
-        var instructions = project.instructions();
+        var instructions = record.handout().isPresent()
+                ? Optional.of(chosen(record.handout().get(), project, id))
+                : project.instructions();
         if (instructions.isEmpty() && Files.notExists(pack.resolve("handouts/%s.md".formatted(id)))) {
             project.readmeAbove()
                     .ifPresent(file -> notes.add(
@@ -83,6 +86,21 @@ public record LabWriter(Path pack, Notes notes) {
                                     .toList()));
         }
         return written;
+    }
+
+    /** A PDF is copied into the pack, and the handout links to it. */
+    private ProjectFiles.Instructions chosen(String path, ProjectFiles project, String id) throws IOException {
+        Path file = project.root().resolve(path).normalize();
+        if (!path.matches("(?i).*\\.pdf")) {
+            return new ProjectFiles.Instructions(
+                    path, JUnitSources.text(file, path).strip(), file.getParent());
+        }
+        String link = "figures/%s/handout.pdf".formatted(id);
+        Path copy = pack.resolve("handouts").resolve(link);
+        Files.createDirectories(copy.getParent());
+        Files.write(copy, Files.readAllBytes(file));
+        return new ProjectFiles.Instructions(
+                path, "The assignment is in [this PDF](%s).".formatted(link), file.getParent());
     }
 
     /** Copies the files that were edited in the pack to a place where the import does not overwrite them. */

@@ -4,6 +4,7 @@ import dev.assay.grader.importer.description.CaseOptions;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Surefire;
+import dev.assay.grader.importer.files.CommentedCode;
 import dev.assay.grader.importer.files.EarlierImport;
 import dev.assay.grader.importer.files.Globs;
 import dev.assay.grader.importer.files.JavaFile;
@@ -354,9 +355,11 @@ public final class SourceRoles {
         List<Source> stubs = Stubs.of(reference);
         List<JavaFile> emptied =
                 solution.stream().filter(file -> !stubs.contains(file.source())).toList();
-        notes.add("The project has no starter code, so the skeleton is the solution without method bodies and private"
-                + " members. Its comments are kept; review them. Students have to write all of these files. If the course"
-                + " provides one, repeat the import with --update --supplied NAME: " + Notes.places(emptied));
+        notes.addAboutSolution(
+                "The project has no starter code, so the skeleton is the solution without method bodies and private"
+                        + " members. Its comments are kept, except for code; review them. Students have to write all of these files. If the course"
+                        + " provides one, repeat the import with --update --supplied NAME: ",
+                emptied.stream().map(file -> file.source().place()).toList());
         List<String> generated = reference.stream()
                 .filter(source -> GENERATED.matcher(source.text()).find())
                 .map(Source::place)
@@ -366,7 +369,23 @@ public final class SourceRoles {
                     "Warning: students would have to write files that are marked as generated. To provide them, repeat"
                             + " the import with --update --supplied " + String.join(" --supplied ", generated));
         }
-        return stubs;
+        return withoutCommentedCode(stubs, reference);
+    }
+
+    private List<Source> withoutCommentedCode(List<Source> stubs, List<Source> reference) {
+        List<Source> cleaned = new ArrayList<>();
+        List<String> places = new ArrayList<>();
+        for (Source stub : stubs) {
+            CommentedCode comments = CommentedCode.in(stub.text());
+            List<Integer> lines = comments.linesIn(reference.get(cleaned.size()).text());
+            lines.forEach(line -> places.add(stub.place() + ":" + line));
+            cleaned.add(new Source(stub.path(), stub.place(), comments.rest()));
+        }
+        if (!places.isEmpty()) {
+            notes.add("Commented-out code was removed from the skeleton, because it may show a solution: "
+                    + String.join(", ", places));
+        }
+        return cleaned;
     }
 
     private Split split(List<JavaFile> helpers) {

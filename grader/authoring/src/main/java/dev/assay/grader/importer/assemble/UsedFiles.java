@@ -3,6 +3,7 @@ package dev.assay.grader.importer.assemble;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.files.DataFiles;
 import dev.assay.grader.importer.files.EarlierImport;
 import dev.assay.grader.importer.files.Globs;
 import dev.assay.grader.importer.files.JavaFile;
@@ -19,8 +20,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,9 +34,14 @@ import java.util.stream.Stream;
  * @param sourceFolders where tests read the solution's sources
  */
 public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolders) {
-    /** The lab with these files, and with the project's other resources as far as there is room. */
+    /** The lab with these files, and with the project's other resources as far as there is room. The globs in {@code data} add further files. */
     public JUnitSources addTo(
-            JUnitSources lab, ProjectFiles project, ProjectDescription description, EarlierImport earlier, Notes notes)
+            JUnitSources lab,
+            ProjectFiles project,
+            ProjectDescription description,
+            EarlierImport earlier,
+            List<String> data,
+            Notes notes)
             throws IOException {
         SortedMap<String, Path> files = project.resources(users::containsKey);
         project.contents().forEach((path, file) -> {
@@ -43,6 +51,11 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
                 files.put(key, file);
             }
         });
+        DataFiles others = new DataFiles(project, files, users);
+        others.requireEachToSelect(description.all(Field.DATA));
+        SortedMap<String, Path> added = others.selectedBy(new Globs("--data", data));
+        Set<Path> kept = Set.copyOf(files.values());
+        files.putAll(added);
         Globs hidden = new Globs("--hidden", description.all(Field.HIDDEN));
         Globs published = new Globs("--public", description.all(Field.PUBLIC));
         List<JavaFile> tests =
@@ -60,6 +73,7 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
         SortedMap<String, byte[]> open = new TreeMap<>();
         SortedMap<String, byte[]> secret = new TreeMap<>();
         List<String> tooLarge = new ArrayList<>();
+        List<String> listed = new ArrayList<>();
         long room = JUnitBuild.MAX_RESOURCE_BYTES;
         for (String key : files.keySet().stream()
                 .sorted(Comparator.comparing((String one) -> !users.containsKey(one))
@@ -75,12 +89,28 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
             // A submission may read the program's own resources at other times than the solution does.
             boolean isForHidden =
                     users.getOrDefault(key, ofUnused) == Visibility.HIDDEN && !path.startsWith("src/main/resources/");
+            if (added.containsKey(key)) {
+                // A second copy of one of the lab's files could publish a hidden one.
+                isForHidden = !others.isBesidePublicData(key) || kept.contains(added.get(key));
+            }
             boolean isHidden = hidden.select(path)
                     || (!published.select(path) && earlier.isHidden().getOrDefault(key, isForHidden));
+            if (added.containsKey(key)) {
+                listed.add(path + (isHidden ? " (hidden)" : " (public)"));
+            }
             (isHidden ? secret : open)
                     .put(
                             isFolder ? key + ExaminationOrder.FOLDER_MARK : key,
                             isFolder ? new byte[0] : Files.readAllBytes(files.get(key)));
+        }
+        if (!listed.isEmpty()) {
+            notes.add("Added by --data:\n" + listed.stream().sorted().collect(Collectors.joining("\n")));
+        }
+        List<String> leftOut = others.leftOut(added.keySet());
+        if (!leftOut.isEmpty()) {
+            notes.add(
+                    "Left out, because no test opens them with your solution. If a student's solution may, add them with --update --data GLOB:\n"
+                            + String.join("\n", leftOut));
         }
         if (!tooLarge.isEmpty()) {
             notes.addCause("Left out, because a lab's files may take only %d MB: %s"
@@ -95,10 +125,11 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
                 lab.libraries(),
                 lab.setup()
                         .with(new ProjectSettings(
-                                settings.properties(),
-                                sourceFolders,
-                                settings.usesTestLibraries(),
-                                settings.mainLibraries())));
+                                        settings.properties(),
+                                        sourceFolders,
+                                        settings.usesTestLibraries(),
+                                        settings.mainLibraries())
+                                .withHeap(settings.heapMegabytes())));
     }
 
     /** Whether a folder exists anyway because of another entry. */

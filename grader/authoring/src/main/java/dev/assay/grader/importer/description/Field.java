@@ -44,6 +44,9 @@ public record Field<T>(String name, Class<T> type, Function<T, ?> key, Merge mer
     public static final Field<String> PUBLIC = list("public", String.class);
     public static final Field<String> SUPPLIED = list("supplied", String.class);
     public static final Field<String> ALLOW = list("allow", String.class);
+    public static final Field<String> DATA = list("data", String.class);
+    public static final Field<Path> HANDOUT = single("handout", Path.class);
+    public static final Field<Integer> HEAP = single("heapMegabytes", Integer.class);
     public static final Field<Surefire> SELECTION = single("selection", Surefire.class);
     public static final Field<CaseOptions> CASES = single("cases", CaseOptions.class);
 

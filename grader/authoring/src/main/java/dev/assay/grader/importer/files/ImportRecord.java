@@ -11,16 +11,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What an import took from a project and {@code lab.json} does not show. It lies beside that file.
  *
  * @param unit how many hundredths of a point {@code lab.json} had for one unit of weight; 0 if that is unknown
  * @param tests what the sources said about each test
+ * @param data the globs of {@code --data}
+ * @param handout the file of {@code --handout}, by its path from the project
+ * @param mainResources the public resources that come from {@code src/main/resources}, by their paths in that folder
  */
-public record ImportRecord(double unit, List<Declared> tests) {
+public record ImportRecord(
+        double unit, List<Declared> tests, List<String> data, Optional<String> handout, List<String> mainResources) {
     /** The record of a new lab, and of one that was imported before records were kept. */
-    public static final ImportRecord NONE = new ImportRecord(0, List.of());
+    public static final ImportRecord NONE = new ImportRecord(0, List.of(), List.of(), Optional.empty(), List.of());
 
     /**
      * What the source of a test declares.
@@ -47,7 +54,10 @@ public record ImportRecord(double unit, List<Declared> tests) {
                                             test.get("method").string(),
                                             test.get("title").string(),
                                             test.get("weight").intValue(0, Integer.MAX_VALUE),
-                                            test.get("cases").intValue(0, Integer.MAX_VALUE)))));
+                                            test.get("cases").intValue(0, Integer.MAX_VALUE))),
+                            json.get("data").list(JsonValue::string),
+                            json.get("handout").optional().map(JsonValue::string),
+                            json.get("mainResources").list(JsonValue::string)));
         } catch (InvalidJson e) {
             throw new InvalidLab(List.of("%s is damaged; restore or delete it: %s".formatted(file, e.getMessage())));
         }
@@ -55,15 +65,18 @@ public record ImportRecord(double unit, List<Declared> tests) {
 
     /** This record with other tests. */
     public ImportRecord with(double otherUnit, List<Declared> otherTests) {
-        return new ImportRecord(otherUnit, otherTests);
+        return new ImportRecord(otherUnit, otherTests, data, handout, mainResources);
     }
 
     /** The text of the file. */
     public String json() {
+        Map<String, Object> json =
+                new TreeMap<>(Map.of("unit", unit, "tests", tests, "data", data, "mainResources", mainResources));
+        handout.ifPresent(path -> json.put("handout", path));
         return new GsonBuilder()
                         .setPrettyPrinting()
                         .disableHtmlEscaping()
                         .create()
-                        .toJson(this) + "\n";
+                        .toJson(json) + "\n";
     }
 }

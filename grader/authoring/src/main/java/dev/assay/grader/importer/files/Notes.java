@@ -1,5 +1,6 @@
 package dev.assay.grader.importer.files;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +19,22 @@ public final class Notes {
     /** A note that is added again is shown once, as its latest kind. */
     private final Map<String, Kind> notes = new LinkedHashMap<>();
 
+    private final Map<String, List<String>> solutionPlaces = new LinkedHashMap<>();
+
     /** Adds something to review if the import succeeds. */
     public void add(String text) {
         notes.put(text, Kind.DECISION);
+    }
+
+    /** Adds a text that is followed by files of the solution, as far as the lab {@linkplain #keepOnly keeps} them. */
+    public void addAboutSolution(String text, List<String> places) {
+        add(text);
+        solutionPlaces.put(text, new ArrayList<>(places));
+    }
+
+    /** Sets which files of the solution the lab has. */
+    public void keepOnly(List<String> places) {
+        solutionPlaces.values().forEach(listed -> listed.retainAll(places));
     }
 
     /** Adds something that may also explain a failure. */
@@ -49,7 +63,9 @@ public final class Notes {
     }
 
     private Stream<String> of(Kind kind) {
-        return notes.keySet().stream().filter(text -> notes.get(text) == kind);
+        return notes.keySet().stream()
+                .filter(text -> notes.get(text) == kind)
+                .map(text -> text + list(solutionPlaces.getOrDefault(text, List.of())));
     }
 
     /** Names separated by commas; of many, only the first ones. */

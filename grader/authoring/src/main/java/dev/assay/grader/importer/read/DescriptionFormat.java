@@ -12,6 +12,7 @@ import dev.assay.grader.io.JsonValue;
 import dev.assay.grader.io.UserPath;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.lab.ProjectSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -61,6 +62,12 @@ record DescriptionFormat(Path root) {
                 texts(Field.PUBLIC),
                 texts(Field.SUPPLIED),
                 texts(Field.ALLOW),
+                texts(Field.DATA),
+                one(Field.HANDOUT, json -> path(json, Files::isRegularFile, "a file"), this::relative),
+                one(
+                        Field.HEAP,
+                        json -> json.intValue(ProjectSettings.MIN_HEAP_MEGABYTES, ProjectSettings.MAX_HEAP_MEGABYTES),
+                        size -> size),
                 one(Field.SELECTION, DescriptionFormat::selection, selection -> selection),
                 one(Field.CASES, this::cases, this::casesJson),
                 settings(Field.VALIDATOR_FLAGS, _ -> true),

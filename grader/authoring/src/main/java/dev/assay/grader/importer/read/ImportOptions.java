@@ -26,6 +26,9 @@ import java.util.Optional;
  * @param allowed further classes of the JDK that student code may use
  * @param runtime empty to let the import choose
  * @param cases empty if the project has only JUnit tests
+ * @param data globs for further data files
+ * @param handout a Markdown or PDF file
+ * @param heapMegabytes empty for the default, or the lab's present heap
  */
 public record ImportOptions(
         Path project,
@@ -41,13 +44,19 @@ public record ImportOptions(
         List<String> published,
         List<String> allowed,
         Optional<JUnitRuntime> runtime,
-        Optional<CaseOptions> cases) {
+        Optional<CaseOptions> cases,
+        List<String> data,
+        Optional<Path> handout,
+        Optional<Integer> heapMegabytes) {
     /** What the options say about the project in {@code root}, apart from its cases. */
     ProjectDescription describe(Path root) {
         var found = new ProjectDescription.Builder(root, "the command line");
         solution.ifPresent(folder -> found.add(Field.SOLUTION, folder));
         starter.ifPresent(folder -> found.add(Field.STARTER, folder));
         runtime.ifPresent(chosen -> found.add(Field.RUNTIME, chosen));
+        handout.ifPresent(file -> found.add(Field.HANDOUT, file));
+        heapMegabytes.ifPresent(size -> found.add(Field.HEAP, size));
+        found.addAll(Field.DATA, data);
         found.addAll(Field.HIDDEN, hidden);
         found.addAll(Field.TESTS, tests);
         found.addAll(Field.SHARED, shared);

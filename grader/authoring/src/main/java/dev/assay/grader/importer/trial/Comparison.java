@@ -13,6 +13,7 @@ import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.trial.PlainResults.FileUse;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.ProjectSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -114,7 +115,7 @@ public record Comparison(
                     copy.sources().setup().project().properties());
             results.take(new PlainEvent(PlainEvent.Kind.CLASS, left.getFirst()));
             Optional<String> end = examiner.runPlainly(
-                    new PlainExamination(order, zip -> copy.addTo(zip, omitted), events), usesMockito);
+                    new PlainExamination(order, zip -> copy.addTo(zip, omitted), events), usesMockito, heapMegabytes());
             if (end.isEmpty()) {
                 left.subList(0, left.indexOf(results.type) + 1).clear();
                 continue;
@@ -141,9 +142,22 @@ public record Comparison(
 
     private void noteStop(String cause, List<String> tests) {
         String advice = cause.contains("OutOfMemoryError: Java heap space")
-                ? "\nTests get 512 MB of memory, even if the build asks for more with -Xmx. Make their data smaller."
+                ? "\nThe lab gives tests %d MB of memory, even if the build asks for more with -Xmx. %s"
+                        .formatted(heapMegabytes(), heapAdvice())
                 : "";
         notes.addCause("JUnit's run of the unchanged project did not get past %s. %s%s"
                 .formatted(String.join(", ", tests), cause, advice));
+    }
+
+    private int heapMegabytes() {
+        return copy.sources().setup().project().heapMegabytes();
+    }
+
+    private String heapAdvice() {
+        int max = ProjectSettings.MAX_HEAP_MEGABYTES;
+        return heapMegabytes() == max
+                ? "Make their data smaller."
+                : "To raise that limit, add --runtime standard --heap %d (at most %d)."
+                        .formatted(Math.min(4 * heapMegabytes(), max), max);
     }
 }

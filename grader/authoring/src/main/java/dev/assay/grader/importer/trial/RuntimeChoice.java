@@ -19,6 +19,7 @@ import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.ProjectSettings;
 import dev.assay.grader.pack.JUnitBuild;
 import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
@@ -127,7 +128,7 @@ public final class RuntimeChoice {
                     .toList();
         }
 
-        /** Whether a test needs {@code --allow} or more memory, so that no earlier runtime can pass it. */
+        /** Whether a test needs {@code --allow} or {@code --heap}, which only the standard runtime has. */
         boolean needsOptions() {
             Stream<LabManifest.Test> withoutMemory = run.stream()
                     .flatMap(done -> done.failures().entrySet().stream())
@@ -222,6 +223,19 @@ public final class RuntimeChoice {
                         ? List.of(JUnitRuntime.values())
                         : List.of(JUnitRuntime.DETERMINISTIC, JUnitRuntime.STANDARD),
                 build);
+    }
+
+    /** The runtimes that remain with this heap. Only the standard runtime can have another than the default. */
+    public List<JUnitRuntime> withHeap(List<JUnitRuntime> runtimes, int megabytes, LabManifest start) {
+        if (megabytes == ProjectSettings.DEFAULT_HEAP_MEGABYTES) {
+            return runtimes;
+        }
+        boolean isDecided =
+                description.one(Field.RUNTIME).isPresent() || !start.tests().isEmpty();
+        if (isDecided && !runtimes.contains(JUnitRuntime.STANDARD)) {
+            throw new InvalidLab(List.of("--heap needs the standard runtime; add --runtime standard"));
+        }
+        return List.of(JUnitRuntime.STANDARD);
     }
 
     /** Tells which classes the tests may need. Cases are not part of the plain run. */

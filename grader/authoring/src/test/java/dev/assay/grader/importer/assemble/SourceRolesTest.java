@@ -137,11 +137,14 @@ class SourceRolesTest {
                         List.of(),
                         List.of(),
                         Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
                         Optional.empty()),
                 PomRepository.NONE);
         ProjectFiles files = new ProjectFiles(description);
         JUnitSources lab = new SourceRoles(description, files, Surefire.ALL, EarlierImport.NONE, notes).sources();
-        return NamedFiles.in(lab, files).addTo(lab, files, description, EarlierImport.NONE, new Notes());
+        return NamedFiles.in(lab, files).addTo(lab, files, description, EarlierImport.NONE, List.of(), new Notes());
     }
 
     private static String test(String name, String resources) {

@@ -248,7 +248,10 @@ class CaseFilesTest {
                         List.of(),
                         List.of(),
                         Optional.empty(),
-                        Optional.of(cases)),
+                        Optional.of(cases),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty()),
                 PomRepository.NONE);
     }
 
@@ -260,7 +263,8 @@ class CaseFilesTest {
         files.removeFrom(project);
         JUnitSources found = new SourceRoles(description, project, Surefire.ALL, earlier, new Notes()).sources();
         return new CaseTests(files, description, earlier, found.reference())
-                .addTo(new UsedFiles(Map.of(), List.of()).addTo(found, project, description, earlier, new Notes()));
+                .addTo(new UsedFiles(Map.of(), List.of())
+                        .addTo(found, project, description, earlier, List.of(), new Notes()));
     }
 
     private void assertRefused(String message) {

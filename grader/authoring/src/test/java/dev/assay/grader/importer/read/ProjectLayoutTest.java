@@ -200,6 +200,9 @@ class ProjectLayoutTest {
                         List.of(),
                         List.of(),
                         Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
                         Optional.empty()),
                 PomRepository.NONE);
         JUnitSources lab = new SourceRoles(

@@ -3,6 +3,7 @@ package dev.assay.grader.cli.author;
 import dev.assay.grader.importer.description.CaseOptions;
 import dev.assay.grader.importer.read.ImportOptions;
 import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.lab.ProjectSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,6 +92,26 @@ final class ProjectOptions {
             description =
                     "Publish these test files although they have @GradedTest, or were hidden before --update. You can repeat the option.")
     private List<String> published = List.of();
+
+    @Option(
+            names = "--data",
+            paramLabel = "GLOB",
+            description =
+                    "Add the data files that match, although your solution does not open them. They are hidden unless a"
+                            + " public test reads in their folder. You can repeat the option.")
+    private List<String> data = List.of();
+
+    @Option(
+            names = "--handout",
+            paramLabel = "FILE",
+            description = "The handout, in Markdown or PDF (default: the project's README).")
+    private Path handout;
+
+    @Option(
+            names = "--heap",
+            paramLabel = "MB",
+            description = "The memory for each test in the standard runtime, from 128 to 4096 MB (default: 512).")
+    private Integer heapMegabytes;
 
     @Option(
             names = "--allow",
@@ -187,6 +208,9 @@ final class ProjectOptions {
                     "--supplied",
                     "--public",
                     "--allow",
+                    "--data",
+                    "--handout",
+                    "--heap",
                     "--runtime",
                     "--cases")) {
                 if (spec.commandLine().getParseResult().hasMatchedOption(name)) {
@@ -230,6 +254,17 @@ final class ProjectOptions {
                                             .map(JUnitRuntime::word)
                                             .toList()));
         }
+        if (heapMegabytes != null
+                && (heapMegabytes < ProjectSettings.MIN_HEAP_MEGABYTES
+                        || heapMegabytes > ProjectSettings.MAX_HEAP_MEGABYTES)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--heap %d: give megabytes, from %d to %d"
+                            .formatted(
+                                    heapMegabytes,
+                                    ProjectSettings.MIN_HEAP_MEGABYTES,
+                                    ProjectSettings.MAX_HEAP_MEGABYTES));
+        }
         return Optional.of(new ImportOptions(
                 project,
                 folder("--solution", solution),
@@ -244,7 +279,10 @@ final class ProjectOptions {
                 published,
                 allowed,
                 chosen,
-                cases == null ? Optional.empty() : Optional.of(caseOptions())));
+                cases == null ? Optional.empty() : Optional.of(caseOptions()),
+                data,
+                handout == null ? Optional.empty() : Optional.of(existing("--handout", handout)),
+                Optional.ofNullable(heapMegabytes)));
     }
 
     private CaseOptions caseOptions() throws IOException {

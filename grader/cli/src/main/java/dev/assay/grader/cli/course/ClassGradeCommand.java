@@ -135,10 +135,11 @@ final class ClassGradeCommand extends LabCommand {
         if (maxCommits < 1) {
             throw usage("--max-commits must be at least 1");
         }
-        int atOnce = jobs.count(spec);
+        jobs.validate(spec);
         Installation program = programForGrading(Set.of());
         Assignment assignment = store.assignment(labId, program, course);
         Lab lab = assignment.lab();
+        int atOnce = jobs.count(List.of(lab));
         store.course().filter(file -> !file.labs().isEmpty() && file.lab(labId).isEmpty()).ifPresent(file -> {
             throw usage("%s is not a lab of this course (%s); add it to labs in %s"
                     .formatted(labId, String.join(", ", file.labs().keySet()), file.file()));

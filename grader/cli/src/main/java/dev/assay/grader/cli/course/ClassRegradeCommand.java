@@ -14,6 +14,7 @@ import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.workflow.ClassUpdate;
+import dev.assay.grader.examine.Jobs;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Capability;
@@ -87,7 +88,7 @@ final class ClassRegradeCommand extends LabCommand {
                             grades.ledger().submissions(labId).values().stream()
                                     .flatMap(List::stream)
                                     .toList(),
-                            Runtime.getRuntime().availableProcessors(),
+                            Jobs.forLabs(List.of(lab)),
                             (result, count) -> {
                                 String student =
                                         PrintableText.line(result.student().id(), MOST_CHARS);

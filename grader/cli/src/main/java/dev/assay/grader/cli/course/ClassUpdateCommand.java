@@ -135,7 +135,8 @@ final class ClassUpdateCommand extends LabCommand {
         } else if (startsOver) {
             new CourseDatabase(course, place, store::say).forget();
         }
-        int threads = jobs.count(spec);
+        jobs.validate(spec);
+        int threads = jobs.count(labs.stream().map(Assignment::lab).toList());
         execution.isForWorkers &= !isDryRun;
         var request = new ClassUpdate.Request(
                 course,

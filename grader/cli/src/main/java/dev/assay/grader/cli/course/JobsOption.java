@@ -1,5 +1,8 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.examine.Jobs;
+import dev.assay.grader.lab.Lab;
+import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -10,18 +13,18 @@ final class JobsOption {
             names = "--jobs",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Number of submissions to grade in parallel (default: one per processor).")
+            description = "Number of submissions to grade in parallel (default: one per processor, as far as the memory allows).")
     private int jobs;
 
-    /**
-     * At least 1.
-     *
-     * @throws ParameterException if the option is negative
-     */
-    int count(CommandSpec command) {
+    /** @throws ParameterException if the option is negative */
+    void validate(CommandSpec command) {
         if (jobs < 0) {
             throw new ParameterException(command.commandLine(), "--jobs is %d; it must be at least 1".formatted(jobs));
         }
-        return jobs == 0 ? Runtime.getRuntime().availableProcessors() : jobs;
+    }
+
+    /** At least 1, if the option is valid. */
+    int count(List<Lab> labs) {
+        return jobs == 0 ? Jobs.forLabs(labs) : jobs;
     }
 }

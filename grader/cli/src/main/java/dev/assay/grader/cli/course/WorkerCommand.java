@@ -6,6 +6,7 @@ import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.SandboxLevelOption;
+import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.grading.ClassGrading;
 import dev.assay.grader.course.grading.GradingQueue;
 import dev.assay.grader.course.grading.GradingQueue.Kind;
@@ -68,7 +69,7 @@ public final class WorkerCommand extends LabCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        int atOnce = jobs.count(spec);
+        jobs.validate(spec);
         level.validate(spec);
         if (course.hasOverrides() && labIds.size() != 1) {
             throw usage("--overrides applies to one lab; name exactly one lab with --lab");
@@ -83,9 +84,13 @@ public final class WorkerCommand extends LabCommand {
                 terminal.say("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
-            Map<Kind, ClassGrading> labs = (wanted.isEmpty() ? program.labFolders().requireIds() : wanted).stream()
+            List<Assignment> assignments = (wanted.isEmpty() ? program.labFolders().requireIds() : wanted).stream()
                     .flatMap(text -> store.namesFor(text).stream())
-                    .map(name -> new ClassGrading(store.assignment(name, program, course), grader, grades.store()))
+                    .map(name -> store.assignment(name, program, course))
+                    .toList();
+            int atOnce = jobs.count(assignments.stream().map(Assignment::lab).toList());
+            Map<Kind, ClassGrading> labs = assignments.stream()
+                    .map(assignment -> new ClassGrading(assignment, grader, grades.store()))
                     .collect(Collectors.toMap(ClassGrading::kind, one -> one, (first, _) -> first));
             GradingQueue queue = new GradingQueue(grades.store(), labs.keySet());
             Set<GradingQueue.Job> failed = ConcurrentHashMap.newKeySet();

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -120,7 +121,7 @@ final class CourseSite {
     }
 
     /** The zip of an assignment's student project, with its deadline and how to submit. */
-    byte[] project(Course.Assignment assignment) throws IOException {
+    byte[] project(Course.Assignment assignment, Set<String> released) throws IOException {
         Lab lab = lab(assignment.name());
         Publication settings = file.publications().get(assignment.name());
         StudentPackage.Contents contents =
@@ -133,6 +134,7 @@ final class CourseSite {
         }
         return new StudentPackage(program, lab, contents)
                 .forAssignment(Optional.of(assignment))
+                .withReleasedLabs(released)
                 .bundle(earlierLab, Optional.empty())
                 .zipped(assignment.name());
     }

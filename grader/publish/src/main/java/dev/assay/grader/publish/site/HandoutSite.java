@@ -1,5 +1,6 @@
 package dev.assay.grader.publish.site;
 
+import dev.assay.grader.admit.AllowedPage;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.RuleText;
@@ -15,8 +16,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +32,7 @@ import java.util.stream.Stream;
  * @param withoutHandout ids of labs that have no handout; they are left out unless the site is for a course
  */
 public record HandoutSite(Bundle files, List<String> problems, List<String> warnings, List<String> withoutHandout) {
-    /** Guides beside the labs' handouts, in the order in which the site names them. */
+    /** The guides to the simulator, in the order in which the site names them. */
     static final List<String> GUIDES = List.of("docs/how-to/reading-a-failure.md", "docs/reference/what-you-may-use.md");
 
     /** Guides to what only labs with a contract offer. */
@@ -97,6 +100,7 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
                 .sorted(Comparator.comparingInt((Entry one) -> table.place(one.lab().id()))
                         .thenComparing(one -> one.lab().id()))
                 .toList();
+        Set<String> released = entries.stream().map(one -> one.lab().id()).collect(Collectors.toSet());
         Bundle files = new Bundle();
         Map<String, byte[]> images = new LinkedHashMap<>();
         Map<String, LabManifest> shown = new LinkedHashMap<>();
@@ -107,13 +111,17 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
             AssignedHandout text = one.handout().apply(source.isPresent() ? Files.readString(source.get()) : "");
             images.putAll(text.images());
             String complete = AssignedHandout.belowTitle(text.markdown(), one.courseDetails());
-            files.add(one.download(), OfflineHandout.of(tree.projects(), one.lab(), new AssignedHandout(complete, text.images())));
+            files.add(one.download(), OfflineHandout.of(tree.projects(), one.lab(), new AssignedHandout(complete, text.images()), released));
             handouts.put(one.name(), MarkdownDocument.of(handout(one.lab()), text.markdown()).as(one.name() + ".html"));
         }
         List<MarkdownDocument> guides = new ArrayList<>();
-        for (String guide : GUIDES) {
+        List<LabManifest> planned = course.map(one -> one.labs().stream().map(Course.Assignment::lab).toList())
+                .orElse(List.copyOf(shown.values()));
+        boolean usesSimulator = planned.stream().anyMatch(lab -> lab.has(Capability.CONTRACT));
+        for (String guide : usesSimulator ? GUIDES : List.<String>of()) {
             guides.add(MarkdownDocument.read(tree, guide));
         }
+        guides.addAll(allowLists(planned, usesSimulator));
         if (shown.values().stream().anyMatch(lab -> lab.has(Capability.CONTRACT))) {
             for (String path : CONTRACT_GUIDES) {
                 MarkdownDocument guide = MarkdownDocument.read(tree, path, text -> LabRows.only(List.copyOf(shown.keySet()), text));
@@ -130,14 +138,18 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
         images.forEach(files::add);
         List<MarkdownDocument> texts = new ArrayList<>(handouts.values());
         texts.addAll(guides);
-        SiteMap map = new SiteMap(tree, texts, api::placeOf, files);
-        Layout layout = new Layout(course.map(Course::title));
+        SiteMap map = new SiteMap(tree, texts, path -> usesSimulator ? api.placeOf(path) : Optional.empty(), files,
+                new Attachments(tree.projects(), released), "");
+        List<Page> apiPages = usesSimulator ? api.pages() : List.of();
+        Layout layout = new Layout(course.map(Course::title),
+                Stream.concat(guides.stream().map(MarkdownDocument::file), apiPages.stream().map(Page::file)).collect(Collectors.toSet()));
         Map<String, Page> labPages = new LinkedHashMap<>();
         // A JUnit lab's handout was a README, in which badges, HTML and links to the project's files are normal.
         List<String> warnings = new ArrayList<>();
         for (Entry one : entries) {
             LabManifest lab = one.lab();
-            Page page = handouts.get(one.name()).page("Lab", map, lab.has(Capability.IMPORTED_MATERIALS) ? warnings : problems)
+            boolean isImported = lab.has(Capability.IMPORTED_MATERIALS);
+            Page page = handouts.get(one.name()).page("Lab", map, isImported ? warnings : problems, isImported)
                     .with("offline", one.download());
             handouts.get(one.name()).formulaWarning().ifPresent(warnings::add);
             labPages.put(one.name(), lab.has(Capability.CONTRACT) ? page.with("contract", ApiReference.fileOf(lab.contract())) : page);
@@ -147,7 +159,7 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
         List<Page> pages = new ArrayList<>(labPages.values());
         List<Page> guidePages = guides.stream().map(guide -> guide.page("Guide", map, problems)).toList();
         pages.addAll(guidePages);
-        pages.addAll(api.pages());
+        pages.addAll(apiPages);
         if (course.isPresent()) {
             Optional<String> calendar = CourseCalendar.of(course.get());
             calendar.ifPresent(text -> files.add(CourseCalendar.FILE, text));
@@ -169,6 +181,21 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
         List<String> missing = labs.stream().map(Entry::lab)
                 .filter(lab -> tree.find(handout(lab)).isEmpty()).map(LabManifest::id).distinct().toList();
         return new HandoutSite(files, problems, warnings, missing);
+    }
+
+    /** A page for each allow-list of the JUnit labs. If the site has several lists, their titles name the labs. */
+    private static List<MarkdownDocument> allowLists(List<LabManifest> labs, boolean usesSimulator) {
+        Map<String, List<LabManifest>> byText = labs.stream().filter(lab -> !lab.has(Capability.CONTRACT))
+                .collect(Collectors.groupingBy(lab -> AllowedPage.markdown(lab.setup()), LinkedHashMap::new, Collectors.toList()));
+        List<MarkdownDocument> pages = new ArrayList<>();
+        byText.forEach((text, users) -> {
+            boolean isOnly = byText.size() == 1 && !usesSimulator;
+            String ids = users.stream().map(LabManifest::id).distinct().collect(Collectors.joining(", "));
+            pages.add(MarkdownDocument
+                    .of("docs/reference/what-you-may-use-junit.md", isOnly ? text : text.replaceFirst("(?m)^# .*", "# What you may use in " + ids))
+                    .as(isOnly ? "what-you-may-use.html" : "what-you-may-use.%s.html".formatted(users.getFirst().id())));
+        });
+        return pages;
     }
 
     /** Copies an assignment's page and downloads to the addresses of its earlier names, so that links to them keep working. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -39,10 +40,13 @@ final class Layout {
 
     private final Mustache.Compiler compiler = Mustache.compiler().escapeHTML(true).emptyStringIsFalse(true);
     private final Optional<String> courseTitle;
+    private final Set<String> pages;
     private final Template frame;
     private final Template index;
 
-    Layout(Optional<String> courseTitle) {
+    /** @param pages the file names of the site's guides and reference pages; the bar links to no others */
+    Layout(Optional<String> courseTitle, Set<String> pages) {
+        this.pages = pages;
         this.courseTitle = courseTitle;
         frame = compiler.compile(Resources.text(Layout.class, "page.mustache"));
         index = compiler.compile(Resources.text(Layout.class, "index.mustache"));
@@ -135,6 +139,7 @@ final class Layout {
 
     private String frame(Map<String, Object> values) {
         values.put("navigation", NAVIGATION.stream()
+                .filter(stop -> stop.file().equals(INDEX) || pages.contains(stop.file()))
                 .map(stop -> new Stop(stop.file(), stop.words(), stop.brief(), stop.file().equals(values.get("file"))))
                 .toList());
         values.put("site", courseTitle.filter(_ -> !INDEX.equals(values.get("file"))).orElse("Assay"));

@@ -108,6 +108,11 @@ final class MarkdownDocument {
         return rendered().select("[id]:not(h1)").stream().map(Element::id).collect(Collectors.toSet());
     }
 
+    /** The destinations of its links. */
+    List<String> links() {
+        return rendered().select("a[href]").eachAttr("href");
+    }
+
     /** A warning if the text has TeX formulas, which a page shows as they are typed. */
     Optional<String> formulaWarning() {
         Element prose = rendered();
@@ -128,8 +133,13 @@ final class MarkdownDocument {
      * @param problems gets what cannot be published, with file and line
      */
     Page page(String kind, SiteMap map, List<String> problems) {
+        return page(kind, map, problems, false);
+    }
+
+    /** The same, but a link to a file that is not published can be a problem too. */
+    Page page(String kind, SiteMap map, List<String> problems, boolean reportsUnpublished) {
         StepCard.applyTo(document);
-        document.accept(new Editor(map, problems));
+        document.accept(new Editor(map, problems, reportsUnpublished));
         Element body = rendered().tagName("div");
         Element title = body.selectFirst("h1");
         if (title == null) {
@@ -189,8 +199,10 @@ final class MarkdownDocument {
     private final class Editor extends AbstractVisitor {
         private final SiteMap map;
         private final List<String> problems;
+        private final boolean reportsUnpublished;
 
-        Editor(SiteMap map, List<String> problems) {
+        Editor(SiteMap map, List<String> problems, boolean reportsUnpublished) {
+            this.reportsUnpublished = reportsUnpublished;
             this.map = map;
             this.problems = problems;
         }
@@ -200,7 +212,12 @@ final class MarkdownDocument {
             visitChildren(link);
             switch (map.follow(MarkdownDocument.this, link.getDestination())) {
                 case SiteMap.Way.To(String href) -> link.setDestination(href);
-                case SiteMap.Way.Unpublished() -> keepOnlyText(link);
+                case SiteMap.Way.Unpublished() -> {
+                    if (reportsUnpublished) {
+                        problem(link, "the link to %s was removed, because that file is not published".formatted(link.getDestination()));
+                    }
+                    keepOnlyText(link);
+                }
                 case SiteMap.Way.Broken(String why) -> {
                     problem(link, why);
                     keepOnlyText(link);

@@ -12,6 +12,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
 
@@ -20,12 +21,15 @@ public final class OfflineHandout {
     private OfflineHandout() {}
 
     /**
-     * Makes the file. Links to other local files, missing or remote images, and raw HTML become text.
+     * Makes the file. It lies in a folder beside {@code handouts/}, or in that one, and links to the
+     * attachments there. Links to other local files, missing or remote images, and raw HTML become text.
      *
      * @param projects the folder with the lab's sources, and then Assay's checkout
+     * @param released the ids of the labs whose files students may have
      * @throws IOException if a source cannot be read
      */
-    public static String of(List<Path> projects, LabManifest lab, AssignedHandout handout) throws IOException {
+    public static String of(List<Path> projects, LabManifest lab, AssignedHandout handout, Set<String> released)
+            throws IOException {
         SourceTree tree = new SourceTree(projects);
         // The specification of a JUnit lab is the Javadoc of its starter code.
         boolean hasContract = lab.has(Capability.CONTRACT);
@@ -50,7 +54,9 @@ public final class OfflineHandout {
                         .filter(type -> type.file().endsWith(path))
                         .findFirst()
                         .map(appendix::include),
-                pictures);
+                pictures,
+                new Attachments(projects, released),
+                "../");
         // The site reports a handout's problems. A project is published despite them, as its Markdown is.
         Page page = MarkdownDocument.of("handouts/%s.md".formatted(lab.id()), handout.markdown())
                 .withTitle(lab.title())
@@ -68,7 +74,7 @@ public final class OfflineHandout {
         page.body().select("a[href^=http]").attr("target", "_blank");
         // What may scroll sideways must be reachable with the keyboard.
         page.body().select("pre, .wide").attr("tabindex", "0");
-        return new Layout(Optional.empty()).offline(page);
+        return new Layout(Optional.empty(), Set.of()).offline(page);
     }
 
     /** Folds an appendix under its heading. Browsers open it for a link whose target is in the folded part. */

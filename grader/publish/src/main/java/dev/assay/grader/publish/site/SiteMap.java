@@ -5,6 +5,7 @@ import dev.assay.grader.publish.MovedPages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,8 @@ final class SiteMap {
     private final Map<String, MarkdownDocument> texts;
     private final Function<String, Optional<String>> javadoc;
     private final Bundle files;
+    private final Attachments attachments;
+    private final String top;
 
     /** Where a link leads. */
     sealed interface Way {
@@ -41,9 +44,13 @@ final class SiteMap {
     /**
      * @param texts what is published of the repository's Markdown; links to a source with several pages lead to the first
      * @param javadoc gives the link for the path of a Java source or package, if its Javadoc is published
-     * @param files the site; pictures are added to it when a text shows them
+     * @param files the site; pictures and attachments are added to it when a text uses them
+     * @param top leads from the pages to the folder that has {@code handouts/}; empty or with a final slash
      */
-    SiteMap(SourceTree tree, List<MarkdownDocument> texts, Function<String, Optional<String>> javadoc, Bundle files) {
+    SiteMap(SourceTree tree, List<MarkdownDocument> texts, Function<String, Optional<String>> javadoc, Bundle files,
+            Attachments attachments, String top) {
+        this.attachments = attachments;
+        this.top = top;
         this.tree = tree;
         this.texts = texts.stream().collect(Collectors.toMap(MarkdownDocument::path, Function.identity(), (first, _) -> first));
         this.javadoc = javadoc;
@@ -59,7 +66,7 @@ final class SiteMap {
         String from = source.path();
         URI uri;
         try {
-            uri = URI.create(destination);
+            uri = URI.create(destination.replace(" ", "%20"));
         } catch (IllegalArgumentException e) {
             return new Way.Broken("\"%s\" is not a valid URL".formatted(destination));
         }
@@ -85,7 +92,25 @@ final class SiteMap {
         if (path.isEmpty() || path.startsWith("..") || tree.find(path).isEmpty()) {
             return new Way.Broken("there is no %s in the repository".formatted(path));
         }
+        Optional<Path> attachment = from.startsWith("handouts/") ? attachments.find(path) : Optional.empty();
+        if (attachment.isPresent()) {
+            if (!files.items().containsKey(path)) {
+                files.add(path, bytes(attachment.get()));
+            }
+            String href = top + URLEncoder.encode(path, StandardCharsets.UTF_8).replace("%2F", "/").replace("+", "%20");
+            return new Way.To(uri.getRawFragment() == null ? href : href + "#" + uri.getRawFragment());
+        }
         return javadoc.apply(path).<Way>map(Way.To::new).orElseGet(Way.Unpublished::new);
+    }
+
+    /** The path of the local file that a link names; empty for a link of any other kind, which {@link #follow} judges. */
+    static Optional<String> target(String from, String destination) {
+        try {
+            URI uri = URI.create(destination.replace(" ", "%20"));
+            return uri.getScheme() == null ? Optional.of(inCheckout(from, uri.getPath())) : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     /** Takes a picture along. */

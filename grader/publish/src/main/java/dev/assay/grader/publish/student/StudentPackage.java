@@ -3,6 +3,7 @@ package dev.assay.grader.publish.student;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.admit.AllowedPage;
 import dev.assay.grader.checkstyle.CheckstyleRun;
+import dev.assay.grader.importer.files.ImportRecord;
 import dev.assay.grader.io.Resources;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
@@ -18,6 +19,7 @@ import dev.assay.grader.publish.LabRows;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.publish.TestApiSources;
 import dev.assay.grader.publish.TestExample;
+import dev.assay.grader.publish.site.Attachments;
 import dev.assay.grader.publish.site.Course;
 import dev.assay.grader.publish.site.OfflineHandout;
 import dev.assay.grader.publish.site.SubmissionText;
@@ -80,6 +82,7 @@ public final class StudentPackage {
     private final String readmeSection;
     private final Optional<Course.Assignment> assignment;
     private final UnassignedTests unassigned;
+    private final Set<String> released;
 
     /**
      * What the instructor puts into a package besides the public tests.
@@ -102,21 +105,28 @@ public final class StudentPackage {
 
     /** The same with other contents. */
     public StudentPackage(Installation installation, Lab lab, Contents contents) {
-        this(installation, lab, contents, "", Optional.empty());
+        this(installation, lab, contents, "", Optional.empty(), Set.of(lab.manifest().id()));
     }
 
     /** The same with Markdown added to the end of the README. */
     public StudentPackage withReadmeSection(String markdown) {
-        return new StudentPackage(installation, lab, contents, markdown, assignment);
+        return new StudentPackage(installation, lab, contents, markdown, assignment, released);
     }
 
     /** The same with an assignment's title, points, deadlines and how to submit in the README and the handout. */
     public StudentPackage forAssignment(Optional<Course.Assignment> assigned) {
-        return new StudentPackage(installation, lab, contents, readmeSection, assigned);
+        return new StudentPackage(installation, lab, contents, readmeSection, assigned, released);
+    }
+
+    /** The same, where the handout may also link to the files of these labs. */
+    public StudentPackage withReleasedLabs(Set<String> ids) {
+        return new StudentPackage(installation, lab, contents, readmeSection, assignment, ids);
     }
 
     private StudentPackage(
-            Installation installation, Lab lab, Contents contents, String readmeSection, Optional<Course.Assignment> assignment) {
+            Installation installation, Lab lab, Contents contents, String readmeSection, Optional<Course.Assignment> assignment,
+            Set<String> released) {
+        this.released = released;
         this.assignment = assignment;
         this.unassigned = new UnassignedTests(lab);
         this.readmeSection = readmeSection;
@@ -227,8 +237,10 @@ public final class StudentPackage {
         Map<String, String> guides = pages(JUNIT_GUIDES, bundle);
         guides.put(JUNIT_ALLOWED, AllowedPage.markdown(lab.manifest().setup()));
         addLinked(bundle, guides);
+        List<String> ofMain = ImportRecord.in(sources(), lab.manifest().id()).mainResources();
         tests.jar().resources().forEach((path, bytes) -> {
-            String place = ("src/test/resources/" + path).replaceFirst(".*" + ExaminationOrder.WORKING_FILE, "");
+            String folder = ofMain.contains(path) ? "src/main/resources/" : "src/test/resources/";
+            String place = (folder + path).replaceFirst(".*" + ExaminationOrder.WORKING_FILE, "");
             if (!bundle.items().containsKey(place)) {
                 bundle.add(place, bytes);
             }
@@ -351,13 +363,18 @@ public final class StudentPackage {
             AssignedHandout assigned = assignment.map(one -> one.handout().apply(text).with(Optional.empty(), SubmissionText.of(one)))
                     .orElseGet(() -> AssignedHandout.of(lab, text, ""));
             pages.put(handout(), assigned.markdown());
-            bundle.add(offlineHandout(), OfflineHandout.of(List.of(sources(), installation.checkout()), lab.manifest(), assigned));
+            bundle.add(offlineHandout(), OfflineHandout.of(List.of(sources(), installation.checkout()), lab.manifest(), assigned, released));
             assigned.images().forEach(bundle::add);
             String figures = "handouts/figures/%s/".formatted(lab.manifest().id());
             if (Files.isDirectory(sources().resolve(figures))) {
                 new Bundle().addAll(figures, sources().resolve(figures)).items().entrySet().stream()
                         .filter(file -> !file.getKey().endsWith(".dot"))
                         .forEach(file -> bundle.add(file.getKey(), file.getValue().bytes()));
+            }
+            for (Map.Entry<String, Path> file : new Attachments(List.of(sources()), released).of(handout(), assigned.markdown()).entrySet()) {
+                if (!bundle.items().containsKey(file.getKey())) {
+                    bundle.add(file.getKey(), Files.readAllBytes(file.getValue()));
+                }
             }
         }
         return pages;

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,7 @@ class OfflineHandoutTest {
 
     private Document page(String markdown) throws IOException {
         AssignedHandout handout = new AssignedHandout(markdown, Map.of("handouts/notes/a.JPG", new byte[3]));
-        return Jsoup.parse(OfflineHandout.of(List.of(pack), LAB, handout));
+        return Jsoup.parse(OfflineHandout.of(List.of(pack), LAB, handout, Set.of()));
     }
 
     @Test

@@ -1,0 +1,137 @@
+package dev.assay.grader.importer.files;
+
+import dev.assay.grader.compile.ParsedSource;
+import dev.assay.grader.io.JavaLexer;
+import dev.assay.grader.io.JavaLexer.Token;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import javax.lang.model.SourceVersion;
+
+/**
+ * A source without its commented-out code. Javadoc stays, and so does the prose before and after such code.
+ *
+ * @param removed the first line of each removed piece, without its indentation and comment marks
+ */
+public record CommentedCode(String rest, List<String> removed) {
+    private static final Pattern MARKS = Pattern.compile("^\\s*(/+|\\*+)?");
+    private static final Pattern CODE_END = Pattern.compile(".*[;{}]");
+    private static final Pattern CODE_SIGN = Pattern.compile(
+            "[{}\\s;]*[{}];?|.*(\\w\\(|[=\\[]|\\+\\+|--).*|[\\w<>,.]+ \\w+;|[-+%.&|?:].*;|[\\w.]+\\)+;");
+    private static final Pattern JAVADOC_SIGN = Pattern.compile("(?m)<pre|<code|\\{@|^\\s*\\*");
+
+    /** Removes the code from the comments of a Java source. */
+    public static CommentedCode in(String source) {
+        StringBuilder rest = new StringBuilder();
+        List<String> removed = new ArrayList<>();
+        List<Token> tokens = JavaLexer.tokens(source).toList();
+        int at = 0;
+        while (at < tokens.size()) {
+            Token first = tokens.get(at++);
+            while (at + 1 < tokens.size()
+                    && continuesComment(tokens.get(at - 1), tokens.get(at + 1))
+                    && !tokens.get(at).isCode()) {
+                at += 2;
+            }
+            int end = tokens.get(at - 1).end();
+            String text = source.substring(first.start(), end);
+            String kept = first.kind() == JavaLexer.Kind.COMMENT ? withoutCode(text, removed) : text;
+            if (kept.isEmpty() && source.startsWith("\n", end)) {
+                rest.setLength(rest.toString().stripTrailing().length());
+            }
+            rest.append(kept.isEmpty() && !source.startsWith("\n", end) ? " " : kept);
+        }
+        return new CommentedCode(rest.toString(), removed);
+    }
+
+    /** The lines, from 1, at which the removed pieces start in the source that the cleaned text was derived from. */
+    public List<Integer> linesIn(String original) {
+        List<Integer> lines = new ArrayList<>();
+        for (Token token : JavaLexer.tokens(original)
+                .filter(one -> one.kind() == JavaLexer.Kind.COMMENT)
+                .toList()) {
+            int at = lines.size() < removed.size() ? token.text().indexOf(removed.get(lines.size())) : -1;
+            if (at >= 0) {
+                lines.add(token.line()
+                        + (int) token.text()
+                                .chars()
+                                .limit(at)
+                                .filter(c -> c == '\n')
+                                .count());
+            }
+        }
+        return lines;
+    }
+
+    private static boolean continuesComment(Token last, Token next) {
+        return last.text().startsWith("//") && next.text().startsWith("//") && next.line() == last.line() + 1;
+    }
+
+    private static String withoutCode(String comment, List<String> removed) {
+        boolean isBlock = comment.startsWith("/*");
+        String inside = isBlock ? comment.replaceAll("^/\\*|\\*/$", "") : comment;
+        List<String> lines = new ArrayList<>(List.of(inside.split("\n", -1)));
+        List<String> bodies = lines.stream()
+                .map(line -> MARKS.matcher(line).replaceFirst("").strip())
+                .toList();
+        int[] code = IntStream.range(0, lines.size())
+                .filter(line -> isCode(bodies.get(line)))
+                .toArray();
+        if (code.length == 0 || isDocumentation(comment)) {
+            return comment;
+        }
+        int from = code[0];
+        while (from > 0 && !isProse(bodies.get(from - 1))) {
+            from--;
+        }
+        removed.add(bodies.get(code[0]));
+        lines.subList(from, code[code.length - 1] + 1).clear();
+        String prose = String.join("\n", lines);
+        if (prose.chars().noneMatch(Character::isLetter)) {
+            return "";
+        }
+        return isBlock ? "/* " + prose.stripLeading() + " */" : prose.stripLeading();
+    }
+
+    /** A method that was disabled with the marks of Javadoc is no documentation. */
+    private static boolean isDocumentation(String comment) {
+        if (!comment.startsWith("/**")) {
+            return comment.startsWith("///")
+                    && (comment.contains("```") || comment.contains("{@") || comment.contains("///     "));
+        }
+        return JAVADOC_SIGN.matcher(comment.replaceFirst("\\*+/$", "")).find()
+                || !comment.contains("{")
+                || ParsedSource.of("class C {" + comment.replaceAll("^/\\*+|\\*+/$", "") + "\n}")
+                        .isEmpty();
+    }
+
+    private static boolean isCode(String line) {
+        String code = JavaLexer.replace(line, _ -> "", _ -> "0").strip();
+        boolean startsWithKeyword = SourceVersion.isKeyword(code.replaceFirst("^[}\\s]*(\\w*).*", "$1"));
+        boolean endsWithSet = code.endsWith("}") && code.contains("{") && !code.contains(";") && !code.contains(")");
+        return CODE_END.matcher(code).matches()
+                && !endsWithSet
+                && !hasWordsInARow(code)
+                && (startsWithKeyword || CODE_SIGN.matcher(code).matches());
+    }
+
+    private static boolean isProse(String line) {
+        String code = JavaLexer.replace(line, _ -> "", _ -> "0").strip();
+        return hasWordsInARow(code) || code.matches("[\\p{L} ']+[.:!?]|\\p{Lu}[\\p{L} ']*");
+    }
+
+    /** Code has at most two names in a row, a type and a variable. */
+    private static boolean hasWordsInARow(String line) {
+        int names = 0;
+        for (Token token : JavaLexer.tokens(line).filter(Token::isCode).toList()) {
+            if (token.kind() != JavaLexer.Kind.WORD
+                    || token.text().matches("extends|implements|throws|instanceof|record|permits|when")) {
+                names = 0;
+            } else if (!SourceVersion.isKeyword(token.text()) && ++names > 2) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

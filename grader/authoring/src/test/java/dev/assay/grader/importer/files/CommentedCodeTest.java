@@ -1,0 +1,58 @@
+package dev.assay.grader.importer.files;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CommentedCodeTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "// int find(int key) {\n//     // look at each of them\n//     return secret(key);\n// }",
+                "/*\n * public int find(int key)\n * {\n *   return secret;\n * }\n */",
+                "/* return secret[0]; */",
+                "// total = secret\n//     + 1;",
+                "// secret++; // one more of them",
+                "/** int find() { return secret; } */",
+                "//// List<String> secret;"
+            })
+    void codeIsRemoved(String comment) {
+        String source = "class A {\n    int a;\n    %s\n    int b;\n}\n".formatted(comment);
+
+        CommentedCode cleaned = CommentedCode.in(source);
+
+        assertEquals("class A {\n    int a;\n    int b;\n}\n", cleaned.rest());
+        assertEquals(1, cleaned.linesIn(source).size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/**\n * For example:\n * <pre>\n * int sum = add(1, 2);\n * </pre>\n */",
+                "/** Use it like add(1, 2); */",
+                "/// Adds.\n/// ```\n/// add(1, 2);\n/// ```",
+                "// Returns the sum of both numbers;\n// for an empty list, it returns zero.",
+                "/* Licensed under the Apache License, Version 2.0 (the \"License\"); */",
+                "// one of {1, 2}",
+                "// TODO Implement this method.",
+                "String text = \"// return secret;\";"
+            })
+    void proseAndExamplesStay(String comment) {
+        String source = "class A {\n    %s\n    int b;\n}\n".formatted(comment);
+
+        assertEquals(new CommentedCode(source, List.of()), CommentedCode.in(source));
+    }
+
+    @Test
+    void proseAroundCodeStays() {
+        String source = "class A {\n// Finds the first match.\n// return secret();\n// It must be fast.\nint b;\n}";
+
+        CommentedCode cleaned = CommentedCode.in(source);
+
+        assertEquals(source.replace("// return secret();\n", ""), cleaned.rest());
+        assertEquals(List.of(3), cleaned.linesIn(source));
+    }
+}

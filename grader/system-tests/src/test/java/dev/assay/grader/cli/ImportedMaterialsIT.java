@@ -1,0 +1,167 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.LabManifest;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The data, the handout and the heap of an imported project reach its lab, and stay there after an update. */
+@Tag("slow")
+class ImportedMaterialsIT {
+    private static final String PROJECT = """
+            //// pom.xml
+            <project/>
+            //// src/main/java/Tables.java
+            public class Tables {
+                // static int old(String path) { return path.length(); }
+                public static int rows(String path) throws Exception { return java.nio.file.Files.readAllLines(java.nio.file.Path.of(path)).size(); }
+            }
+            //// src/main/java/Broken.java
+            class Broken { Missing get() { return null; } }
+            //// src/main/resources/names.txt
+            names
+            //// src/test/java/OpenTest.java
+            class OpenTest {
+                @org.junit.jupiter.api.Test void birds() throws Exception { assert Tables.rows("db/birds.csv") == 1; }
+                @org.junit.jupiter.api.Test void heap() throws Exception { assert Runtime.getRuntime().maxMemory() > 600 << 20; birds(); }
+            }
+            //// src/test/java/SecretTest.java
+            class SecretTest {
+                @org.junit.jupiter.api.Test void both() throws Exception { assert Tables.rows("db/secret.csv") == Tables.rows("exam/in.csv"); }
+            }
+            //// db/birds.csv
+            1
+            //// db/trees.csv
+            1
+            //// db/secret.csv
+            1
+            //// db/build.gradle
+            // nothing
+            //// exam/in.csv
+            1
+            //// exam/out.csv
+            1
+            //// hw 1.pdf
+            %PDF
+            //// course.json
+            { "schema": "assay/course/v1", "timeZone": "UTC", "packs": ["../pack"], "labs": { "tables": { "due": "2026-10-06 23:59" } } }
+            """;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void requireSandbox() {
+        Assumptions.assumeTrue(
+                Examiner.on(Installation.fromSystemProperties(), _ -> {}).confinesStandardRuntime(),
+                "there is no sandbox");
+    }
+
+    private String run(String... arguments) throws Exception {
+        Program.Result result = new Program(folder).run(arguments);
+        assertEquals(0, result.exitCode(), result.out() + result.err());
+        return result.out();
+    }
+
+    private void write(String name, String files) throws IOException {
+        JUnitProject.write(folder.resolve(name), JUnitProject.files(files));
+    }
+
+    @Test
+    void materialsReachStudentsUnlessTheyAreHidden() throws Exception {
+        write("project", PROJECT);
+        String first = importProject("--hidden", "SecretTest", "--heap", "1024", "--data", "db/*");
+        for (String part : List.of(
+                "db/trees.csv (public)",
+                "--data GLOB:\n  exam/out.csv\n",
+                "Students do not get hw 1.pdf",
+                "solution: src/main/java/Tables.java:2",
+                "NAME: src/main/java/Tables.java\n")) {
+            assertTrue(first.contains(part), part + "\n" + first);
+        }
+
+        importProject("--update", "--data", "exam/*", "--handout", "hw 1.pdf");
+        importProject("--update");
+
+        Path lab = folder.resolve("pack/labs/tables");
+        assertEquals(
+                List.of(
+                        "hidden/files/db/secret.csv",
+                        "hidden/files/exam/in.csv",
+                        "hidden/files/exam/out.csv",
+                        "test/files/db/birds.csv",
+                        "test/files/db/trees.csv"),
+                ProjectFiles.in(lab.resolve("src")).stream()
+                        .map(file -> lab.resolve("src").relativize(file).toString())
+                        .filter(path -> path.contains("/files/") && !path.contains(ExaminationOrder.FOLDER_MARK))
+                        .toList());
+        assertEquals(
+                1024,
+                LabManifest.read(lab.resolve("lab.json")).setup().project().heapMegabytes());
+
+        write("pack", "//// handouts/style guide.txt\nTidy.\n");
+        Files.writeString(
+                folder.resolve("pack/handouts/tables.md"),
+                "[style](style%20guide.txt) [lab](../labs/tables/lab.json)\n",
+                StandardOpenOption.APPEND);
+        Program.Result published =
+                new Program(folder).run("publish", "handouts", "--course", "project/course.json", "--out", "site");
+        assertEquals(0, published.exitCode(), published.err());
+        assertTrue(
+                (published.out() + published.err()).contains("the link to ../labs/tables/lab.json was removed"),
+                published.err());
+        try (FileSystem zip = FileSystems.newFileSystem(folder.resolve("site/downloads/tables.zip"))) {
+            for (String path : List.of("handouts/style guide.txt", "handouts/figures/tables/handout.pdf")) {
+                assertTrue(Files.exists(folder.resolve("site").resolve(path)), path);
+                assertTrue(Files.exists(zip.getPath("tables", path)), path);
+            }
+            assertTrue(Files.exists(zip.getPath("tables/src/main/resources/names.txt")));
+            assertFalse(Files.readString(zip.getPath("tables/src/main/java/Tables.java"))
+                    .contains("path.length"));
+        }
+        assertTrue(
+                Files.readString(folder.resolve("site/what-you-may-use.html")).contains("1024 MB"));
+        String index = Files.readString(folder.resolve("site/assets/search-index.js"))
+                + Files.readString(folder.resolve("site/index.html"));
+        assertFalse(
+                Pattern.compile("(?i)raft|simulat|API reference|Reading a failure")
+                        .matcher(index)
+                        .find(),
+                index);
+    }
+
+    @Test
+    void aRefusalSaysHowToSupplyJavaFx() throws Exception {
+        write("project", PROJECT.replace("public class Tables {", "import javafx.scene.Node;\npublic class Tables {"));
+
+        Program.Result refused = new Program(folder).run("new-lab", "tables", "--from", "project", "--dir", "pack");
+
+        assertTrue(
+                refused.err().contains("SecretTest.java. Add --dependency org.openjfx:javafx-controls:"),
+                refused.err());
+    }
+
+    private String importProject(String... options) throws Exception {
+        return run(
+                Stream.concat(Stream.of("new-lab", "tables", "--from", "project", "--dir", "pack"), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+}
