@@ -71,18 +71,23 @@ public final class Classroom50Bundle {
             if (item.getValue().isExecutable()) {
                 bundle.addProgram(path, bytes);
             } else {
-                bundle.add(path, path.matches(BuiltProgram.FOLDER + "(lib|box)/[^/]*\\.jar") ? uncompressed(bytes) : bytes);
+                bundle.add(path, path.matches(BuiltProgram.FOLDER + "(lib|box)/[^/]*\\.jar") ? uncompressed(path, bytes) : bytes);
             }
         }
         return bundle;
     }
 
-    private static byte[] uncompressed(byte[] jar) throws IOException {
+    private static byte[] uncompressed(String path, byte[] jar) throws IOException {
+        // The grader never loads the classes of the test process, which has its own copy of their jar.
+        boolean isOfGrader = path.startsWith(BuiltProgram.FOLDER + "lib/");
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(jar));
                 ZipOutputStream out = new ZipOutputStream(bytes)) {
             out.setLevel(Deflater.NO_COMPRESSION);
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                if (isOfGrader && entry.getName().startsWith("dev/assay/exam/child/")) {
+                    continue;
+                }
                 ZipEntry copy = new ZipEntry(entry.getName());
                 copy.setTimeLocal(entry.getTimeLocal());
                 out.putNextEntry(copy);
