@@ -47,7 +47,8 @@ record NetworkReport(Loopback loopback) {
     private static String describe(Loopback.BlockedCall call) {
         StackTraceElement[] stack = call.place().getStackTrace();
         String place = Stream.of(stack)
-                .filter(CallPath::isSubmitted)
+                // A dynamic proxy, such as a stub of RMI, has no source.
+                .filter(frame -> CallPath.isSubmitted(frame) && frame.getLineNumber() > 0)
                 .findFirst()
                 .map(frame -> "at " + FaultAttribution.file(frame) + ":" + frame.getLineNumber())
                 .or(() -> TestLines.of(stack).map("at test line %s"::formatted))
