@@ -104,10 +104,21 @@ final class Connection extends Endpoint {
         changed.fire();
     }
 
-    /** Needs the network's monitor. */
+    /** Ends the wait for a server, if there still is one. */
     void refuse() {
-        state = State.REFUSED;
-        changed.fire();
+        synchronized (network) {
+            if (state == State.CONNECTING) {
+                network.startingServers.withdraw(this);
+                state = State.REFUSED;
+                changed.fire();
+            }
+        }
+    }
+
+    boolean isWaitingForServer() {
+        synchronized (network) {
+            return state == State.CONNECTING;
+        }
     }
 
     /** Returns false if the call does not block and the server may still start. A timeout counts as a refusal. */

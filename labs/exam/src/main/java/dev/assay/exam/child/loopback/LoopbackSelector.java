@@ -114,7 +114,28 @@ final class LoopbackSelector extends AbstractSelector {
             isWoken = false;
             return ends ? Optional.of(ready) : Optional.empty();
         };
+        List<Connection> connecting = wait.timeoutMillis() == 0 ? List.of() : waitingForServers(interests);
+        if (!connecting.isEmpty()) {
+            // The timeout may be that of the connect, and its caller needs time to learn of a refusal.
+            Wait half = Wait.ofChannel(Math.ceilDiv(wait.timeoutMillis(), 2));
+            Optional<Map<Key, Integer>> ready = network.await(half, signals, this::description, attempt);
+            if (ready.isPresent()) {
+                return ready.get();
+            }
+            connecting.forEach(Connection::refuse);
+        }
         return network.await(wait, signals, this::description, attempt).orElse(Map.of());
+    }
+
+    private static List<Connection> waitingForServers(Map<Key, Integer> interests) {
+        List<Connection> waiting = new ArrayList<>();
+        interests.forEach((key, interest) -> {
+            boolean isAwaited = (interest & SelectionKey.OP_CONNECT) != 0;
+            if (isAwaited && key.endpoint() instanceof Connection connection && connection.isWaitingForServer()) {
+                waiting.add(connection);
+            }
+        });
+        return waiting;
     }
 
     private String description() {

@@ -24,6 +24,9 @@ final class StartingServers {
     /** What all of a test's unsuccessful waits may take. Unlike elapsed time, CPU time does not depend on load. */
     private static final Duration MAX_CPU = Duration.ofSeconds(2);
 
+    /** A server that needs longer to start keeps loading classes, unlike a thread that merely polls. */
+    private static final Duration MAX_CPU_WITHOUT_LOADING = Duration.ofMillis(500);
+
     private static final Duration MAX_ELAPSED = Duration.ofSeconds(30);
     private static final Duration INTERVAL = Duration.ofMillis(5);
 
@@ -96,9 +99,8 @@ final class StartingServers {
     void listening(int port) throws SocketException {
         for (Connection connection :
                 List.copyOf(pending.getOrDefault(port, Map.of()).keySet())) {
-            withdraw(connection);
-            if (!connection.tryConnect()) {
-                connection.refuse();
+            if (connection.tryConnect()) {
+                withdraw(connection);
             }
         }
     }
@@ -110,6 +112,8 @@ final class StartingServers {
     /** Refuses the connections to one port when they have waited in vain. */
     private final class Watcher extends Thread {
         private final Map<Connection, Thread> waiting;
+        private long loadedClasses;
+        private long cpuAtLastLoadNanos;
 
         Watcher(Map<Connection, Thread> waiting) {
             super(null, null, "starting server", 0, false);
@@ -128,9 +132,7 @@ final class StartingServers {
                     LockSupport.parkNanos(INTERVAL.toNanos());
                     List<Thread> clients = clients();
                     cpuNanos = system.getProcessCpuTime() - startCpuNanos;
-                    if (clients.isEmpty()
-                            || wastedCpuNanos + cpuNanos >= MAX_CPU.toNanos()
-                            || !hasTime.getAsBoolean()) {
+                    if (clients.isEmpty() || isInVain(cpuNanos) || !hasTime.getAsBoolean()) {
                         return;
                     }
                     idleLooks = count(clients, Set.of(State.RUNNABLE)) > 0 ? 0 : idleLooks + 1;
@@ -138,6 +140,16 @@ final class StartingServers {
             } finally {
                 refuseAll(cpuNanos);
             }
+        }
+
+        private boolean isInVain(long cpuNanos) {
+            long classes = ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
+            if (classes != loadedClasses) {
+                loadedClasses = classes;
+                cpuAtLastLoadNanos = cpuNanos;
+            }
+            boolean isSpinning = cpuNanos - cpuAtLastLoadNanos >= MAX_CPU_WITHOUT_LOADING.toNanos();
+            return isSpinning || wastedCpuNanos + cpuNanos >= MAX_CPU.toNanos();
         }
 
         private List<Thread> clients() {
@@ -149,10 +161,7 @@ final class StartingServers {
         private void refuseAll(long cpuNanos) {
             synchronized (network) {
                 wastedCpuNanos = wastedCpuNanos + (waiting.isEmpty() ? 0 : cpuNanos);
-                for (Connection connection : List.copyOf(waiting.keySet())) {
-                    withdraw(connection);
-                    connection.refuse();
-                }
+                List.copyOf(waiting.keySet()).forEach(Connection::refuse);
             }
         }
     }

@@ -51,6 +51,12 @@ class LoopbackTest {
                 "timeout -> " + REFUSED,
                 "again -> " + REFUSED,
                 "limit -> " + REFUSED,
+                "select -> 1",
+                "finish -> " + REFUSED,
+                "more -> " + REFUSED,
+                "more -> " + REFUSED,
+                "more -> " + REFUSED,
+                "more -> " + REFUSED,
                 "after the limit -> " + REFUSED);
     }
 

@@ -104,6 +104,16 @@ final class OwnScenarios {
             t.see("again", () -> connectWithoutBlocking(t, port));
             InetSocketAddress second = unusedPort();
             t.see("limit", () -> new Socket(second.getAddress(), second.getPort()));
+            SocketChannel channel = t.keep(SocketChannel.open());
+            Selector selector = t.keep(Selector.open());
+            channel.configureBlocking(false).register(selector, SelectionKey.OP_CONNECT);
+            channel.connect(unusedPort());
+            t.see("select", () -> selector.select(30));
+            t.see("finish", channel::finishConnect);
+            for (int i = 0; i < 4; i++) {
+                InetSocketAddress next = unusedPort();
+                t.run("more", () -> t.keep(new Socket()).connect(next));
+            }
             t.see("after the limit", () -> connectWithoutBlocking(t, unusedPort()));
         });
         ALL.put("stopped server", t -> {
