@@ -34,6 +34,7 @@ import dev.assay.grader.importer.review.OutOfScope;
 import dev.assay.grader.importer.review.SuiteSetups;
 import dev.assay.grader.importer.trial.Candidate;
 import dev.assay.grader.importer.trial.Comparison;
+import dev.assay.grader.importer.trial.EarlierTests;
 import dev.assay.grader.importer.trial.JdkAccess;
 import dev.assay.grader.importer.trial.ModelTests;
 import dev.assay.grader.importer.trial.PlainResults;
@@ -154,23 +155,20 @@ public final class ProjectImport {
         Found found = find(project, start, earlier);
         checkScope(found, project, start);
         Built built = compile(found, project, start, scratch);
-        List<String> data = Stream.concat(record.data().stream(), description.all(Field.DATA).stream())
-                .distinct()
-                .toList();
+        ImportRecord.AddedData data = record.data().and(description.all(Field.DATA), description.all(Field.HIDDEN));
         Observed observed = observe(found, built, project, earlier, data);
         RuntimeChoice.Choice choice = tryRuntimes(found.cases(), built.build(), observed, start, scratch);
         RuntimeChoice.Tried tried = choice.best();
         LabManifest listed = listed(choice, project, start);
         Candidate lab = tried.candidate();
         Map<String, Integer> cases = tried.run().orElseThrow().cases();
-        PointUpdate points = PointUpdate.of(edits(pack, start, record, cases), listed, lab.tests, cases);
+        PointUpdate points = PointUpdate.of(edits(pack, start, record, cases, scratch), listed, lab.tests, cases);
         if (!start.tests().isEmpty()) {
             points.report().ifPresent(notes::add);
         } else if (chosenHandout.isEmpty() && description.one(Field.STATEMENT).isEmpty()) {
             HandoutChoice.advice(project).ifPresent(notes::add);
         }
         LabManifest manifest = completed(points.manifest(), lab, found.cases());
-        requireHiddenTestsKept(start, manifest);
         List<String> mainResources = lab.sources.publicTests().resources().keySet().stream()
                 .filter(path -> project.contents().containsKey("src/main/resources/" + path)
                         && !project.contents().containsKey("src/test/resources/" + path))
@@ -275,7 +273,8 @@ public final class ProjectImport {
                 lab.with(lab.libraries(), lab.setup().with(lab.setup().project().withHeap(heap))), build);
     }
 
-    private Observed observe(Found found, Built built, ProjectFiles project, EarlierImport earlier, List<String> data)
+    private Observed observe(
+            Found found, Built built, ProjectFiles project, EarlierImport earlier, ImportRecord.AddedData data)
             throws IOException {
         JUnitSources sources = built.sources();
         Surefire surefire = found.surefire();
@@ -352,6 +351,8 @@ public final class ProjectImport {
         Candidate lab = tried.candidate();
         lab.access.report(notes);
         TestList.requireClosedTestsKept(start, lab.lab.manifest());
+        // A renamed hidden test fails without its hidden files, which must not be blamed on the solution.
+        requireHiddenTestsKept(start, lab.lab.manifest());
         if (tried.run().isEmpty()) {
             allowing(tried).ifPresent(notes::addCause);
             throw new InvalidLab(List.of(Notes.lines(lab.obstacles)));
@@ -368,17 +369,15 @@ public final class ProjectImport {
     }
 
     /** A lab without recorded tests is compared with the annotations of the tests in the pack. */
-    private PointEdits edits(Path pack, LabManifest start, ImportRecord record, Map<String, Integer> cases)
+    private PointEdits edits(
+            Path pack, LabManifest start, ImportRecord record, Map<String, Integer> cases, Path scratch)
             throws IOException {
         if (start.tests().isEmpty() || !record.tests().isEmpty()) {
             return PointEdits.in(pack, start, record);
         }
         try {
-            JUnitBuild old = JUnitBuild.of(JUnitSources.read(pack, start.id()), program, compiler);
-            return PointEdits.in(
-                    pack,
-                    start,
-                    record.with(0, new TestList(old.publicTests(), old.hiddenTests()).declared(start, cases)));
+            EarlierTests earlier = new EarlierTests(program, compiler, examiner, progress);
+            return PointEdits.in(pack, start, record.with(0, earlier.declared(pack, start, cases, scratch)));
         } catch (InvalidLab e) {
             notes.add(
                     "Warning: the earlier tests in the pack do not compile, so all their points and titles count as your edits.");

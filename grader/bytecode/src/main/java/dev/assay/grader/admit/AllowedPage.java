@@ -142,7 +142,7 @@ public final class AllowedPage {
                 windows, reflection, `System.exit` (unless the lab has input and output cases) or libraries that the lab does not supply. `./assay check --all` lists each forbidden use with its file, line, reason
                 and replacement. Only the tests that reach a forbidden use fail. A class that extends a forbidden class, such as `JFrame`,
                 fails only the tests that create an instance of it. A class name may not start or end with `$`, have two in a row, or begin with
-                the name of a class of the course and `$`. Nothing is graded if a field or method is named like a generated one,
+                the name of a class of the course and `$`. A test fails if it reaches a field or method that is named like a generated one,
                 such as `access$000`, `this$0` or `a$$b`.
 
                 """.formatted(forbidden) + limits + "\n" + table(topics)

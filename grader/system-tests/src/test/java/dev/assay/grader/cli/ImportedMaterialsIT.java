@@ -88,7 +88,8 @@ class ImportedMaterialsIT {
     @Test
     void materialsReachStudentsUnlessTheyAreHidden() throws Exception {
         write("project", PROJECT);
-        String first = importProject("--hidden", "SecretTest", "--heap", "1024", "--data", "db/*");
+        String first =
+                importProject("--hidden", "SecretTest", "--hidden", "db/secret*", "--heap", "1024", "--data", "db/*");
         for (String part : List.of(
                 "db/trees.csv (public)",
                 "--data GLOB:\n  exam/out.csv\n",
@@ -99,12 +100,14 @@ class ImportedMaterialsIT {
         }
 
         importProject("--update", "--data", "exam/*", "--handout", "hw 1.pdf");
+        write("project", "//// db/secret2.csv\n1\n");
         importProject("--update");
 
         Path lab = folder.resolve("pack/labs/tables");
         assertEquals(
                 List.of(
                         "hidden/files/db/secret.csv",
+                        "hidden/files/db/secret2.csv",
                         "hidden/files/exam/in.csv",
                         "hidden/files/exam/out.csv",
                         "test/files/db/birds.csv",
@@ -146,6 +149,32 @@ class ImportedMaterialsIT {
                         .matcher(index)
                         .find(),
                 index);
+    }
+
+    @Test
+    void aLabWithoutARecordFollowsANewNumberOfCases() throws Exception {
+        String project = """
+                //// src/main/java/Sums.java
+                class Sums { static int twice(int n) { return 2 * n; } }
+                //// src/test/java/GradedTest.java
+                @java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME) @interface GradedTest { double max_score(); }
+                //// src/test/java/SumsTest.java
+                import org.junit.jupiter.params.*;
+                class SumsTest {
+                    @org.junit.jupiter.api.Test @GradedTest(max_score = 4) void one() { assert Sums.twice(1) == 2; }
+                    @org.junit.jupiter.api.Test @GradedTest(max_score = 2) void two() { assert Sums.twice(2) == 4; }
+                    @ParameterizedTest @org.junit.jupiter.params.provider.ValueSource(ints = {1, 2}) @GradedTest(max_score = 1)
+                    void many(int n) { assert Sums.twice(n) == n + n; }
+                }
+                """;
+        write("project", project);
+        importProject();
+        Files.delete(folder.resolve("pack/labs/tables/imported.json"));
+        write("project", project.replace("{1, 2}", "{1, 2, 3, 4}"));
+
+        String out = importProject("--update");
+
+        assertTrue(out.contains("SumsTest#many: from 25 to 40"), out);
     }
 
     @Test

@@ -76,13 +76,14 @@ public record PointUpdate(
                 manifest,
                 newUnit,
                 declared,
-                changes(old, manifest, reweighted),
+                changes(edits, manifest, reweighted),
                 tests.hasGradedTests() && !manifest.gradesOnlyStudentTests()
                         ? differences(edits, manifest, declared, newUnit)
                         : List.of());
     }
 
-    private static List<String> changes(LabManifest old, LabManifest lab, List<Declared> reweighted) {
+    private static List<String> changes(PointEdits edits, LabManifest lab, List<Declared> reweighted) {
+        LabManifest old = edits.lab();
         List<String> lines = new ArrayList<>();
         for (Test test : lab.tests()) {
             Optional<Test> earlier = old.test(test.id());
@@ -100,8 +101,23 @@ public record PointUpdate(
         }
         old.tests().stream()
                 .filter(test -> lab.test(test.id()).isEmpty())
-                .forEach(test -> lines.add(line("removed", test, points(test.points()))));
+                .forEach(test -> lines.add(line("removed", test, points(test.points()) + lostEdits(edits, test))));
         return lines;
+    }
+
+    /** A renamed test counts as new, so its edits are printed for the instructor to copy. */
+    private static String lostEdits(PointEdits edits, Test test) {
+        List<String> lost = new ArrayList<>();
+        if (edits.hasEditedPoints(test)) {
+            lost.add("these points");
+        }
+        if (edits.hasEditedTitle(test)) {
+            lost.add("the title \"%s\"".formatted(test.title()));
+        }
+        if (!test.hint().isEmpty()) {
+            lost.add("the hint \"%s\"".formatted(test.hint()));
+        }
+        return lost.isEmpty() ? "" : ". If you renamed it, enter your edits again: " + String.join(", ", lost);
     }
 
     private static List<String> differences(PointEdits edits, LabManifest lab, List<Declared> declared, double unit) {

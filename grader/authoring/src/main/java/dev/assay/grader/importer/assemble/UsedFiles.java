@@ -6,6 +6,7 @@ import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.files.DataFiles;
 import dev.assay.grader.importer.files.EarlierImport;
 import dev.assay.grader.importer.files.Globs;
+import dev.assay.grader.importer.files.ImportRecord;
 import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
@@ -40,7 +41,7 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
             ProjectFiles project,
             ProjectDescription description,
             EarlierImport earlier,
-            List<String> data,
+            ImportRecord.AddedData data,
             Notes notes)
             throws IOException {
         SortedMap<String, Path> files = project.resources(users::containsKey);
@@ -53,7 +54,8 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
         });
         DataFiles others = new DataFiles(project, files, users);
         others.requireEachToSelect(description.all(Field.DATA));
-        SortedMap<String, Path> added = others.selectedBy(new Globs("--data", data));
+        SortedMap<String, Path> added = others.selectedBy(new Globs("--data", data.globs()));
+        Globs hiddenEarlier = new Globs("--hidden", data.hidden());
         Set<Path> kept = Set.copyOf(files.values());
         files.putAll(added);
         Globs hidden = new Globs("--hidden", description.all(Field.HIDDEN));
@@ -91,7 +93,8 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
                     users.getOrDefault(key, ofUnused) == Visibility.HIDDEN && !path.startsWith("src/main/resources/");
             if (added.containsKey(key)) {
                 // A second copy of one of the lab's files could publish a hidden one.
-                isForHidden = !others.isBesidePublicData(key) || kept.contains(added.get(key));
+                boolean isCopy = kept.contains(added.get(key));
+                isForHidden = !others.mayBePublic(key) || isCopy || hiddenEarlier.select(path);
             }
             boolean isHidden = hidden.select(path)
                     || (!published.select(path) && earlier.isHidden().getOrDefault(key, isForHidden));

@@ -4,7 +4,9 @@ import dev.assay.grader.compile.ParsedSource;
 import dev.assay.grader.io.JavaLexer;
 import dev.assay.grader.io.JavaLexer.Token;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.lang.model.SourceVersion;
@@ -18,7 +20,13 @@ public record CommentedCode(String rest, List<String> removed) {
     private static final Pattern MARKS = Pattern.compile("^\\s*(/+|\\*+)?");
     private static final Pattern CODE_END = Pattern.compile(".*[;{}]");
     private static final Pattern CODE_SIGN = Pattern.compile(
-            "[{}\\s;]*[{}];?|.*(\\w\\(|[=\\[]|\\+\\+|--).*|[\\w<>,.]+ \\w+;|[-+%.&|?:].*;|[\\w.]+\\)+;");
+            "[{}\\s;]*[{}];?|.*(\\w\\(|(?<![=!<>])=(?!=)|\\[|\\+\\+|--|&&|\\|\\||[<>]{2}=).*|[\\w<>,.]+ \\w+;|[-+%.&|?:].*;|[\\w.]+\\)+;");
+
+    /** A line such as "Hint: call sort(a);" is code only if it goes on like "was: return a;" or "old: a = b;". */
+    private static final Pattern REMARK =
+            Pattern.compile("(?:(?!default|case )\\p{L}+(?: \\p{L}+)?:|TODO\\b)\\s*(.*;)");
+
+    private static final Pattern STATEMENT = Pattern.compile("return\\b.*|.*(?<![=!<>])=(?!=).*");
     private static final Pattern JAVADOC_SIGN = Pattern.compile("(?m)<pre|<code|\\{@|^\\s*\\*");
 
     /** Removes the code from the comments of a Java source. */
@@ -49,7 +57,7 @@ public record CommentedCode(String rest, List<String> removed) {
     public List<Integer> linesIn(String original) {
         List<Integer> lines = new ArrayList<>();
         for (Token token : JavaLexer.tokens(original)
-                .filter(one -> one.kind() == JavaLexer.Kind.COMMENT)
+                .filter(one -> one.kind() == JavaLexer.Kind.COMMENT && !isDocumentation(one.text()))
                 .toList()) {
             int at = lines.size() < removed.size() ? token.text().indexOf(removed.get(lines.size())) : -1;
             if (at >= 0) {
@@ -81,12 +89,13 @@ public record CommentedCode(String rest, List<String> removed) {
         if (code.length == 0 || isDocumentation(comment)) {
             return comment;
         }
-        int from = code[0];
-        while (from > 0 && !isProse(bodies.get(from - 1))) {
-            from--;
-        }
         removed.add(bodies.get(code[0]));
-        lines.subList(from, code[code.length - 1] + 1).clear();
+        BitSet dropped = withTheirContext(code, bodies);
+        for (int line = lines.size() - 1; line >= 0; line--) {
+            if (dropped.get(line)) {
+                lines.remove(line);
+            }
+        }
         String prose = String.join("\n", lines);
         if (prose.chars().noneMatch(Character::isLetter)) {
             return "";
@@ -94,11 +103,34 @@ public record CommentedCode(String rest, List<String> removed) {
         return isBlock ? "/* " + prose.stripLeading() + " */" : prose.stripLeading();
     }
 
+    /** The lines of code, the unfinished lines that lead to them, and everything that their braces enclose. */
+    private static BitSet withTheirContext(int[] code, List<String> bodies) {
+        BitSet lines = new BitSet();
+        long openBraces = 0;
+        for (int line : code) {
+            int from = line;
+            while (from > 0 && !lines.get(from - 1) && (openBraces > 0 || !isProse(bodies.get(from - 1)))) {
+                from--;
+            }
+            lines.set(from, line + 1);
+            openBraces += bodies.get(line)
+                    .chars()
+                    .map(c -> c == '{' ? 1 : c == '}' ? -1 : 0)
+                    .sum();
+        }
+        return lines;
+    }
+
     /** A method that was disabled with the marks of Javadoc is no documentation. */
     private static boolean isDocumentation(String comment) {
         if (!comment.startsWith("/**")) {
-            return comment.startsWith("///")
-                    && (comment.contains("```") || comment.contains("{@") || comment.contains("///     "));
+            boolean hasIndentedExample = comment.contains("///     ")
+                    && isProse(MARKS.matcher(comment.lines().findFirst().orElseThrow())
+                            .replaceFirst(""));
+            boolean isMarkdown = comment.startsWith("///")
+                    && (comment.contains("```") || comment.contains("{@") || hasIndentedExample);
+            boolean isJml = comment.matches("(?s)(//|/\\*)@ .*");
+            return isMarkdown || isJml;
         }
         return JAVADOC_SIGN.matcher(comment.replaceFirst("\\*+/$", "")).find()
                 || !comment.contains("{")
@@ -108,6 +140,10 @@ public record CommentedCode(String rest, List<String> removed) {
 
     private static boolean isCode(String line) {
         String code = JavaLexer.replace(line, _ -> "", _ -> "0").strip();
+        Matcher remark = REMARK.matcher(code);
+        if (remark.matches()) {
+            return STATEMENT.matcher(remark.group(1)).matches() && isCode(remark.group(1));
+        }
         boolean startsWithKeyword = SourceVersion.isKeyword(code.replaceFirst("^[}\\s]*(\\w*).*", "$1"));
         boolean endsWithSet = code.endsWith("}") && code.contains("{") && !code.contains(";") && !code.contains(")");
         return CODE_END.matcher(code).matches()

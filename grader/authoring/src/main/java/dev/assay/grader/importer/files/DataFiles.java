@@ -77,9 +77,10 @@ public final class DataFiles {
         }
     }
 
-    /** Whether a public test reads a file in the same folder. */
-    public boolean isBesidePublicData(String key) {
-        return readFolders.getOrDefault(folderOf(key), false);
+    /** Whether a public test reads in this unused file's folder. A document is never listed, so it may hold a solution. */
+    public boolean mayBePublic(String key) {
+        return readFolders.getOrDefault(folderOf(key), false)
+                && !DOCUMENT.matcher(project.pathOf(unused.get(key))).matches();
     }
 
     /** The paths in the project of the files that lie beside or below the tests' data, and are not among the added ones. */

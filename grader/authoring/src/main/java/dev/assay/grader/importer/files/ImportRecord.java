@@ -14,20 +14,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What an import took from a project and {@code lab.json} does not show. It lies beside that file.
  *
  * @param unit how many hundredths of a point {@code lab.json} had for one unit of weight; 0 if that is unknown
  * @param tests what the sources said about each test
- * @param data the globs of {@code --data}
  * @param handout the file of {@code --handout}, by its path from the project
  * @param mainResources the public resources that come from {@code src/main/resources}, by their paths in that folder
  */
 public record ImportRecord(
-        double unit, List<Declared> tests, List<String> data, Optional<String> handout, List<String> mainResources) {
+        double unit, List<Declared> tests, AddedData data, Optional<String> handout, List<String> mainResources) {
     /** The record of a new lab, and of one that was imported before records were kept. */
-    public static final ImportRecord NONE = new ImportRecord(0, List.of(), List.of(), Optional.empty(), List.of());
+    public static final ImportRecord NONE =
+            new ImportRecord(0, List.of(), new AddedData(List.of(), List.of()), Optional.empty(), List.of());
 
     /**
      * What the source of a test declares.
@@ -35,6 +36,23 @@ public record ImportRecord(
      * @param weight its {@code max_score} in hundredths, for all its cases together
      */
     public record Declared(String id, String method, String title, int weight, int cases) {}
+
+    /**
+     * Which further data files the lab gets.
+     *
+     * @param globs those of {@code --data}
+     * @param hidden those of {@code --hidden}, which keep applying to the files that later updates add
+     */
+    public record AddedData(List<String> globs, List<String> hidden) {
+        /** These globs and those of another import. */
+        public AddedData and(List<String> moreGlobs, List<String> moreHidden) {
+            return new AddedData(union(globs, moreGlobs), union(hidden, moreHidden));
+        }
+
+        private static List<String> union(List<String> first, List<String> second) {
+            return Stream.concat(first.stream(), second.stream()).distinct().toList();
+        }
+    }
 
     /** Reads a lab's record, and throws {@link InvalidLab} if it is damaged. */
     public static ImportRecord in(Path pack, String id) throws IOException {
@@ -55,7 +73,9 @@ public record ImportRecord(
                                             test.get("title").string(),
                                             test.get("weight").intValue(0, Integer.MAX_VALUE),
                                             test.get("cases").intValue(0, Integer.MAX_VALUE))),
-                            json.get("data").list(JsonValue::string),
+                            new AddedData(
+                                    json.get("data").list(JsonValue::string),
+                                    json.get("hidden").list(JsonValue::string)),
                             json.get("handout").optional().map(JsonValue::string),
                             json.get("mainResources").list(JsonValue::string)));
         } catch (InvalidJson e) {
@@ -70,8 +90,17 @@ public record ImportRecord(
 
     /** The text of the file. */
     public String json() {
-        Map<String, Object> json =
-                new TreeMap<>(Map.of("unit", unit, "tests", tests, "data", data, "mainResources", mainResources));
+        Map<String, Object> json = new TreeMap<>(Map.of(
+                "unit",
+                unit,
+                "tests",
+                tests,
+                "data",
+                data.globs(),
+                "hidden",
+                data.hidden(),
+                "mainResources",
+                mainResources));
         handout.ifPresent(path -> json.put("handout", path));
         return new GsonBuilder()
                         .setPrettyPrinting()

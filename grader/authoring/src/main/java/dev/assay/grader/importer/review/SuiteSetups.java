@@ -31,7 +31,7 @@ public record SuiteSetups(List<JavaFile> project) {
         }
         return Optional.of(
                 ("A suite runs code of its own before failing tests: %s. Assay runs each test without its suite,"
-                                + " so a server that starts there is missing.\nIf the tests need that code, call it from a static"
+                                + " so a server that starts only there would be missing.\nIf the tests need that code, call it from a static"
                                 + " initializer of each test class. The server need not be stopped.")
                         .formatted(Notes.places(suites)));
     }

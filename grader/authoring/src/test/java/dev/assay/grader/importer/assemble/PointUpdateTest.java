@@ -47,6 +47,18 @@ class PointUpdateTest {
     }
 
     @Test
+    void theEditsOfARemovedTestArePrinted() throws IOException {
+        update(Map.of("a", 2, "b", 8));
+        edit("\"points\": 20", "\"points\": 80");
+
+        PointUpdate update = update(Map.of("c", 2, "b", 8));
+
+        assertEquals(
+                "removed A1 T#a: 50. If you renamed it, enter your edits again: these points",
+                update.changes().getLast());
+    }
+
+    @Test
     void anEditWinsInEveryLaterUpdate() throws IOException {
         update(Map.of("a", 2, "b", 8));
         edit("\"points\": 20", "\"points\": 40");

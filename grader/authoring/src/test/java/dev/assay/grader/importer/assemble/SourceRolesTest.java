@@ -8,6 +8,7 @@ import dev.assay.grader.importer.description.PomRepository;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Surefire;
 import dev.assay.grader.importer.files.EarlierImport;
+import dev.assay.grader.importer.files.ImportRecord;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
 import dev.assay.grader.importer.read.ImportOptions;
@@ -144,7 +145,8 @@ class SourceRolesTest {
                 PomRepository.NONE);
         ProjectFiles files = new ProjectFiles(description);
         JUnitSources lab = new SourceRoles(description, files, Surefire.ALL, EarlierImport.NONE, notes).sources();
-        return NamedFiles.in(lab, files).addTo(lab, files, description, EarlierImport.NONE, List.of(), new Notes());
+        return NamedFiles.in(lab, files)
+                .addTo(lab, files, description, EarlierImport.NONE, ImportRecord.NONE.data(), new Notes());
     }
 
     private static String test(String name, String resources) {

@@ -14,6 +14,7 @@ import dev.assay.grader.importer.description.PomRepository;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Surefire;
 import dev.assay.grader.importer.files.EarlierImport;
+import dev.assay.grader.importer.files.ImportRecord;
 import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
@@ -264,7 +265,7 @@ class CaseFilesTest {
         JUnitSources found = new SourceRoles(description, project, Surefire.ALL, earlier, new Notes()).sources();
         return new CaseTests(files, description, earlier, found.reference())
                 .addTo(new UsedFiles(Map.of(), List.of())
-                        .addTo(found, project, description, earlier, List.of(), new Notes()));
+                        .addTo(found, project, description, earlier, ImportRecord.NONE.data(), new Notes()));
     }
 
     private void assertRefused(String message) {

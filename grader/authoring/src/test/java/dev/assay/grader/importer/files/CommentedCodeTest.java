@@ -17,6 +17,8 @@ class CommentedCodeTest {
                 "// total = secret\n//     + 1;",
                 "// secret++; // one more of them",
                 "/** int find() { return secret; } */",
+                "/// int twice(int n) {\n///     return secret;\n/// }",
+                "// was: return secret * secret;",
                 "//// List<String> secret;"
             })
     void codeIsRemoved(String comment) {
@@ -37,6 +39,9 @@ class CommentedCodeTest {
                 "// Returns the sum of both numbers;\n// for an empty list, it returns zero.",
                 "/* Licensed under the Apache License, Version 2.0 (the \"License\"); */",
                 "// one of {1, 2}",
+                "// precondition: a != null;",
+                "// Invariant:\n// size == items.length;\n// TODO implement;\n// Hint: use Math.abs(n);",
+                "//@ requires n >= 0;",
                 "// TODO Implement this method.",
                 "String text = \"// return secret;\";"
             })
@@ -44,6 +49,16 @@ class CommentedCodeTest {
         String source = "class A {\n    %s\n    int b;\n}\n".formatted(comment);
 
         assertEquals(new CommentedCode(source, List.of()), CommentedCode.in(source));
+    }
+
+    @Test
+    void proseBetweenTwoStatementsStaysAndJavadocIsNotReported() {
+        String source = "class A {\n/** a = f(); */\nint a;\n// a = f();\n// It must be fast.\n// a++;\nint b;\n}";
+
+        CommentedCode cleaned = CommentedCode.in(source);
+
+        assertEquals(source.replace("// a = f();\n", "").replace("// a++;\n", ""), cleaned.rest());
+        assertEquals(List.of(4), cleaned.linesIn(source));
     }
 
     @Test

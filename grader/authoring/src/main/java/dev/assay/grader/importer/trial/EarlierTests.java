@@ -1,0 +1,44 @@
+package dev.assay.grader.importer.trial;
+
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.importer.assemble.LibraryAccess;
+import dev.assay.grader.importer.files.ImportRecord;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.pack.JUnitSources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Finds out what the tests in a pack declare, for a lab that was imported without a record of that. */
+public record EarlierTests(Installation program, Compiler compiler, Examiner examiner, Consumer<String> progress) {
+    /**
+     * A {@code max_score} counts once for each case, and only a run of the earlier tests shows how many they had.
+     *
+     * @param cases by method, the present number of cases, for the tests that no longer pass in the pack
+     * @throws InvalidLab if the earlier tests do not compile
+     */
+    public List<ImportRecord.Declared> declared(Path pack, LabManifest lab, Map<String, Integer> cases, Path scratch)
+            throws IOException {
+        Candidate earlier = new Candidate(
+                JUnitSources.read(pack, lab.id()),
+                new LibraryAccess.Demand(lab.setup().runtime(), List.of(), _ -> true),
+                lab,
+                Files.createDirectory(scratch.resolve("earlier")),
+                program,
+                compiler);
+        Map<String, Integer> counts = new HashMap<>(cases);
+        if (earlier.tests.hasGradedTests()) {
+            TestProgress watcher = new TestProgress("the lab before this update", progress);
+            earlier.run(program, compiler, examiner, new PlainResults(), true, List.of(), watcher)
+                    .ifPresent(run -> counts.putAll(run.cases()));
+        }
+        return earlier.tests.declared(lab, counts);
+    }
+}
