@@ -24,8 +24,8 @@ record NetworkReport(Loopback loopback) {
         if (calls.isEmpty() || result.status() == Finished.Status.PASSED) {
             return observed;
         }
-        return observed.saying(result.message() + "\nThis test used what its loopback network does not support: "
-                + String.join(", ", calls) + ".");
+        return observed.saying(result.message() + "\nThe test's loopback network does not support "
+                + String.join(", ", calls) + ". Use plain sockets or their channels on localhost instead.");
     }
 
     /** For a test that is stopped because it takes too long. */
