@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param mainLibraries file names of the lab's jars that submissions are compiled with even if the solution does not use them
  * @param allowsExit whether submissions may call {@code System.exit}; only in a metered runtime
  * @param computesLong whether the tests run long enough for the JVM's optimizing compiler to pay; only in the standard runtime
- * @param heapMegabytes the heap of the test process, from 128 to 4096; only in the standard runtime
+ * @param heapMegabytes the heap of the test process, from 256 to 4096; only in the standard runtime
  */
 public record ProjectSettings(
         SortedMap<String, String> properties,
@@ -27,7 +27,7 @@ public record ProjectSettings(
     /** The heap of a test process, unless a lab in the standard runtime sets another. */
     public static final int DEFAULT_HEAP_MEGABYTES = 512;
 
-    public static final int MIN_HEAP_MEGABYTES = 128;
+    public static final int MIN_HEAP_MEGABYTES = 256;
     public static final int MAX_HEAP_MEGABYTES = 4096;
 
     /** The settings of a lab whose manifest states none. */

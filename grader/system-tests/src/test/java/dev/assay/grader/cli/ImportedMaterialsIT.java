@@ -152,7 +152,7 @@ class ImportedMaterialsIT {
     }
 
     @Test
-    void aLabWithoutARecordFollowsANewNumberOfCases() throws Exception {
+    void aLabWithoutARecordFollowsNewCasesAndARenamedTest() throws Exception {
         String project = """
                 //// src/main/java/Sums.java
                 class Sums { static int twice(int n) { return 2 * n; } }
@@ -170,11 +170,13 @@ class ImportedMaterialsIT {
         write("project", project);
         importProject();
         Files.delete(folder.resolve("pack/labs/tables/imported.json"));
-        write("project", project.replace("{1, 2}", "{1, 2, 3, 4}"));
+        Path manifest = folder.resolve("pack/labs/tables/lab.json");
+        Files.writeString(manifest, Files.readString(manifest).replace("#two", "#second"));
+        write("project", project.replace("{1, 2}", "{1, 2, 3, 4}").replace("2) void two", "12) void second"));
 
         String out = importProject("--update");
 
-        assertTrue(out.contains("SumsTest#many: from 25 to 40"), out);
+        assertTrue(out.contains("#many: from 25 to 20") && out.contains("#second: from 25 to 60"), out);
     }
 
     @Test

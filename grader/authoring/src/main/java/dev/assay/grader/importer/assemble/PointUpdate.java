@@ -126,12 +126,15 @@ public record PointUpdate(
             Test test = lab.test(source.id()).orElseThrow();
             boolean isEdited =
                     edits.lab().test(source.id()).filter(edits::hasEditedPoints).isPresent();
-            if (isEdited && Math.abs(test.points() - unit * source.weight()) > 1) {
+            double weight = unit * source.weight();
+            if (isEdited && Math.abs(test.points() - weight) > 1) {
+                double share =
+                        LabManifest.MAX_POINTS * weight / Math.max(1, LabManifest.MAX_POINTS - test.points() + weight);
                 lines.add(line(
                         "kept",
                         test,
                         "%s from lab.json, although its max_score would give it %s"
-                                .formatted(points(test.points()), points(Math.round(unit * source.weight())))));
+                                .formatted(points(test.points()), points(Math.round(share)))));
             }
             if (!test.title().equals(source.title())) {
                 lines.add(line(

@@ -39,6 +39,19 @@ public record EarlierTests(Installation program, Compiler compiler, Examiner exa
             earlier.run(program, compiler, examiner, new PlainResults(), true, List.of(), watcher)
                     .ifPresent(run -> counts.putAll(run.cases()));
         }
-        return earlier.tests.declared(lab, counts);
+        return earlier.tests.declared(earlier.lab.manifest(), counts).stream()
+                .map(source -> lab.test(source.id()).isPresent() ? source : underEditedName(source, lab, earlier))
+                .toList();
+    }
+
+    /** The instructor may have entered a test's new method in {@code lab.json}. Its title still connects the two. */
+    private static ImportRecord.Declared underEditedName(
+            ImportRecord.Declared source, LabManifest lab, Candidate earlier) {
+        List<LabManifest.Test> renamed = lab.tests().stream()
+                .filter(test -> earlier.lab.manifest().test(test.id()).isEmpty()
+                        && test.title().equals(source.title()))
+                .toList();
+        String id = renamed.size() == 1 ? renamed.getFirst().id() : source.id();
+        return new ImportRecord.Declared(id, source.method(), source.title(), source.weight(), source.cases());
     }
 }

@@ -110,7 +110,7 @@ final class ProjectOptions {
     @Option(
             names = "--heap",
             paramLabel = "MB",
-            description = "The memory for each test in the standard runtime, from 128 to 4096 MB (default: 512).")
+            description = "The memory for each test in the standard runtime, from 256 to 4096 MB (default: 512).")
     private Integer heapMegabytes;
 
     @Option(
