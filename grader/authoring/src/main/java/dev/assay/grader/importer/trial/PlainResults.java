@@ -9,6 +9,7 @@ import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.lab.LabManifest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -142,8 +143,9 @@ public final class PlainResults {
                 .findFirst()
                 .or(() -> socketUsers.stream()
                         .filter(name -> !unselected.contains(name))
-                        .map(name -> name + " uses sockets")
-                        .findFirst());
+                        // A suite opens sockets too, but it is no part of the lab.
+                        .min(Comparator.comparing(name -> !cases.containsKey(name)))
+                        .map(name -> name + " uses sockets"));
     }
 
     /** Whether the tests that have passed needed much CPU time in all. */
