@@ -23,7 +23,8 @@ class MarkerFoldersTest {
             course.importGroups(course.write("groups.csv", "student,group\nada,../red\nbo,../red\n"), "kv");
             course.write("roster.csv", "student,path\nada,work\nstudents.csv,own\n");
             course.grade("roster.csv");
-            Bundle files = MarkerFolders.of(course.store, course.book.ledger(), course.term(), "kv");
+            Bundle files = MarkerFolders.of(course.store, course.book.ledger(), course.term(), "kv")
+                    .files();
             assertEquals(
                     Set.of(
                             "__red/report.html",

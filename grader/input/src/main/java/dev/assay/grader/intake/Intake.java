@@ -123,6 +123,19 @@ public final class Intake {
         }
     }
 
+    /**
+     * Reads the documents and pictures of an upload that is not a commit.
+     *
+     * @throws Rejected if it is not there, or cannot be opened
+     */
+    public Documents documents(String path) throws Rejected {
+        return inspect(path, true, (inventory, upload) -> {
+            List<SubmittedFile> all = Documents.among(upload.alone().map(List::of).orElse(upload.files()));
+            SortedMap<String, byte[]> files = inventory.contents(all, Documents.MAX_FILES, Documents.MAX_BYTES);
+            return new Documents(upload.digest(), files, all.size() - files.size());
+        });
+    }
+
     private static Received unread(Rejected why, SortedMap<String, byte[]> kept, String digest) {
         List<String> doubts = List.of(why.getMessage());
         return new Received(Optional.empty(), new IntakeReport(doubts, List.of(), List.of(), kept, "", digest, List.of(), false));

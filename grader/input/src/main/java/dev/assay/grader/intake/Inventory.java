@@ -163,9 +163,14 @@ final class Inventory implements AutoCloseable {
 
     /** The bytes of those readable files that fit within {@link IntakeReport#MAX_KEPT_BYTES}, by place. */
     SortedMap<String, byte[]> contents(List<SubmittedFile> files) {
+        return contents(files, limits.sources(), IntakeReport.MAX_KEPT_BYTES);
+    }
+
+    /** The same with other limits. */
+    SortedMap<String, byte[]> contents(List<SubmittedFile> files, int maxFiles, int maxBytes) {
         SortedMap<String, byte[]> kept = new TreeMap<>();
-        int room = IntakeReport.MAX_KEPT_BYTES;
-        for (SubmittedFile file : files.subList(0, Math.min(files.size(), limits.sources()))) {
+        int room = maxBytes;
+        for (SubmittedFile file : files.subList(0, Math.min(files.size(), maxFiles))) {
             try {
                 ByteArrayOutputStream out = new ByteArrayOutputStream();
                 if (file.entry().hasBytes() && trees.get(file.entry()).copy(file.entry(), room, out)) {

@@ -16,6 +16,7 @@ import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.TableFile;
 import dev.assay.grader.course.store.StoreException;
 import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.workflow.MarkerDocuments;
 import dev.assay.grader.course.write.CanvasColumn;
 import dev.assay.grader.course.write.ExportedCells;
 import dev.assay.grader.course.write.FilledWorksheet;
@@ -132,7 +133,7 @@ final class ClassExportCommand extends LabCommand {
     @Option(
             names = "--code",
             paramLabel = "DIR",
-            description = "Instead of grades, write each student's or group's sources and staff report into this new or"
+            description = "Instead of grades, write each student's or group's sources, documents and staff report into this new or"
                     + " empty folder. Requires --lab.")
     private Path code;
 
@@ -237,7 +238,9 @@ final class ClassExportCommand extends LabCommand {
             if (code == null) {
                 write(TestTable.of(term, labId).getBytes(StandardCharsets.UTF_8));
             } else {
-                MarkerFolders.of(grades.store(), grades.ledger(), term, labId).writeFolder(code);
+                MarkerFolders folders = MarkerFolders.of(grades.store(), grades.ledger(), term, labId);
+                folders.files().writeFolder(code);
+                new MarkerDocuments(grades, labId, store.course()).copy(folders.attempts(), code, store::say);
                 terminal.say("wrote %s; %s lists the folders. The reports reveal hidden tests, so keep them from students."
                         .formatted(code, MarkerFolders.INDEX));
             }

@@ -4,13 +4,13 @@ import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.RubricItem;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.write.CsvText;
 import dev.assay.grader.course.write.TestTable;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
-import dev.assay.grader.io.UnpackedNames;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.report.html.HtmlReport;
@@ -18,31 +18,40 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.trace.TraceFile;
 import dev.assay.grader.trace.TraceJson;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The code that markers read: the sources and the staff report of each attempt that counts, even if it is withheld. */
-public final class MarkerFolders {
+/**
+ * The code that markers read: the sources and the staff report of each attempt that counts, even if it is withheld.
+ *
+ * @param attempts by the name of their folder
+ */
+public record MarkerFolders(Bundle files, Map<String, Attempt> attempts) {
     /** The table that gives each student's folder. */
     public static final String INDEX = "students.csv";
+
+    private static final String RUBRIC = "rubric.csv";
 
     /** Members of a group share a folder only if the same sources count for them. */
     private record Work(String owner, boolean isGroup, String sources) {}
 
-    private MarkerFolders() {}
-
-    /** A folder for each student or group with an attempt that counts, and the {@link #INDEX}. */
-    public static Bundle of(ClassStore store, Ledger ledger, Term term, String labId) {
+    /** A folder for each student or group with an attempt that counts, the {@link #INDEX}, and a blank rubric. */
+    public static MarkerFolders of(ClassStore store, Ledger ledger, Term term, String labId) {
         Bundle files = new Bundle();
         FolderNames names = new FolderNames();
         String index = names.of(INDEX);
+        List<String> items = term.settings(labId).items().stream()
+                .filter(item -> item.kind() != RubricItem.Kind.IGNORED)
+                .map(RubricItem::name)
+                .toList();
+        List<List<String>> sheet = new ArrayList<>(List.of(row("student", "name", items)));
+        Optional<String> rubric = items.isEmpty() ? Optional.empty() : Optional.of(names.of(RUBRIC));
+        Map<String, Attempt> attempts = new TreeMap<>();
         Map<Work, String> folders = new HashMap<>();
         List<List<String>> rows = new ArrayList<>(List.of(List.of("student", "name", "group", "folder", "status")));
         for (Mark mark : term.marks(labId)) {
@@ -58,28 +67,30 @@ public final class MarkerFolders {
                 if (!folders.containsKey(work)) {
                     folders.put(work, names.of(work.owner()));
                     add(files, folders.get(work), attempt, mark.lab().testPoints(), store);
+                    attempts.put(folders.get(work), attempt);
                 }
                 folder = folders.get(work);
+                sheet.add(row(student.id(), student.name(), Collections.nCopies(items.size(), "")));
             }
             rows.add(List.of(student.id(), student.name(), group.orElse(""), folder, TestTable.status(mark, term)));
         }
-        return files.add(index, CsvText.forSpreadsheet(rows));
+        rubric.ifPresent(name -> files.add(name, CsvText.forSpreadsheet(sheet)));
+        return new MarkerFolders(files.add(index, CsvText.forSpreadsheet(rows)), attempts);
+    }
+
+    private static List<String> row(String student, String name, List<String> cells) {
+        return Stream.concat(Stream.of(student, name), cells.stream()).toList();
     }
 
     private static void add(Bundle files, String folder, Attempt attempt, int testPoints, ClassStore store) {
         List<SourceFile> sources = store.submission(attempt.graded().digest())
                 .map(SubmittedSources::files)
                 .orElse(List.of());
-        Set<String> taken = new HashSet<>();
-        for (SourceFile file : sources) {
-            String path = Stream.of(file.path().split("/", -1))
-                    .map(name -> UnpackedNames.isLegal(name) ? name : new FolderNames().of(name))
-                    .collect(Collectors.joining("/"));
-            // Names that differ only in case would overwrite each other on Windows and macOS.
-            while (!taken.add(path.toLowerCase(Locale.ROOT))) {
-                path = "_" + path;
-            }
-            files.add(folder + "/sources/" + path, file.text());
+        SafePaths paths = new SafePaths();
+        sources.forEach(file -> files.add(folder + "/sources/" + paths.of(file.path()), file.text()));
+        if (!attempt.graded().wasRead()) {
+            new TreeMap<>(store.leftOutFiles().of(attempt))
+                    .forEach((path, bytes) -> files.add(folder + "/sources/" + paths.of(path), bytes));
         }
         List<String> remarks = new ArrayList<>(List.of("For staff only: this report reveals hidden tests."));
         remarks.addAll(GradedFiles.sentences(attempt, store));

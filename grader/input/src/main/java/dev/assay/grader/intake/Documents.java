@@ -1,0 +1,51 @@
+package dev.assay.grader.intake;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The documents and pictures of an upload, which markers may need.
+ *
+ * @param upload the upload's digest, as in {@link IntakeReport#upload}
+ * @param files by their places in the upload
+ * @param omitted how many more exceed the limits or cannot be read
+ */
+public record Documents(String upload, SortedMap<String, byte[]> files, int omitted) {
+    /** For all documents of one upload. */
+    public static final int MAX_BYTES = 50 << 20;
+
+    public static final int MAX_FILES = 100;
+
+    private static final Pattern TEXT = Pattern.compile("(?is).*\\.(pdf|docx?|od[tsp]|rtf|txt|md|tex|pptx?|xlsx?)");
+    private static final Pattern PICTURE = Pattern.compile("(?is).*\\.(png|jpe?g|gif|svg|webp|bmp|heic)");
+
+    /** What a student's project brings along, and the resources of the program and its tests. */
+    private static final Pattern OF_PROJECT = Pattern.compile(
+            "(?s)(.*/)?(\\.[^/]*|handouts|docs/(how-to|reference|tutorials|images)|src/[^/]+/resources)/.*");
+
+    /** Texts come before pictures, so that many screenshots cannot crowd out a report. */
+    static List<SubmittedFile> among(List<SubmittedFile> files) {
+        return all(files)
+                .filter(file -> file.entry().kind() == FileTree.Kind.FILE
+                        && !file.entry().isByproduct())
+                .filter(file -> !OF_PROJECT.matcher(file.place()).matches())
+                .sorted(Comparator.comparing((SubmittedFile file) ->
+                                PICTURE.matcher(file.path()).matches())
+                        .thenComparing(SubmittedFile::place))
+                .toList();
+    }
+
+    /** Many documents are archives themselves, and so are libraries. */
+    private static Stream<SubmittedFile> all(List<SubmittedFile> files) {
+        return files.stream().flatMap(file -> {
+            if (TEXT.matcher(file.path()).matches()
+                    || PICTURE.matcher(file.path()).matches()) {
+                return Stream.of(file);
+            }
+            return file.path().endsWith(".jar") ? Stream.empty() : all(file.inside());
+        });
+    }
+}
