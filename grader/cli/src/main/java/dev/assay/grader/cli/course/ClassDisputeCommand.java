@@ -4,6 +4,7 @@ import dev.assay.grader.Grader;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.grading.Dispute;
@@ -16,6 +17,7 @@ import dev.assay.grader.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,6 +60,9 @@ final class ClassDisputeCommand extends LabCommand {
     @Mixin
     private CourseChoices course;
 
+    @Mixin
+    private SandboxLevelOption level;
+
     @Option(
             names = "--out",
             paramLabel = "FILE",
@@ -67,6 +72,7 @@ final class ClassDisputeCommand extends LabCommand {
 
     @Override
     public Integer call() throws IOException {
+        level.validate(spec);
         Installation program = program();
         Assignment assignment = store.assignment(labId, program, course);
         Lab lab = assignment.lab();
@@ -75,8 +81,13 @@ final class ClassDisputeCommand extends LabCommand {
         }
         try (Gradebook grades = store.asStored().openExisting();
                 Grader grader = grader(program, terminal::say)) {
+            Optional<String> tooLow = level.shortfall(grader.examiner()::sandboxStatus);
+            if (tooLow.isPresent()) {
+                terminal.say("nothing was graded: " + tooLow.get());
+                return ExitCode.TROUBLE;
+            }
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
-            store.refuseOlderLab(grades, assignment, grader);
+            store.refuseReplaced(grades, assignment, grader, course);
             String id = store.person(grades, student, labId).id();
             List<Attempt> attempts = MarksOption.counted(store, grades, labId, id)
                     .map(List::of)

@@ -4,6 +4,7 @@ import dev.assay.grader.Grader;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.ledger.Ledger;
@@ -127,6 +128,9 @@ final class ClassGradeCommand extends LabCommand {
     @Mixin
     private CourseChoices course;
 
+    @Mixin
+    private SandboxLevelOption level;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (execution.isForWorkers && isAnew) {
@@ -136,6 +140,7 @@ final class ClassGradeCommand extends LabCommand {
             throw usage("--max-commits must be at least 1");
         }
         jobs.validate(spec);
+        level.validate(spec);
         Installation program = programForGrading(Set.of());
         Assignment assignment = store.assignment(labId, program, course);
         Lab lab = assignment.lab();
@@ -147,7 +152,12 @@ final class ClassGradeCommand extends LabCommand {
         ProgressLine line = new ProgressLine(terminal, execution.isVerbose);
         try (Gradebook grades = store.forGrading().open();
                 Grader grader = graderForClass(program, line::announce)) {
-            store.refuseOlderLab(grades, assignment, grader);
+            Optional<String> tooLow = level.shortfall(grader.examiner()::sandboxStatus);
+            if (tooLow.isPresent()) {
+                terminal.say("nothing was graded: " + tooLow.get());
+                return ExitCode.TROUBLE;
+            }
+            store.refuseReplaced(grades, assignment, grader, course);
             ClassGrading grading = new ClassGrading(assignment, grader, grades.store());
             Imports imports = new Imports(
                     grades, labId, grader.intake(lab), uploads -> grading.receive(uploads, atOnce));

@@ -4,6 +4,7 @@ import dev.assay.grader.Grader;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.grading.Assignment;
@@ -23,6 +24,7 @@ import dev.assay.grader.lab.Lab;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,7 +43,7 @@ import picocli.CommandLine.Option;
         exitCodeList = {
             "0:No score changed.",
             "1:At least one score changed.",
-            "2:The lab or grade database does not exist, or the lab is an older version.",
+            "2:The lab or grade database does not exist, or a regrade has replaced this lab or its overrides.",
             "4:Some submissions could not be regraded, and keep their old scores. Run the command again."
         },
         footer = "  assay class regrade --lab raft-election")
@@ -58,22 +60,31 @@ final class ClassRegradeCommand extends LabCommand {
     @Mixin
     private CourseChoices course;
 
+    @Mixin
+    private SandboxLevelOption level;
+
     @Option(names = "--verbose", description = "Print each submission on standard error as it is regraded, and list every change.")
     private boolean verbose;
 
-    @Option(names = "--revert", description = "Go back to a version of the lab that an earlier regrade has replaced.")
+    @Option(names = "--revert", description = "Go back to a version of the lab or its overrides that an earlier regrade has replaced.")
     private boolean reverts;
 
     @Override
     public Integer call() throws IOException {
+        level.validate(spec);
         Installation program = program();
         Assignment assignment = store.assignment(labId, program, course);
         Lab lab = assignment.lab();
         ProgressLine line = new ProgressLine(terminal, verbose);
         try (Gradebook grades = store.forGrading().openExisting();
                 Grader grader = new Grader(program, line::announce)) {
+            Optional<String> tooLow = level.shortfall(grader.examiner()::sandboxStatus);
+            if (tooLow.isPresent()) {
+                terminal.say("nothing was graded: " + tooLow.get());
+                return ExitCode.TROUBLE;
+            }
             if (!reverts) {
-                store.refuseOlderLab(grades, assignment, grader);
+                store.refuseReplaced(grades, assignment, grader, course);
             }
             GradingSettings settings = GradingSettings.of(lab);
             if (!lab.manifest().has(Capability.METERING)) {

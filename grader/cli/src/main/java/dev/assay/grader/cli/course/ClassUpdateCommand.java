@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:The grades are up to date.",
-            "1:A problem blocks at least one grade, or this folder has an older version of a lab.",
+            "1:A problem blocks at least one grade, or a regrade has replaced this folder's lab or overrides.",
             "2:The course file, or a file that it names, cannot be used.",
             "4:This machine, the grade database or a request to GitHub failed. Fix the cause and run the command again."
         },

@@ -98,9 +98,13 @@ final class StoreOption implements LabPacks.OfCourse {
         return this;
     }
 
-    /** Ends the command if grading with this lab would undo a regrade. */
-    void refuseOlderLab(Gradebook store, Assignment assignment, Grader grader) {
-        Optional<String> objection = new LabVersions(store, assignment.name()).objectionTo(assignment.lab(), grader);
+    /** Ends the command if grading with this lab, or with the course file's overrides, would undo a regrade. */
+    void refuseReplaced(Gradebook store, Assignment assignment, Grader grader, CourseChoices choices) throws IOException {
+        LabVersions versions = new LabVersions(store, assignment.name());
+        Optional<String> objection = versions.objectionTo(assignment.lab(), grader);
+        if (objection.isEmpty() && course().isPresent() && !choices.hasOverrides()) {
+            objection = versions.overridesReplacedAt(assignment.lab(), grader, course().get()).map(versions::overridesAdvice);
+        }
         if (objection.isPresent()) {
             throw usage(objection.get());
         }
@@ -290,9 +294,9 @@ final class StoreOption implements LabPacks.OfCourse {
         CourseFolder folder = new CourseFolder(course, store, say);
         List<GradeEffect> effect = new ArrayList<>();
         folder.recordStatements(() -> effect.add(new GradeEffect(this, store)));
-        List<String> older = folder.checkIsCurrent(LabPacks.places(spec));
+        List<String> notices = folder.checkIsCurrent(LabPacks.places(spec));
         if (use != Use.GRADE) {
-            older.forEach(labId -> say.accept(new LabVersions(store, labId).advice("lab")));
+            notices.forEach(say);
         }
         effect.forEach(GradeEffect::printChanges);
     }

@@ -25,6 +25,7 @@ import java.util.TreeSet;
  *
  * @param store a file or a PostgreSQL URL
  * @param zone the time zone of times without an offset
+ * @param dateOrder how to read ambiguous dates in rosters and worksheets
  * @param isFullFeedback whether students see the values of hidden failures
  * @param requiresDeclaredRubrics whether manual points count only in labs that declare their items
  * @param classLists exports of the class list, which are imported when they change
@@ -39,6 +40,7 @@ public record CourseFile(
         Optional<String> title,
         Optional<String> store,
         Optional<ZoneId> zone,
+        Optional<DateOrder> dateOrder,
         Optional<Path> courseKey,
         boolean isFullFeedback,
         boolean requiresDeclaredRubrics,

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.DateOrder;
 import dev.assay.grader.course.model.GitHubSettings;
 import dev.assay.grader.course.model.Publication;
 import dev.assay.grader.course.model.RubricItem;
@@ -116,6 +117,7 @@ public final class CourseJson {
                 "title",
                 "store",
                 "timeZone",
+                "dateOrder",
                 "courseKey",
                 "feedback",
                 "requireDeclaredRubrics",
@@ -158,6 +160,7 @@ public final class CourseJson {
                                 ? store
                                 : UserPath.beside(file, all.get("store"), store).toString()),
                 zone,
+                all.get("dateOrder").optional().map(order -> order.oneOf(DateOrder.values(), DateOrder::word)),
                 text(all, "courseKey").map(path -> UserPath.beside(file, all.get("courseKey"), path)),
                 all.get("feedback")
                         .optional()

@@ -168,17 +168,15 @@ public final class CourseFolder {
      * Records a problem for each lab that {@code class update} has work to do for.
      *
      * @param packs where to look for a lab, before the folder that it was last graded from
-     * @return the assignments of which this folder has an {@linkplain LabVersions older lab}
+     * @return what to tell staff about the labs and overrides that have changed, or {@linkplain LabVersions were replaced}
      */
     public List<String> checkIsCurrent(List<Path> packs) throws IOException {
-        List<String> older = new ArrayList<>();
+        List<String> notices = new ArrayList<>();
         for (String labId : course.labs().keySet()) {
             submissions(labId).check();
-            if (settingFiles(labId).check(packs)) {
-                older.add(labId);
-            }
+            notices.addAll(settingFiles(labId).check(packs));
         }
-        return older;
+        return notices;
     }
 
     private void recordLists(String labId, Source.Role role, List<Path> files)

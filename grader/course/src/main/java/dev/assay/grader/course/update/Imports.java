@@ -5,6 +5,8 @@ import dev.assay.grader.course.calculate.ledger.KnownUploads;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.DateOrder;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Reading;
@@ -52,6 +54,7 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
                 new DownloadOptions(
                         labId,
                         zone,
+                        book.ledger().course().flatMap(CourseFile::dateOrder),
                         intake,
                         worksheet,
                         prefix,
@@ -117,6 +120,20 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
                         .toList());
     }
 
+    /** How a source's times were read. A time that changes with these is a correction. */
+    private static List<Object> timeRules(Source source) {
+        return List.of(
+                source.zone(),
+                Stream.of(DateOrder.values())
+                        .filter(order -> source.digests().options().contains(optionFor(order)))
+                        .toList());
+    }
+
+    /** Stands for a declared order in {@link Source.Digests#options}. */
+    static String optionFor(DateOrder order) {
+        return " with dates " + order.word();
+    }
+
     private Stream<Result> ungraded() {
         return book.ledger().ungraded(labId).stream()
                 .filter(Submission::isReceived)
@@ -158,7 +175,7 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
             }
         }
         List<Run> comparable = source.ofSameFile(earlier).stream()
-                .filter(run -> isRoster || !run.source().zone().equals(source.zone()))
+                .filter(run -> isRoster || !timeRules(run.source()).equals(timeRules(source)))
                 .toList();
         RosterChanges changes = RosterChanges.between(
                 comparable.stream()

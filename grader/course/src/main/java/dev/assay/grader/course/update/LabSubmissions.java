@@ -195,7 +195,10 @@ public final class LabSubmissions {
     private String options() {
         return course.zone().map(ZoneId::getId).orElse("") + " "
                 + lab.repositoryPrefix().orElse("")
-                + (book.history().takesTests(labId) ? " with tests" : "");
+                + (book.history().takesTests(labId) ? " with tests" : "")
+                + (rosters.isEmpty() && lab.worksheet().isEmpty()
+                        ? ""
+                        : course.dateOrder().map(Imports::optionFor).orElse(""));
     }
 
     /**

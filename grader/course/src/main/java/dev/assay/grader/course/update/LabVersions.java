@@ -9,12 +9,18 @@ import dev.assay.grader.score.GradeInputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Recognizes an older lab: one that has made grades which a regrade with another lab has since replaced. Overrides and
+ * Recognizes a replaced lab: one that has made grades which a regrade with another lab has since replaced. Overrides and
  * the course key are not part of a version, because staff change those back and forth on purpose.
  */
 public record LabVersions(Gradebook book, String labId) {
@@ -32,14 +38,14 @@ public record LabVersions(Gradebook book, String labId) {
      */
     public Optional<String> objectionTo(Lab lab, Grader grader) {
         if (isOlder(lab, grader)) {
-            return Optional.of(advice("lab"));
+            return Optional.of(advice("lab", replacedAt(isOf(lab, grader))));
         }
         return book.ledger().labs().stream()
                 .map(other -> new LabVersions(book, other))
                 .filter(other -> other.isOlder(lab, grader))
                 .findFirst()
                 .filter(_ -> current().stream().noneMatch(isOf(lab, grader)))
-                .map(other -> other.advice("lab"));
+                .map(other -> other.advice("lab", other.replacedAt(other.isOf(lab, grader))));
     }
 
     private boolean isOlder(Lab lab, Grader grader) {
@@ -56,32 +62,69 @@ public record LabVersions(Gradebook book, String labId) {
         return isReplaced(isOf(lab, grader));
     }
 
-    /** The same for a lab that is not loaded, and of which only the digest is known. */
-    boolean isOlder(String labDigest) {
-        return isReplaced(isOf(labDigest, plain(labDigest).orElse(labDigest)));
+    /** The objection to a lab that is not loaded, and of which only the digest is known. */
+    Optional<String> objectionTo(String labDigest) {
+        Predicate<GradeInputs> version = isOf(labDigest, plain(labDigest).orElse(labDigest));
+        return isReplaced(version) ? Optional.of(advice("lab", replacedAt(version))) : Optional.empty();
     }
 
-    /** Whether a regrade has replaced the lab's overrides since their file was saved. Undoing an edit saves it again. */
-    public boolean hasOlderOverrides(Lab lab, Grader grader, CourseFile course) throws IOException {
+    /** When a regrade replaced the lab's overrides, unless their file has been saved since. Undoing an edit saves it again. */
+    public Optional<Instant> overridesReplacedAt(Lab lab, Grader grader, CourseFile course) throws IOException {
         Optional<Path> file = course.lab(labId).flatMap(CourseFile.LabSettings::overrides);
         String recorded = GradingSettings.recorded(book.ledger(), labId).overrides();
         if (file.isEmpty() || GradingSettings.of(lab).overrides().equals(recorded)) {
-            return false;
+            return Optional.empty();
         }
-        long savedMillis = Math.max(
-                Files.getLastModifiedTime(file.get()).toMillis(),
-                Files.getLastModifiedTime(course.file()).toMillis());
-        return book.ledger()
-                .setting(labId, Setting.REPLACED_LAB + grader.identity(lab).labKey())
-                .filter(replacedMillis -> savedMillis < Long.parseLong(replacedMillis))
-                .isPresent();
+        return timeAfterSaving(Setting.REPLACED_LAB + grader.identity(lab).labKey(), file.get());
     }
 
-    /** Says that something here is older, and what to do. The subject is {@code "lab"} or {@code "overrides file"}. */
-    public String advice(String subject) {
-        return ("%s: this folder has an older version of the %s, which a regrade has replaced. Copy the current version here."
-                        + " To go back to the older one on purpose, run `assay class regrade --lab %s --revert`")
-                .formatted(labId, subject, labId);
+    /** The time in a setting, if it is later than the file's last change. */
+    Optional<Instant> timeAfterSaving(String setting, Path file) throws IOException {
+        Instant saved = Files.getLastModifiedTime(file).toInstant();
+        return time(setting).filter(replaced -> saved.toEpochMilli() < replaced.toEpochMilli());
+    }
+
+    /** Earlier releases did not record the time of a replacement, which is then stored as 0. */
+    private Optional<Instant> time(String setting) {
+        return book.history()
+                .setting(labId, setting)
+                .filter(millis -> !millis.isEmpty() && !millis.equals("0"))
+                .map(millis -> Instant.ofEpochMilli(Long.parseLong(millis)));
+    }
+
+    private Optional<Instant> replacedAt(Predicate<GradeInputs> version) {
+        return book.history().replacedLabs(labId).stream()
+                .filter(version)
+                .flatMap(one -> time(Setting.REPLACED_LAB + one.labKey()).stream())
+                .max(Comparator.naturalOrder());
+    }
+
+    /** Says that the overrides file here was replaced, and what to do. */
+    public String overridesAdvice(Instant replaced) {
+        return advice("overrides file", Optional.of(replaced));
+    }
+
+    /** Assay cannot know which version is the newer or the right one, and this folder may have the only copy of a fix. */
+    private String advice(String subject, Optional<Instant> replaced) {
+        return ("%s: a regrade%s replaced this folder's version of the %s. Keep it, and compare it with the version that made the"
+                        + " current grades. If that one is right, use it here too. If this one is, run `assay class regrade --lab %s --revert`")
+                .formatted(labId, replaced.map(time -> " on " + shown(time)).orElse(""), subject, labId);
+    }
+
+    /** What staff should know before they regrade with a lab that has never graded. */
+    public String cautionBeforeRegrade() {
+        Optional<Instant> last = Stream.concat(
+                        replacedAt(_ -> true).stream(),
+                        book.ledger().runs(labId).stream().flatMap(run -> run.startedAt().stream()))
+                .max(Comparator.naturalOrder());
+        return ("%s: the current grades were made with another version of the lab%s. If a colleague made them, their version"
+                        + " may be the newer one, so compare the two before you regrade")
+                .formatted(labId, last.map(time -> ", last on " + shown(time)).orElse(""));
+    }
+
+    private String shown(Instant time) {
+        ZoneId zone = book.ledger().course().flatMap(CourseFile::zone).orElse(ZoneId.of("UTC"));
+        return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm VV", Locale.ROOT).format(time.atZone(zone));
     }
 
     /** A few scores do not make a lab current: ending a repair brings back a score that no regrade has touched. */

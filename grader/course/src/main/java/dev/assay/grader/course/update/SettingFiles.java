@@ -9,6 +9,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,6 +27,10 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
     private static final String LAB_FILES = "the lab's files";
     private static final String OVERRIDES_FILE = "overrides file";
     private static final String BUILT_FROM = "lab built from ";
+
+    /** Precedes the digest of an overrides file. The value is the time at which another took its place, in milliseconds. */
+    private static final String REPLACED_OVERRIDES = "replaced overrides file ";
+
     private static final String STEPS = "steps";
     private static final Pattern HIDDEN = Pattern.compile("(?i)/(?:\\.|(?:thumbs\\.db|desktop\\.ini)$)");
 
@@ -33,9 +38,9 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
      * Records a problem if the lab, the overrides or the key have changed.
      *
      * @param packs where to look for the lab, before the folder that it was last graded from
-     * @return whether the lab is an older one, which is not recorded as a change
+     * @return what to tell staff about a changed or replaced lab. What was replaced is not recorded as a change
      */
-    boolean check(List<Path> packs) throws IOException {
+    List<String> check(List<Path> packs) throws IOException {
         Optional<Path> recorded = book.history()
                 .setting(labId, LAB_FOLDER)
                 .filter(path -> !path.isEmpty() && course.labs().get(labId).namesSubmissions())
@@ -68,13 +73,21 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
             }
         }
         LabVersions versions = new LabVersions(book, labId);
-        boolean isOlder = changed.contains(LAB_FILES)
-                && book.history()
-                        .setting(labId, builtFrom(sources.orElseThrow()))
-                        .filter(versions::isOlder)
-                        .isPresent();
-        if (isOlder) {
-            changed.remove(LAB_FILES);
+        List<String> notices = new ArrayList<>();
+        if (changed.contains(LAB_FILES)) {
+            Optional<String> objection = book.history()
+                    .setting(labId, builtFrom(sources.orElseThrow()))
+                    .flatMap(versions::objectionTo);
+            objection.ifPresent(_ -> changed.remove(LAB_FILES));
+            notices.add(objection.orElseGet(versions::cautionBeforeRegrade));
+        }
+        Optional<Path> overrides = course.labs().get(labId).overrides();
+        if (changed.contains(OVERRIDES_FILE) && overrides.isPresent()) {
+            Optional<Instant> replaced = versions.timeAfterSaving(replacementOf(overrides.get()), overrides.get());
+            if (replaced.isPresent()) {
+                changed.remove(OVERRIDES_FILE);
+                notices.add(versions.overridesAdvice(replaced.get()));
+            }
         }
         // The lab was graded before the course file listed it, or by a release that did not record the file.
         if (book.history().setting(labId, OVERRIDES_FILE).isEmpty()
@@ -83,7 +96,17 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
             changed.add(OVERRIDES_FILE);
         }
         folder.recordProblem(labId, ProblemType.OTHER_SETTINGS, String.join(", ", changed));
-        return isOlder;
+        return notices;
+    }
+
+    /** Lets commands that load no lab recognize this folder's overrides, also if an earlier release has replaced them. */
+    public void recordReplacedOverrides(Instant time) throws IOException {
+        Path file = course.labs().get(labId).overrides().orElseThrow();
+        book.history().record(labId, replacementOf(file), Long.toString(time.toEpochMilli()));
+    }
+
+    private static String replacementOf(Path overrides) throws IOException {
+        return REPLACED_OVERRIDES + Sha256.hex(Files.readAllBytes(overrides));
     }
 
     /**
@@ -102,7 +125,12 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
                                 .map(path -> path.startsWith(home) ? home.relativize(path) : path)
                                 .map(Path::toString)
                                 .orElse(""));
-        digests(sources).forEach((name, digest) -> book.history().record(labId, name, digest));
+        Map<String, String> digests = digests(sources);
+        Optional<String> earlier = book.history().setting(labId, OVERRIDES_FILE).filter(digest -> !digest.isEmpty());
+        if (earlier.isPresent() && !earlier.get().equals(digests.getOrDefault(OVERRIDES_FILE, earlier.get()))) {
+            book.history().record(labId, REPLACED_OVERRIDES + earlier.get(), Long.toString(System.currentTimeMillis()));
+        }
+        digests.forEach((name, digest) -> book.history().record(labId, name, digest));
         book.history().record(labId, STEPS, steps());
         folder.recordProblem(labId, ProblemType.OTHER_SETTINGS, "");
         folder.recordProblem(labId, ProblemType.LAB_NOT_FOUND, "");

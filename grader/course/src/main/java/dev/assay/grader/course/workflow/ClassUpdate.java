@@ -42,6 +42,7 @@ import dev.assay.grader.pack.SolutionDigests;
 import dev.assay.grader.score.GradeInputs;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,9 +155,11 @@ public record ClassUpdate(
             boolean isComplete = true;
             boolean isValid = true;
             Map<String, RepairFolder> repairs = new TreeMap<>();
+            Map<String, String> cautions = new TreeMap<>();
             for (Assignment assignment : assignments) {
-                isComplete &= grade(assignment, folder, grades);
                 String labId = assignment.name();
+                cautions.put(labId, new LabVersions(grades, labId).cautionBeforeRegrade());
+                isComplete &= grade(assignment, folder, grades);
                 Intake intake = grader.intake(assignment.lab());
                 repairs.put(labId, new RepairFolder(request.course(), labId, grades, intake, say));
                 isValid &= repairs.get(labId).read(request.isDryRun());
@@ -194,6 +197,10 @@ public record ClassUpdate(
             if (!request.isDryRun()) {
                 feedback.removeStale(term);
             }
+            term.problems().stream()
+                    .filter(one -> one.type() == ProblemType.CHANGED_LAB || one.type() == ProblemType.MIXED_VERSIONS)
+                    .filter(one -> one.isBlocking() && cautions.containsKey(one.labId()))
+                    .forEach(one -> print.accept("note: " + cautions.get(one.labId())));
             report.printNotes(isVerbose, note -> print.accept("note: " + note));
             for (Assignment assignment : assignments) {
                 report.printForbiddenCalls(assignment.name(), note -> print.accept("note: " + note));
@@ -239,8 +246,12 @@ public record ClassUpdate(
                 older.put(assignment.name(), objection.get());
                 folder.settingFiles(assignment.name())
                         .recordBuild(sources(program, lab), grader.identity(lab).labDigest());
-            } else if (versions.hasOlderOverrides(lab, grader, request.course())) {
-                older.put(assignment.name(), versions.advice("overrides file"));
+                continue;
+            }
+            Optional<Instant> replaced = versions.overridesReplacedAt(lab, grader, request.course());
+            if (replaced.isPresent()) {
+                older.put(assignment.name(), versions.overridesAdvice(replaced.get()));
+                folder.settingFiles(assignment.name()).recordReplacedOverrides(replaced.get());
             }
         }
         return older;

@@ -140,7 +140,7 @@ public final class SharedTerm {
         course.pointsPerClass++;
         update(course);
         course.pointsPerClass--;
-        assertTrue(course.output.toString().contains("older version of the lab"), this::toString);
+        assertTrue(course.output.toString().contains("replaced this folder's version of the lab"), this::toString);
         assertFalse(course.output.toString().contains("--regrade"), this::toString);
     }
 

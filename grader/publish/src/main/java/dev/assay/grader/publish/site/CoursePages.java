@@ -132,11 +132,14 @@ final class CoursePages {
                     .formatted(Wording.count(rules.freeDays(), "free late day"), limit));
         }
         if (rules.percentPerDay() > 0) {
-            sentences.add("Each %slate day costs %d%% of your score%s. Part of a day counts as a whole day."
-                    .formatted(
-                            hasFreeDays ? "further " : "",
-                            rules.percentPerDay(),
-                            rules.maxPercent() < 100 ? ", up to %d%% in total".formatted(rules.maxPercent()) : ""));
+            sentences.add(
+                    "Each %slate day costs %d%% of your points from the tests%s, but no manually graded points. Part of a day counts as a whole day."
+                            .formatted(
+                                    hasFreeDays ? "further " : "",
+                                    rules.percentPerDay(),
+                                    rules.maxPercent() < 100
+                                            ? ", up to %d%% in total".formatted(rules.maxPercent())
+                                            : ""));
         }
         if (rules.maxDays().isPresent()) {
             sentences.add(

@@ -279,7 +279,7 @@ class HandoutSiteTest {
                         "A submission is on time until 1 minute after the deadline.",
                         "You have 3 free late days for the whole course, and at most 2 for one lab. Free days are used"
                                 + " automatically, earliest lab first.",
-                        "Each further late day costs 10% of your score. Part of a day counts as a whole day.",
+                        "Each further late day costs 10% of your points from the tests, but no manually graded points. Part of a day counts as a whole day.",
                         "A submission that is more than 5 days late does not count."),
                 home.select("#late-rules + ul li").eachText());
         Document clocks = visible(site, "clocks.html");

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.read.submissions;
 
+import dev.assay.grader.course.model.DateOrder;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.intake.Intake;
@@ -20,6 +21,7 @@ import java.util.Optional;
 public record DownloadOptions(
         String labId,
         Optional<ZoneId> zone,
+        Optional<DateOrder> dateOrder,
         Intake intake,
         Optional<MoodleWorksheet> worksheet,
         Optional<String> repositoryPrefix,

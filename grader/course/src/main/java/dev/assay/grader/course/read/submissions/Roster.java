@@ -182,7 +182,7 @@ public final class Roster {
             throw new UnusableDataException("%s has only a header; add a row for each student".formatted(file));
         }
         List<CsvRow> body = table.body();
-        TimeText.Order order = TimeText.Order.of(body.stream().map(row -> row.text(time)));
+        TimeText.Order order = TimeText.Order.of(body.stream().map(row -> row.text(time))).or(options.dateOrder());
         String above = "";
         for (CsvRow row : body) {
             String student = DelimitedTable.cell(row, id);
@@ -238,7 +238,7 @@ public final class Roster {
                 doubts.reject(student, row, "has the path \"%s\", which is not valid on this system".formatted(row.text(path)));
             } catch (TimeText.Unclear e) {
                 doubts.reject(student, row, "has the time \"%s\": %s%s".formatted(
-                        DelimitedTable.cell(row, time), e.getMessage(),
+                        DelimitedTable.cell(row, time), e.offeringOrder(),
                         e.lacksZone() ? ", or set the time zone, for example --time-zone Europe/Berlin" : ""));
             }
         }

@@ -39,7 +39,8 @@ final class WorksheetJoin {
         this.options = options;
         this.download = download;
         order = TimeText.Order.of(
-                worksheet.participants().stream().flatMap(row -> Stream.of(row.submittedAt(), row.due())));
+                        worksheet.participants().stream().flatMap(row -> Stream.of(row.submittedAt(), row.due())))
+                .or(options.dateOrder());
     }
 
     /**
@@ -172,7 +173,7 @@ final class WorksheetJoin {
                     .toInstant());
         } catch (TimeText.Unclear e) {
             throw UnusableDataException.withoutSubject("needs the timestamps in %s, but \"%s\" cannot be read: %s"
-                    .formatted(worksheet.file(), text, e.getMessage()));
+                    .formatted(worksheet.file(), text, e.offeringOrder()));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.read.table;
 
+import dev.assay.grader.course.model.DateOrder;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -62,10 +63,21 @@ public final class TimeText {
         private static final long serialVersionUID = 1;
 
         private final boolean lacksZone;
+        private final boolean lacksOrder;
 
         Unclear(String message, boolean lacksZone) {
+            this(message, lacksZone, false);
+        }
+
+        private Unclear(String message, boolean lacksZone, boolean lacksOrder) {
             super(message);
             this.lacksZone = lacksZone;
+            this.lacksOrder = lacksOrder;
+        }
+
+        /** The message for a file to which the course's {@link DateOrder} applies. */
+        public String offeringOrder() {
+            return getMessage() + (lacksOrder ? DateOrder.ADVICE : "");
         }
 
         /** Whether it would be clear if somebody said by which clock it was written. */
@@ -83,6 +95,14 @@ public final class TimeText {
             List<Order> shown = texts.flatMap(text -> EITHER_FIRST.matcher(text).results())
                     .map(Order::shownBy).filter(order -> order != UNKNOWN).distinct().toList();
             return shown.size() == 1 ? shown.getFirst() : UNKNOWN;
+        }
+
+        /** This order if it is known, or else the declared one. */
+        public Order or(Optional<DateOrder> declared) {
+            if (this != UNKNOWN || declared.isEmpty()) {
+                return this;
+            }
+            return declared.get() == DateOrder.DAY_FIRST ? DAY_FIRST : MONTH_FIRST;
         }
 
         private static Order shownBy(MatchResult date) {
@@ -195,7 +215,7 @@ public final class TimeText {
             Order own = Order.shownBy(either) == Order.UNKNOWN ? order : Order.shownBy(either);
             if (own == Order.UNKNOWN && Integer.parseInt(either.group(1)) != Integer.parseInt(either.group(3))) {
                 throw new Unclear(
-                        "day and month are ambiguous; write the year first, like 2026-10-09T23:59:00+02:00", false);
+                        "day and month are ambiguous; write the year first, like 2026-10-09T23:59:00+02:00", false, true);
             }
             return own == Order.DAY_FIRST ? date(either.group(4), either.group(3), either.group(1))
                     : date(either.group(4), either.group(1), either.group(3));

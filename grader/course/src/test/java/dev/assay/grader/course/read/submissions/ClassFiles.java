@@ -90,6 +90,7 @@ record ClassFiles(Path folder) {
                 new DownloadOptions(
                         "",
                         zone,
+                        Optional.empty(),
                         new Intake(),
                         Optional.empty(),
                         Optional.empty(),
