@@ -26,12 +26,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Records for the tests that need no store. */
 public final class Fixtures {
     /** The basis of a final grade that was not calculated. */
     public static final Mark.Basis NO_BASIS =
-            new Mark.Basis(standing(List.of()), List.of(), Optional.empty(), false, false);
+            new Mark.Basis(standing(List.of()), List.of(), Optional.empty(), false, false, List.of());
 
     private Fixtures() {}
 
@@ -54,7 +55,7 @@ public final class Fixtures {
                         score,
                         cost,
                         chains),
-                new Provenance(run, false, Optional.empty(), false, false),
+                new Provenance(run, run, false, Optional.empty(), false, false),
                 Optional.empty(),
                 Optional.empty(),
                 List.of(corrections),
@@ -91,7 +92,9 @@ public final class Fixtures {
                 attempts,
                 false,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Set.of(),
+                Set.of());
     }
 
     /** Stores a class list of one student. */

@@ -303,6 +303,13 @@ record ProblemScenarios(FakeCourse course) {
                     course.decide(new Decision.Withdraw(course.latest("ada")));
                     roster("ada,full,2020-10-09 21:00");
                 };
+            case CHANGED_AFTER_WITHDRAWAL ->
+                () -> {
+                    roster(ON_TIME);
+                    course.decide(new Decision.Withdraw(course.latest("ada")));
+                    course.project("full", 90);
+                    update();
+                };
             case ABOVE_MAXIMUM -> () -> rubric("ada,report,25,x\nbo,report,25.5,x");
             case BACKDATED_COMMIT ->
                 () -> {
@@ -629,7 +636,8 @@ record ProblemScenarios(FakeCourse course) {
                 Optional.of(points),
                 Optional.of(computed),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                false));
     }
 
     private void receipt(List<String> doubts, List<String> unwritten) throws Exception {

@@ -4,18 +4,31 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.GradeKey;
+import dev.assay.grader.course.model.Setting;
+import dev.assay.grader.course.model.StoredGrade;
+import dev.assay.grader.course.update.EarlierScores;
+import dev.assay.grader.course.update.UpdateReport;
 import dev.assay.grader.course.workflow.SharedTerm;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.io.Folders;
+import dev.assay.grader.score.GradeInputs;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
@@ -130,6 +143,166 @@ class UpdatePropertyTest {
         }
     }
 
+    /** The latest of the best attempts counts, unless an equal earlier one is less late, corrected or from before the upgrade. */
+    @Property(tries = 6, seed = "55", shrinking = ShrinkingMode.OFF)
+    void theLaterOfEqualAttemptsCounts(@ForAll long seed) throws Exception {
+        inCourse("'roster.csv', 'due': '2020-10-09 23:59'", () -> {
+            Random random = new Random(seed);
+            int upgrade = random.nextInt(3);
+            StringBuilder roster = new StringBuilder("student,path,submitted_at\n");
+            int best = 0;
+            String counted = "";
+            boolean isCorrected = false;
+            for (int round = 0; round < 8; round++) {
+                int points = random.nextInt(4) == 0 ? 50 : 80;
+                boolean isLate = round >= 6;
+                String path = "try" + round;
+                course.write(path + "/Solution.java", "package kv; class Solution {} // " + path + " worth " + points);
+                roster.append("ada,%s,2020-10-%s 1%d:00\n".formatted(path, isLate ? "10" : "09", round));
+                course.write("roster.csv", roster.toString());
+                course.update();
+                if (round <= upgrade) {
+                    upgrade();
+                }
+                if (points > best || (points == best && !isLate && !isCorrected && round > upgrade)) {
+                    best = points;
+                    counted = path;
+                    isCorrected = false;
+                }
+                assertEquals(counted, attempt().origin());
+                assertEquals(
+                        round == 0 ? 0 : counted.equals(path) ? 1 : 2,
+                        mark().basis().choice().size());
+                if (random.nextInt(5) == 0) {
+                    course.book.correct(
+                            "kv", attempt(), Optional.empty(), Optional.of(best * 100), Optional.empty(), "Checked.");
+                    isCorrected = true;
+                }
+            }
+        });
+    }
+
+    /** After any series of fixes, the grade is the higher of the kept score and the tests', less the late penalty. */
+    @Property(tries = 4, seed = "56", shrinking = ShrinkingMode.OFF)
+    void aKeptScoreIsAFloor(@ForAll long seed) throws Exception {
+        inCourse("'roster.csv', 'due': '2020-10-09 23:59', 'late': {'percentPerDay': 10}", () -> {
+            Random random = new Random(seed);
+            course.project("first", 70);
+            course.write("roster.csv", "student,path,submitted_at\nada,first,2020-10-10 12:00\n");
+            course.update();
+            int floor = 0;
+            int points = 70;
+            for (int fix = 0; fix < ROUNDS; fix++) {
+                int computed = 10 * random.nextInt(10);
+                regrade(fix, computed);
+                Map<Attempt, Integer> offered = new EarlierScores(course.book).offered("kv");
+                if (Math.max(floor, computed) < points) {
+                    assertEquals(Map.of(attempt(), points * 100), offered);
+                    course.book.keep("kv", attempt(), points * 100, "Kept.");
+                    floor = points;
+                }
+                points = Math.max(floor, computed);
+                assertEquals(Optional.of(points * 90), mark().points());
+                assertEquals(floor > computed, mark().remark().contains("Kept."));
+                assertFalse(course.term().isWithheld(mark()), course::warnings);
+            }
+            long correction =
+                    course.book.correct("kv", attempt(), Optional.empty(), Optional.of(0), Optional.empty(), "Copied.");
+            assertEquals(Optional.of(0), mark().points());
+            course.decide(new Decision.Undo(correction));
+
+            course.project("second", 100);
+            course.write(
+                    "roster.csv",
+                    "student,path,submitted_at\nada,first,2020-10-10 12:00\nada,second,2020-10-10 13:00\n");
+            course.update();
+            assertEquals(
+                    Optional.of(90_00),
+                    course.term().releasedMarks("kv").getFirst().points());
+        });
+    }
+
+    /** No grade is released while files come and go after a withdrawal, until staff accept an upload. */
+    @Property(tries = 4, seed = "57", shrinking = ShrinkingMode.OFF)
+    void aWithdrawalOutlastsAddedAndRemovedFiles(@ForAll long seed) throws Exception {
+        inCourse("'in'", () -> {
+            Random random = new Random(seed);
+            course.project("in/ada", 100);
+            course.update();
+            course.decide(new Decision.Withdraw(course.latest("ada")));
+            Set<String> added = new HashSet<>();
+            for (int round = 0; round < ROUNDS; round++) {
+                String name = random.nextBoolean() ? "Try" : "Util";
+                String path = "in/ada/src/main/java/kv/" + name + ".java";
+                if (added.remove(name)) {
+                    Files.delete(course.folder.resolve(path));
+                } else {
+                    added.add(name);
+                    course.write(path, "package kv; class " + name + " {}");
+                }
+                course.update();
+                assertEquals(!added.isEmpty(), mark().attempt().isPresent());
+                assertEquals(!added.isEmpty(), course.term().isWithheld(mark()), course::warnings);
+            }
+            course.project("in/ada", 60);
+            course.update();
+            assertTrue(course.term().isWithheld(mark()));
+            course.accept(ProblemType.CHANGED_AFTER_WITHDRAWAL);
+            course.project("in/ada", 70);
+            course.update();
+            assertFalse(course.term().isWithheld(mark()), course::warnings);
+        });
+    }
+
+    private interface Scenario {
+        void run() throws Exception;
+    }
+
+    private void inCourse(String submissions, Scenario scenario) throws Exception {
+        Path folder = Files.createTempDirectory("term");
+        course = new FakeCourse(folder);
+        try {
+            course.write(
+                    "course.json",
+                    "{'schema': 'assay/course/v1', 'timeZone': 'UTC', 'labs': {'kv': {'submissions': %s}}}"
+                            .formatted(submissions)
+                            .replace('\'', '"'));
+            scenario.run();
+        } finally {
+            course.close();
+            Folders.delete(folder);
+        }
+    }
+
+    private Mark mark() {
+        return course.term().marks().getFirst();
+    }
+
+    private Attempt attempt() {
+        return mark().attempt().orElseThrow();
+    }
+
+    /** Migrates the database as if schema 9 had stored everything in it. */
+    private void upgrade() throws Exception {
+        try (Connection connection = course.store.source().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("update assay_store set version = 9");
+            statement.execute("delete from setting where name = '" + Setting.LAST_RUN_OF_SCHEMA_9 + "'");
+        }
+        course.close();
+        course = new FakeCourse(course.folder);
+    }
+
+    private void regrade(int fix, int points) {
+        UpdateReport report = new UpdateReport(course.book, List.of("kv"));
+        GradeKey key = new GradeKey(
+                attempt().digest(), new GradeInputs("lab", "0.2." + fix, "25", Optional.empty(), Optional.empty()));
+        course.store.keep(key, FakeCourse.score(points), new StoredGrade.Cost(1, 1), Map.of());
+        course.store.recount("kv", attempt().stored().account(), key, FakeCourse.score(points));
+        report.printChanges(false, _ -> {});
+        report.offerEarlierScores(_ -> {});
+    }
+
     private void act(ModelTerm model, Random random, Path elsewhere) throws Exception {
         String id = model.any(ModelTerm.STUDENTS);
         switch (random.nextInt(6)) {
@@ -157,7 +330,8 @@ class UpdatePropertyTest {
                         Optional.of(points * 100),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.empty()));
+                        Optional.empty(),
+                        false));
                 model.corrections.put(List.of(id, score), points);
             }
             default -> {

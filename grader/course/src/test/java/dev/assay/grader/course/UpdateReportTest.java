@@ -3,6 +3,7 @@ package dev.assay.grader.course;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.GradeKey;
 import dev.assay.grader.course.model.ReportedGrade;
@@ -120,12 +121,34 @@ class UpdateReportTest {
     void aLoweredScoreIsOfferedAlthoughTheFinalGradeRises() throws Exception {
         sevenStudents("2020-10-09 22:00");
         Attempt bo = course.book.ledger().counted("kv", "bo").getFirst();
-        ReportedGrade before = new ReportedGrade("50", Map.of(), false, Map.of(bo.fingerprint(), 70_00));
+        ReportedGrade before = new ReportedGrade("50", Map.of(), false, Map.of(bo.fingerprint(), 70_00), "");
         EarlierScores earlier = new EarlierScores(course.book);
 
         earlier.offer(List.of(Map.of(new ReportedGrade.Key("kv", "bo"), before)), _ -> {});
 
         assertEquals(Map.of(bo, 70_00), earlier.offered("kv"));
+    }
+
+    @Test
+    void theLoweredScoreOfAWithheldGradeIsOffered() throws Exception {
+        update("bo,partial,", "", "");
+        Attempt bo = course.book.ledger().counted("kv", "bo").getFirst();
+        ReportedGrade before = new ReportedGrade("70", Map.of(), true, Map.of(bo.fingerprint(), 70_00), "");
+        EarlierScores earlier = new EarlierScores(course.book);
+
+        earlier.offer(List.of(Map.of(new ReportedGrade.Key("kv", "bo"), before)), _ -> {});
+
+        assertEquals(Map.of(bo, 70_00), earlier.offered("kv"));
+    }
+
+    @Test
+    void anAcceptedAttemptStaysAlthoughAnEqualOneFollows() throws Exception {
+        update("bo,ada,", "", "");
+        course.accept(ProblemType.NO_TIME);
+        course.write("tidied/Solution.java", "package kv; class Solution {} // tidied, worth 100");
+        update("bo,ada,\nbo,tidied,2020-10-09 22:00", "", "");
+        assertEquals(
+                "ada", course.term().marks().getLast().attempt().orElseThrow().origin());
     }
 
     @Test

@@ -193,7 +193,8 @@ class UpdateTest {
                 Optional.of(0),
                 Optional.of(100_00),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                false));
         assertExported("- -", ProblemType.UNUSED_CORRECTION);
         update("", "'ada': {'grade': {'kv': {'points': 0, 'reason': 'Copied.'}}}");
         assertExported("0 -");

@@ -200,11 +200,14 @@ final class FileFormatsTest {
                         List.of(),
                         false,
                         Optional.empty(),
-                        Optional.empty()),
+                        Optional.empty(),
+                        Set.of(),
+                        Set.of()),
                 List.of(),
                 Optional.empty(),
                 false,
-                false);
+                false,
+                List.of());
         List<Mark> grades = List.of(
                 new Mark(student, "chat", Optional.of(8_550), 9_500, time, 2, 1, false, Optional.empty(), basis),
                 new Mark(student, "chat", Optional.empty(), 0, Optional.empty(), 0, 0, true, Optional.empty(), basis));

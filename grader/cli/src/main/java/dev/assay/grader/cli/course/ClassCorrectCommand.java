@@ -91,7 +91,7 @@ final class ClassCorrectCommand extends LabCommand {
         @Option(
                 names = "--keep-scores",
                 required = true,
-                description = "Give the earlier test score back to each student whose grade a regrade has just lowered.")
+                description = "Keep each test score that a regrade has just lowered as a minimum for those sources.")
         private boolean keepsScores;
     }
 
@@ -159,13 +159,13 @@ final class ClassCorrectCommand extends LabCommand {
             MarksOption.requireLab(store, MarksOption.termAsLastUsed(store, grades), labId);
             Map<Attempt, Integer> earlier = new EarlierScores(grades).offered(labId);
             if (earlier.isEmpty()) {
-                throw usage("%s has no scores to keep: no regrade has lowered a released grade, or those scores have changed since"
+                throw usage("%s has no scores to keep: no regrade has lowered a score, or those scores have changed since"
                         .formatted(labId));
             }
             GradeEffect effect = new GradeEffect(store, grades);
             earlier.forEach((one, kept) -> terminal.out().println("%s, %s: %s -> %s of 100 (`assay class undo %d` reverts this)".formatted(
                     Wording.oneLine(one.student().label()), labId, points(one.points()), points(kept),
-                    grades.correct(labId, one, Optional.empty(), Optional.of(kept), Optional.empty(), reason.strip()))));
+                    grades.keep(labId, one, kept, reason.strip()))));
             effect.print();
         }
     }
@@ -219,7 +219,7 @@ final class ClassCorrectCommand extends LabCommand {
                             labId, testId,
                             attempt.score().tests().stream().map(StoredScore.Test::id)
                                     .collect(Collectors.joining(", ")))));
-            if (attempt.corrections().stream().anyMatch(one -> one.testId().isEmpty())) {
+            if (attempt.correctedSum().isPresent()) {
                 throw usage("the total score of this submission is corrected, so a correction of one test would have"
                         + " no effect; correct the total again, or first remove that correction with --computed and"
                         + " without --test");

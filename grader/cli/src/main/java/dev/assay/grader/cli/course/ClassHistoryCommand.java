@@ -118,6 +118,12 @@ final class ClassHistoryCommand extends LabCommand {
                                 one.deduction() == 0 ? "" : ", deducting " + StoredScore.points(one.deduction()));
             case Decision.WithdrawRun one -> "withdraw run " + one.run();
             case Decision.Retime one -> "retime %s to %s".formatted(describe(one.submission()), one.time());
+            case Decision.Correct one
+            when one.isFloor() ->
+                "keep the score of %s at %s or more"
+                        .formatted(
+                                describe(one.submission()),
+                                StoredScore.points(one.points().orElseThrow()));
             case Decision.Correct one ->
                 "correct %s of %s to %s"
                         .formatted(

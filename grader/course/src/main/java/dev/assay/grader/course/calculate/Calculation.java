@@ -100,8 +100,8 @@ public final class Calculation {
     private Mark mark(int freeDaysLeft) {
         if (exceptions.excused().contains(labId)) {
             steps.add(new Step("excused", "yes", Optional.empty(), ownField("excused"), "Excused."));
-            return new Mark(
-                    student, labId, Optional.empty(), 0, Optional.empty(), 0, 0, true, Optional.empty(), basis(false));
+            Mark.Basis basis = basis(false, List.of());
+            return new Mark(student, labId, Optional.empty(), 0, Optional.empty(), 0, 0, true, Optional.empty(), basis);
         }
         steps.addAll(standing.facts());
         List<Candidate> all = standing.attempts().stream()
@@ -167,7 +167,7 @@ public final class Calculation {
                 chosen.map(Candidate::freeDays).orElse(0),
                 false,
                 attempt,
-                basis(tooLate.isPresent()));
+                basis(tooLate.isPresent(), explainChoice(all, chosen)));
     }
 
     private void addMissing(ZonedDateTime read) {
@@ -183,9 +183,9 @@ public final class Calculation {
         }
     }
 
-    private Mark.Basis basis(boolean hasTooLateWork) {
+    private Mark.Basis basis(boolean hasTooLateWork, List<String> choice) {
         return new Mark.Basis(
-                standing, List.copyOf(steps), deadline.map(ZonedDateTime::toInstant), hasTooLateWork, false);
+                standing, List.copyOf(steps), deadline.map(ZonedDateTime::toInstant), hasTooLateWork, false, choice);
     }
 
     /** A late push to a shared repository may be work for another checkpoint, so it counts only if it raises the grade. */
@@ -212,20 +212,94 @@ public final class Calculation {
 
     private BinaryOperator<Candidate> choice() {
         return switch (policy.attempts()) {
-            case BEST ->
-                BinaryOperator.maxBy(Comparator.comparingInt(this::afterRepair)
-                        .thenComparingInt(Candidate::points)
-                        .thenComparing(
-                                Comparator.comparingInt(Candidate::daysLate).reversed())
-                        .thenComparing(one -> one.attempt().hasPoints()));
+            case BEST -> (one, next) -> whyNotBetter(one, next).isPresent() ? one : next;
             case LAST -> (one, next) -> next.time().isBefore(one.time()) ? one : next;
         };
     }
 
+    /** Why the best attempt so far stays in place of a later one, for the student; empty if the later one counts. */
+    private Optional<String> whyNotBetter(Candidate kept, Candidate next) {
+        Attempt earlier = kept.attempt();
+        Attempt later = next.attempt();
+        int order = Comparator.comparingInt(this::afterRepair)
+                .thenComparingInt(Candidate::points)
+                .thenComparing(Comparator.comparingInt(Candidate::daysLate).reversed())
+                .thenComparing(one -> one.attempt().hasPoints())
+                .compare(next, kept);
+        if (order > 0) {
+            return Optional.empty();
+        } else if (earlier.hasPoints() && !later.hasPoints()) {
+            return Optional.of("it could not be graded");
+        } else if (later.points() < earlier.points()) {
+            return Optional.of("it earned fewer points");
+        } else if (order < 0) {
+            return Optional.of("it earned no more points after lateness and deductions");
+        }
+        Optional<String> tie = Optional.empty();
+        if (later.stored().isMarkedLate() || daysLate(later) > daysLate(earlier)) {
+            tie = Optional.of("was late");
+        } else if (later.submittedAt().isEmpty() && earlier.submittedAt().isPresent()) {
+            tie = Optional.of("has no submission time");
+        } else if (!earlier.corrections().isEmpty()
+                || earlier.repair().isPresent()
+                || standing.accepted().contains(earlier.stored())) {
+            tie = Optional.of("course staff have reviewed the earlier one");
+        } else if (standing.upgraded().containsAll(List.of(earlier.stored(), later.stored()))) {
+            tie = Optional.of("the first of equal attempts counted at that time");
+        }
+        return tie.map("it earned the same points, and "::concat);
+    }
+
+    /** See {@link Mark.Basis#choice}. */
+    private List<String> explainChoice(List<Candidate> all, Optional<Candidate> chosen) {
+        boolean hasWithdrawn =
+                standing.facts().stream().anyMatch(fact -> fact.topic().startsWith(Step.ATTEMPT));
+        if (all.isEmpty() || (all.size() == 1 && !hasWithdrawn)) {
+            return List.of();
+        }
+        Candidate shown = chosen.orElse(all.getLast());
+        // An attempt without a time is sorted first, although it may have arrived last.
+        List<Candidate> arrived = new ArrayList<>(all);
+        arrived.sort(Comparator.comparing(one -> one.attempt().submittedAt().isEmpty()
+                && one.time().isBefore(shown.time())
+                && firstRun(one) > firstRun(shown)));
+        List<String> sentences = new ArrayList<>(List.of("This feedback is about your %s%s."
+                .formatted(
+                        all.size() == 1
+                                ? "remaining attempt"
+                                : "attempt %d of %d".formatted(arrived.indexOf(shown) + 1, all.size()),
+                        time(shown.attempt()).map(", submitted at "::concat).orElse(""))));
+        if (chosen.isPresent() && !arrived.getLast().equals(shown)) {
+            sentences.add(
+                    "Your latest attempt does not count, because %s.".formatted(whyNot(shown, arrived.getLast())));
+        }
+        if (hasWithdrawn) {
+            sentences.add("Course staff have withdrawn another attempt.");
+        }
+        return List.copyOf(sentences);
+    }
+
+    private static long firstRun(Candidate one) {
+        return one.attempt().provenance().firstRun().number();
+    }
+
+    private String whyNot(Candidate counted, Candidate later) {
+        if (later.daysLate() > rule.maxDays()) {
+            return "it came too late";
+        } else if (later.daysLate() > 0 && isShared(later.attempt())) {
+            return "a late push counts only if it raises the grade";
+        } else if (policy.attempts() == Policy.Attempts.LAST && later.time().isBefore(counted.time())) {
+            return "it has no submission time";
+        }
+        return whyNotBetter(counted, later).orElse("it does not raise the grade");
+    }
+
+    private int daysLate(Attempt attempt) {
+        return attempt.submittedAt().map(this::daysLate).orElse(0);
+    }
+
     private Candidate candidate(Attempt attempt, int freeDaysLeft) {
-        int late = rule.isLeftToCanvas()
-                ? 0
-                : attempt.submittedAt().map(this::daysLate).orElse(0);
+        int late = rule.isLeftToCanvas() ? 0 : daysLate(attempt);
         int available = Math.min(late, Math.min(rule.maxFreeDays(), freeDaysLeft));
         Candidate with = penalized(attempt, late, available);
         Candidate without = penalized(attempt, late, 0);
@@ -271,12 +345,12 @@ public final class Calculation {
                     "",
                     "%s late, %d of them free.".formatted(days(chosen.daysLate()), chosen.freeDays())));
         }
-        for (Correction one : attempt.corrections()) {
+        List<Correction> corrections = attempt.effectiveCorrections();
+        for (Correction one : corrections) {
             steps.add(new Step(
                     Step.CORRECTION + one.testId().map(id -> " of " + id).orElse(""),
                     StoredScore.points(one.points().orElseThrow()) + ", " + one.reason(),
-                    Optional.of(attempt.points())
-                            .filter(_ -> one.equals(attempt.corrections().getLast())),
+                    Optional.of(attempt.points()).filter(_ -> one.equals(corrections.getLast())),
                     "action " + one.number(),
                     shortened(one.sentence(score, standing.lab().testPoints()))));
         }
@@ -446,11 +520,13 @@ public final class Calculation {
 
     private String describe(Attempt attempt) {
         return Submission.abbreviate(attempt.digest())
-                + attempt.submittedAt()
-                        .map(time -> " at "
-                                + deadline.map(due -> TIME.format(time.atZone(due.getZone())))
-                                        .orElseGet(time::toString))
-                        .orElse("");
+                + time(attempt).map(" at "::concat).orElse("");
+    }
+
+    private Optional<String> time(Attempt attempt) {
+        return attempt.submittedAt()
+                .map(time -> deadline.map(due -> TIME.format(time.atZone(due.getZone())))
+                        .orElseGet(time::toString));
     }
 
     private static String source(Attempt attempt) {

@@ -53,7 +53,7 @@ record ChangeReasons(ReportedGrade old, ReportedGrade now) {
                 .filter(_ -> !before.equals(after));
     }
 
-    private static List<String> digestAndTime(ReportedGrade grade) {
+    static List<String> digestAndTime(ReportedGrade grade) {
         return List.of(
                 value(grade, Step.ATTEMPT).orElse("").replaceFirst(", .*", "").split(" at ", 2));
     }

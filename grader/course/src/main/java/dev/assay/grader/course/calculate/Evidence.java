@@ -2,9 +2,11 @@ package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.Membership;
+import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Rubric;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Submission;
@@ -12,7 +14,9 @@ import dev.assay.grader.course.people.Person;
 import dev.assay.grader.lab.NearName;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -74,6 +78,34 @@ record Evidence(String text) {
                 labId,
                 Submission.abbreviate(attempt.digest()),
                 attempt.submittedAt().map(time -> " --submitted-at " + time).orElse(""));
+    }
+
+    /** The evidence that each problem about a single attempt has for this one. */
+    static Map<ProblemType, Evidence> about(String labId, Attempt attempt, List<Push> pushes) {
+        Map<ProblemType, Evidence> all = new EnumMap<>(ProblemType.class);
+        String digest = attempt.digest();
+        String file = attempt.provenance().run().source().name();
+        all.put(ProblemType.NOT_TESTED, of(attempt.work(), attempt.repair().map(Decision.Repair::digest)));
+        all.put(ProblemType.DOUBTFUL_COPY, of(attempt.work()));
+        all.put(ProblemType.REPAIR_READ_AGAIN, of(attempt.work()));
+        all.put(ProblemType.CPU_TIME, of(digest));
+        all.put(ProblemType.NO_TIME, of(digest));
+        all.put(ProblemType.LATE_IN_CANVAS, of(digest));
+        all.put(ProblemType.UNSUPPORTED_CALL, of(digest, attempt.score().testsWithUnsupportedCalls()));
+        all.put(ProblemType.WORKSHEET_MISMATCH, of(digest, attempt.storedAt()));
+        all.put(ProblemType.LEFTOVER_ATTEMPT, attempt(labId, attempt));
+        all.put(ProblemType.OVERWRITTEN_ATTEMPT, Released.VALUE_AND_FACT.of(file, digest));
+        attempt.submittedAt().ifPresent(time -> {
+            all.put(ProblemType.DISTANT_TIME, Released.VALUE_AND_FACT.of(file, time));
+            all.put(ProblemType.BACKDATED_COMMIT, Released.COMMIT_DATE.of(time, digest));
+        });
+        pushes.stream()
+                .filter(push -> push.key().equals(attempt.stored().key()))
+                .forEach(push -> {
+                    all.put(ProblemType.UNRECORDED_PUSH, Released.COMMIT.of(Submission.abbreviate(push.commit())));
+                    all.put(ProblemType.LATE_MERGE, of(push.commit()));
+                });
+        return all;
     }
 
     static Evidence namesakes(List<Person> people, Identifier shared) {

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.calculate;
 
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.ReportedGrade.Input;
@@ -24,7 +25,9 @@ import java.util.stream.Stream;
 /** Says which final grades differ between two states of a term, and why. */
 public final class GradeChanges {
     static final String NO_GRADE = "-";
-    private static final ReportedGrade NONE = new ReportedGrade(NO_GRADE, Map.of());
+
+    /** Stands for a grade that does not exist. */
+    public static final ReportedGrade NONE = new ReportedGrade(NO_GRADE, Map.of());
 
     /**
      * A final grade that has changed.
@@ -106,7 +109,8 @@ public final class GradeChanges {
                             term.isWithheld(mark) || (mark.points().isEmpty() && !mark.isExcused()),
                             mark.attempt()
                                     .map(one -> Map.of(one.fingerprint(), one.points()))
-                                    .orElse(Map.of())));
+                                    .orElse(Map.of()),
+                            mark.attempt().map(Attempt::upload).orElse("")));
         }
         return grades;
     }
@@ -158,6 +162,30 @@ public final class GradeChanges {
                 present.stream().anyMatch(other -> other.labId().equals(key.labId()))
                         ? "the student is dropped, joined with another id, or no longer in any file"
                         : "the lab has no submissions or was removed");
+    }
+
+    /**
+     * Whether a grade has manual points that were read while another attempt counted.
+     *
+     * @param reported the grade after the previous update
+     * @param start the grade before this update, which reads rubrics before submissions
+     */
+    public static boolean needsMarkingAgain(ReportedGrade reported, ReportedGrade start, ReportedGrade now) {
+        Predicate<ReportedGrade> isOther = old -> !sources(old).equals(sources(now))
+                || (!old.upload().isEmpty() && !old.upload().equals(now.upload()));
+        boolean hasChanged = (hasManualPoints(reported) && isOther.test(reported))
+                || ((hasManualPoints(start) || sources(start).isPresent()) && isOther.test(start));
+        boolean isSet = now.inputs().containsKey("set by the instructor");
+        return hasChanged && hasManualPoints(now) && sources(now).isPresent() && !isSet;
+    }
+
+    private static boolean hasManualPoints(ReportedGrade grade) {
+        return grade.inputs().keySet().stream().anyMatch(topic -> topic.startsWith("points for "));
+    }
+
+    private static Optional<String> sources(ReportedGrade grade) {
+        return Optional.of(ChangeReasons.digestAndTime(grade).getFirst())
+                .filter(_ -> grade.inputs().containsKey(Step.SCORE));
     }
 
     static boolean isNumber(String value) {

@@ -216,6 +216,9 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
     private boolean isResubmitted(Attempt attempt) {
         return attempt.stored().line() == 0
                 && ledger.submissions(labId).get(attempt.student().id()).stream()
+                        .filter(other -> other.withdrawal().isEmpty()
+                                || other.provenance().firstRun().number()
+                                        > attempt.provenance().firstRun().number())
                         .anyMatch(other -> other.provenance().run().number()
                                 > attempt.provenance().run().number());
     }
@@ -370,7 +373,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                 .values()
                 .stream()
                 .flatMap(same -> Correction.inForce(same).stream())
-                .filter(one -> one.number() >= settled)
+                .filter(one -> one.number() >= settled && !one.isFloor())
                 .forEach(one -> {
                     Optional<Integer> computed = mark.attempt()
                             .filter(attempt -> attempt.digest().equals(one.submission()))

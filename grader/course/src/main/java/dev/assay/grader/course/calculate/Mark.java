@@ -44,19 +44,23 @@ public record Mark(
      * @param deadline the student's own
      * @param hasTooLateWork whether an attempt that came too late to count would have had more points
      * @param isWithheld whether a problem keeps the grade out of exports and feedback
+     * @param choice for a student with several attempts, a sentence that names the reported one, and then why others
+     *     do not count; otherwise empty
      */
     public record Basis(
             Standing standing,
             List<Step> steps,
             Optional<Instant> deadline,
             boolean hasTooLateWork,
-            boolean isWithheld) {}
+            boolean isWithheld,
+            List<String> choice) {}
 
     /** The same grade as exports and feedback show it while a problem blocks it. */
     Mark withheld(Predicate<Attempt> isVisible) {
         return new Mark(student, labId, Optional.empty(), reached, submittedAt, daysLate, freeDays, false,
                 attempt.filter(isVisible),
-                new Basis(basis.standing().withOnly(isVisible), List.of(), basis.deadline(), false, true));
+                new Basis(basis.standing().withOnly(isVisible), List.of(), basis.deadline(), false, true,
+                        basis.standing().attempts().stream().allMatch(isVisible) ? basis.choice() : List.of()));
     }
 
     /** The steps of its calculation, in order. */
@@ -99,7 +103,7 @@ public record Mark(
 
     /** What instructors have decided about the attempt that counts, the latest last. */
     public List<Correction> corrections() {
-        return attempt.map(Attempt::corrections).orElse(List.of());
+        return attempt.map(Attempt::effectiveCorrections).orElse(List.of());
     }
 
     /** Sentences for the student about how the points came about; empty if they are what the tests have given. */

@@ -240,6 +240,11 @@ public enum ProblemType {
             Reach.ATTEMPTS,
             "the file has given the submission another time since it was withdrawn or retimed; use `assay"
                     + " class undo`, and repeat the command if it still applies"),
+    CHANGED_AFTER_WITHDRAWAL(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "an upload has changed since a withdrawal, but no new number, time or commit shows that the student submitted"
+                    + " again; restore the withdrawn files, use `assay class withdraw` again, or accept the problem to count it"),
     ABOVE_MAXIMUM(
             Kind.IMPLAUSIBLE,
             Reach.POINTS,

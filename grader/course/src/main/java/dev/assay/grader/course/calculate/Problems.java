@@ -1,7 +1,9 @@
 package dev.assay.grader.course.calculate;
 
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.io.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -82,6 +84,14 @@ final class Problems {
     boolean ask(ProblemType type, String labId, String studentId, String description, Evidence evidence) {
         add(type, labId, studentId, description, evidence);
         return isAccepted(type, labId, studentId, evidence);
+    }
+
+    /** Whether the instructor has accepted a problem that is about this attempt, or about its push among these. */
+    boolean isAnyAccepted(String labId, Attempt attempt, List<Push> pushes) {
+        return !accepted.isEmpty()
+                && Evidence.about(labId, attempt, pushes).entrySet().stream()
+                        .anyMatch(one -> isAccepted(
+                                one.getKey(), labId, attempt.student().id(), one.getValue()));
     }
 
     boolean isAccepted(ProblemType type, String labId, String studentId, Evidence evidence) {

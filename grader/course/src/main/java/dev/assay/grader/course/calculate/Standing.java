@@ -2,9 +2,11 @@ package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Submission;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -19,6 +21,8 @@ import java.util.function.Predicate;
  * @param isWaiting whether an attempt has no score yet
  * @param whyNothing the remark if the student has no attempt; empty for the usual one
  * @param readUntil when the submissions that were read are from; empty if they cannot show that work is missing
+ * @param accepted the attempts about which staff have accepted a problem
+ * @param upgraded the attempts that were stored before schema 10
  */
 public record Standing(
         Optional<Instant> deadline,
@@ -30,7 +34,9 @@ public record Standing(
         List<Attempt> attempts,
         boolean isWaiting,
         Optional<String> whyNothing,
-        Optional<Instant> readUntil) {
+        Optional<Instant> readUntil,
+        Set<Submission> accepted,
+        Set<Submission> upgraded) {
     /**
      * Points for one rubric item.
      *
@@ -40,22 +46,34 @@ public record Standing(
     public record Item(String name, int points, String reason, String source) {}
 
     Standing withOnly(Predicate<Attempt> isKept) {
-        return withAttempts(attempts.stream().filter(isKept).toList());
+        return with(attempts.stream().filter(isKept).toList(), readUntil);
     }
 
     Standing replacing(Attempt attempt, Attempt replacement) {
-        return withAttempts(attempts.stream()
-                .map(one -> one.equals(attempt) ? replacement : one)
-                .toList());
-    }
-
-    private Standing withAttempts(List<Attempt> others) {
-        return new Standing(
-                deadline, isLocalClock, lab, manualPoints, setGrade, facts, others, isWaiting, whyNothing, readUntil);
+        return with(
+                attempts.stream()
+                        .map(one -> one.equals(attempt) ? replacement : one)
+                        .toList(),
+                readUntil);
     }
 
     Standing withReadUntil(Optional<Instant> time) {
+        return with(attempts, time);
+    }
+
+    private Standing with(List<Attempt> others, Optional<Instant> time) {
         return new Standing(
-                deadline, isLocalClock, lab, manualPoints, setGrade, facts, attempts, isWaiting, whyNothing, time);
+                deadline,
+                isLocalClock,
+                lab,
+                manualPoints,
+                setGrade,
+                facts,
+                others,
+                isWaiting,
+                whyNothing,
+                time,
+                accepted,
+                upgraded);
     }
 }

@@ -10,6 +10,7 @@ import dev.assay.grader.course.model.LateRule;
 import dev.assay.grader.course.model.Membership;
 import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.StoredScore;
@@ -27,6 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The final grades of all students in all labs, and their problems. They depend only on a snapshot and a policy. */
@@ -96,7 +99,7 @@ public final class Term {
                 policyFile,
                 manual.keySet(),
                 ledger.students(),
-                (lab, student) -> standing(lab, student, manual.get(lab), rules))) {
+                (lab, student) -> standing(lab, student, manual.get(lab), rules, found))) {
             Mark mark = withAcceptedZero(calculated, policyFile, found);
             byLab.computeIfAbsent(mark.labId(), _ -> new ArrayList<>()).add(mark);
             byStudent
@@ -215,7 +218,7 @@ public final class Term {
                         .isPresent();
     }
 
-    private Standing standing(String labId, Student student, ManualPoints manual, StudentRules rules) {
+    private Standing standing(String labId, Student student, ManualPoints manual, StudentRules rules, Problems found) {
         Person person = ledger.classList().withId(student.id()).orElseThrow();
         List<Step> facts = new ArrayList<>();
         List<Membership> rows = ledger.memberships(labId, person);
@@ -228,6 +231,25 @@ public final class Term {
         all.forEach(one -> one.withdrawal()
                 .ifPresent(entry -> facts.add(
                         Step.fact("attempt " + Submission.abbreviate(one.digest()), "withdrawn", entry.label()))));
+        Withdrawals withdrawals = new Withdrawals(ledger, labId, student, found);
+        List<Attempt> counted = new ArrayList<>();
+        for (Attempt one : ledger.counted(labId, student.id())) {
+            if (withdrawals.isTakenBack(one)) {
+                facts.add(Step.fact(
+                        "attempt " + Submission.abbreviate(one.digest()), "replaced by the withdrawn files", ""));
+            } else {
+                counted.add(one);
+            }
+        }
+        if (rules.setGrade(labId, student.id()).isEmpty()
+                && !policy.of(student.id()).excused().contains(labId)) {
+            counted.forEach(withdrawals::check);
+        }
+        Set<String> accounts =
+                counted.stream().map(one -> one.stored().account()).collect(Collectors.toSet());
+        List<Push> pushes = ledger.pushes(labId).stream()
+                .filter(push -> accounts.contains(push.account()))
+                .toList();
         boolean isWaiting = !ledger.ungraded(labId, student.id()).isEmpty();
         return new Standing(
                 sections.platformDeadline(labId, person),
@@ -236,7 +258,7 @@ public final class Term {
                 manual.of(student),
                 rules.setGrade(labId, student.id()),
                 facts,
-                ledger.counted(labId, student.id()).stream()
+                counted.stream()
                         .filter(one -> !isWaiting || !hasUngradedRepair(labId, one))
                         .toList(),
                 isWaiting,
@@ -246,7 +268,13 @@ public final class Term {
                         .findFirst()
                         .or(() -> ledger.fact(labId, person, Fact.Kind.STATUS)
                                 .map(status -> PlatformStatus.valueOf(status).forStudent())),
-                ledger.readUntil(labId, person));
+                ledger.readUntil(labId, person),
+                stored(counted, one -> withdrawals.isAccepted(one) || found.isAnyAccepted(labId, one, pushes)),
+                stored(counted, one -> ledger.predatesSchema10(one.provenance().firstRun())));
+    }
+
+    private static Set<Submission> stored(List<Attempt> attempts, Predicate<Attempt> isWanted) {
+        return attempts.stream().filter(isWanted).map(Attempt::stored).collect(Collectors.toSet());
     }
 
     /** A student's sections as the class list has them; empty if it has none. */

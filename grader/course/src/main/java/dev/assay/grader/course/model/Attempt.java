@@ -137,17 +137,34 @@ public record Attempt(
 
     /** Its {@link #points} after a penalty, if a full score is worth {@code scale}. A {@link Share} is rounded only once. */
     public int scaledPoints(int scale, int penaltyPercent) {
-        double exact = correctedSum()
-                .orElseGet(() -> score().score()
-                        + corrections.stream().mapToDouble(this::difference).sum());
+        double exact = correctedSum().orElseGet(() -> Math.max(sumOfTests(), floor().orElse(0.0)));
         double penalized = exact * (100 - penaltyPercent) / 100;
         boolean hasShare = corrections.stream().anyMatch(one -> one.share().isPresent());
         return Share.scaled(hasShare ? penalized : (double) Math.round(penalized), scale);
     }
 
+    private double sumOfTests() {
+        return score().score()
+                + corrections.stream().mapToDouble(this::difference).sum();
+    }
+
+    private Optional<Double> floor() {
+        return corrections.stream().filter(Correction::isFloor).findFirst().map(Correction::exactPoints);
+    }
+
+    /** Whether a kept score counts, because the tests give less. */
+    public boolean isAtFloor() {
+        return floor().filter(kept -> kept > sumOfTests()).isPresent();
+    }
+
+    /** Its corrections, without a kept score that the tests reach. */
+    public List<Correction> effectiveCorrections() {
+        return corrections.stream().filter(one -> !one.isFloor() || isAtFloor()).toList();
+    }
+
     /** Whether it has points that say something: it was graded, or somebody has decided what it is worth. */
     public boolean hasPoints() {
-        return score().isGraded() || correctedSum().isPresent();
+        return score().isGraded() || correctedSum().isPresent() || isAtFloor();
     }
 
     /** The points of each part of its scorecard after the corrections of tests, if a full score is worth {@code scale}; empty if the total is corrected. */
@@ -162,7 +179,7 @@ public record Attempt(
                     .sum();
             parts.put(part.id(), Share.scaled(part.score() + corrected, scale));
         });
-        return correctedSum().isPresent() ? Map.of() : parts;
+        return correctedSum().isPresent() || isAtFloor() ? Map.of() : parts;
     }
 
     /** A test's points after its correction, if a full score is worth {@code scale}; empty if it has no result. */
@@ -176,10 +193,10 @@ public record Attempt(
                 .map(test -> Share.scaled(test.score() + corrected, scale));
     }
 
-    /** The total that an instructor has set, in hundredths of a point; empty if none has. */
+    /** The total that an instructor has set, in hundredths of a point; empty if none has. A kept score sets none. */
     public Optional<Double> correctedSum() {
         return corrections.stream()
-                .filter(one -> one.testId().isEmpty())
+                .filter(one -> one.testId().isEmpty() && !one.isFloor())
                 .findFirst()
                 .map(Correction::exactPoints);
     }

@@ -20,6 +20,7 @@ import java.util.function.Function;
  * @param computed the points that were corrected; empty if they were not recorded
  * @param testMax the test's maximum at that time; empty for the total, or if it was not recorded
  * @param share the fraction from which the points were rounded; empty if they were given as a number
+ * @param isFloor whether it is a kept score, which counts only while the total would be lower
  * @param number its number in the history
  */
 public record Correction(
@@ -30,7 +31,14 @@ public record Correction(
         Optional<Integer> computed,
         Optional<Integer> testMax,
         Optional<Share> share,
+        boolean isFloor,
         long number) {
+
+    /** Whether it is about an upload. A score that was kept for repaired sources lasts only as long as that repair. */
+    public boolean appliesTo(Submission upload, Optional<Decision.Repair> repair) {
+        return submission.equals(upload.digest())
+                || (isFloor && repair.filter(one -> one.digest().equals(submission)).isPresent());
+    }
 
     /** Its points if a full score is worth {@code scale}. It must have points. */
     public int scaledPoints(int scale) {
@@ -79,6 +87,9 @@ public record Correction(
 
     /** The same on the scale of an assignment whose tests are worth this many hundredths of a point. */
     public String sentence(StoredScore computed, int testPoints) {
+        if (isFloor) {
+            return "Earlier score of %s points kept as a minimum: %s".formatted(Points.words(scaledPoints(testPoints)), reason);
+        }
         Function<Integer, String> words = hundredths -> Points.words(Points.scaled(hundredths, testPoints));
         return "%s%s %s: %s".formatted(
                 testId.map(id -> id + " corrected").orElse("Corrected"),

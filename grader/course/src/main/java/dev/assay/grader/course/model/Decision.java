@@ -48,6 +48,7 @@ public sealed interface Decision {
      * @param computed the points that were corrected; empty if they were not recorded
      * @param testMax the test's maximum at that time; empty for the total, or if it was not recorded
      * @param share the fraction from which the points were rounded; empty if they were given as a number
+     * @param isFloor whether the points are only the least total that these sources get
      */
     record Correct(
             SubmissionRef submission,
@@ -55,7 +56,8 @@ public sealed interface Decision {
             Optional<Integer> points,
             Optional<Integer> computed,
             Optional<Integer> testMax,
-            Optional<Share> share)
+            Optional<Share> share,
+            boolean isFloor)
             implements AboutSubmission {}
 
     /**

@@ -11,22 +11,24 @@ import java.util.function.UnaryOperator;
  * @param inputs by the topic of each step
  * @param isUnreleased whether it has always been withheld or absent; false if an earlier release stored it
  * @param testScore the points of the attempt that counts, by its {@link Attempt#fingerprint}; empty if there is none
+ * @param upload that attempt's {@link Attempt#upload}; empty if it is unknown
  */
 public record ReportedGrade(
-        String value, Map<String, Input> inputs, boolean isUnreleased, Map<String, Integer> testScore) {
-    /** Earlier releases stored no test score. */
+        String value, Map<String, Input> inputs, boolean isUnreleased, Map<String, Integer> testScore, String upload) {
+    /** Earlier releases stored no test score and no upload. */
     public ReportedGrade {
         testScore = testScore == null ? Map.of() : testScore;
+        upload = upload == null ? "" : upload;
     }
 
     /** A released grade without a test score. */
     public ReportedGrade(String value, Map<String, Input> inputs) {
-        this(value, inputs, false, Map.of());
+        this(value, inputs, false, Map.of(), "");
     }
 
     /** The same grade once students may have seen it or an earlier one. */
     public ReportedGrade released() {
-        return new ReportedGrade(value, inputs, false, testScore);
+        return new ReportedGrade(value, inputs, false, testScore, upload);
     }
 
     /** Identifies a final grade. */
@@ -40,6 +42,6 @@ public record ReportedGrade(
         Map<String, Input> redacted = new LinkedHashMap<>();
         inputs.forEach((topic, input) -> redacted.put(
                 redact.apply(topic), new Input(redact.apply(input.value()), redact.apply(input.source()))));
-        return new ReportedGrade(value, redacted, isUnreleased, testScore);
+        return new ReportedGrade(value, redacted, isUnreleased, testScore, upload);
     }
 }

@@ -27,6 +27,9 @@ public record Setting(String labId, String name) {
     /** Set once an update has listed the grades that differ from those of version 0.6.0 because of free late days. */
     public static final String FREE_DAYS_COMPARED = "free days compared";
 
+    /** The number of the last run before the upgrade to schema 10; absent if there was none. */
+    public static final String LAST_RUN_OF_SCHEMA_9 = "last run of schema 9";
+
     /** The classes that students have to write, as {@link #words}. Uploads are read again when they change. */
     public static final String ASSIGNED_CLASSES = "assigned classes";
 

@@ -54,7 +54,8 @@ public record Submission(
         return CanvasName.readings(fileName()).stream().findFirst();
     }
 
-    boolean isMarkedLate() {
+    /** Whether Canvas has put LATE into its name. */
+    public boolean isMarkedLate() {
         return canvasName().filter(CanvasName::isLate).isPresent();
     }
 

@@ -31,7 +31,7 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
             case Decision.Retime one -> about("RETIME", one.submission(), one.time());
             case Decision.Correct one ->
                 about(
-                        "CORRECT",
+                        one.isFloor() ? "KEEP" : "CORRECT",
                         one.submission(),
                         one.points().orElse(NONE)
                                 + one.share()
@@ -73,7 +73,7 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
         return switch (kind) {
             case "WITHDRAW" -> new Decision.Withdraw(submission);
             case "RETIME" -> new Decision.Retime(submission, Instant.parse(value));
-            case "CORRECT" -> {
+            case "CORRECT", "KEEP" -> {
                 String[] parts = value.split(":", 3);
                 String[] given = parts[0].split("[=/]", 3);
                 String[] computed = parts[1].split("/", 2);
@@ -85,7 +85,8 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
                         computed.length > 1 ? points(computed[1]) : Optional.empty(),
                         given.length > 1
                                 ? Optional.of(new Share(Integer.parseInt(given[1]), Integer.parseInt(given[2])))
-                                : Optional.empty());
+                                : Optional.empty(),
+                        kind.equals("KEEP"));
             }
             case "REPAIR" -> {
                 String[] parts = value.split(":", 3);

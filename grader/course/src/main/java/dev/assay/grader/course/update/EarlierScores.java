@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Remembers the test scores that a regrade has lowered, so that one command can keep them as corrections. */
+/** Remembers the test scores that a regrade has lowered, so that one command can keep them as floors. */
 public record EarlierScores(Gradebook book) {
     /**
-     * Records the test scores of released grades that have fallen, and prints the command for each lab that has any.
+     * Records the test scores that have fallen, withheld or not, and prints the command for each lab that has any.
      * The final grade does not decide this, because new rubric points can hide a fall.
      *
      * @param before the grades at one or more earlier moments; the highest score of an attempt is offered
@@ -23,10 +23,8 @@ public record EarlierScores(Gradebook book) {
         Map<String, Map<String, Integer>> byLab = new TreeMap<>();
         for (Map<ReportedGrade.Key, ReportedGrade> grades : before) {
             grades.forEach((key, grade) -> {
-                if (!grade.isUnreleased()) {
-                    Map<String, Integer> scores = byLab.computeIfAbsent(key.labId(), _ -> new HashMap<>());
-                    grade.testScore().forEach((attempt, points) -> scores.merge(attempt, points, Math::max));
-                }
+                Map<String, Integer> scores = byLab.computeIfAbsent(key.labId(), _ -> new HashMap<>());
+                grade.testScore().forEach((attempt, points) -> scores.merge(attempt, points, Math::max));
             });
         }
         byLab.keySet().retainAll(book.ledger().labs());

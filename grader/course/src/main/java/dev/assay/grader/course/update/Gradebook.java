@@ -105,6 +105,38 @@ public final class Gradebook implements AutoCloseable {
             Optional<Integer> points,
             Optional<Share> share,
             String reason) {
+        return history()
+                .add(
+                        new Decision.Correct(
+                                reference(labId, attempt, attempt.digest()),
+                                testId,
+                                points,
+                                Correction.computedIn(attempt.score(), testId),
+                                Correction.testMaxIn(attempt.score(), testId),
+                                share,
+                                false),
+                        reason);
+    }
+
+    /**
+     * Sets a floor under the score of an attempt's graded sources, until the total is corrected.
+     *
+     * @param points hundredths of a point, before penalties
+     * @return its number in the history
+     */
+    public long keep(String labId, Attempt attempt, int points, String reason) {
+        Decision floor = new Decision.Correct(
+                reference(labId, attempt, attempt.graded().digest()),
+                Optional.empty(),
+                Optional.of(points),
+                Optional.of(attempt.score().score()),
+                Optional.empty(),
+                Optional.empty(),
+                true);
+        return history().add(floor, reason);
+    }
+
+    private Decision.SubmissionRef reference(String labId, Attempt attempt, String digest) {
         ClassList people = ledger().classList();
         Person person = people.withId(attempt.student().id()).orElseThrow();
         // The account that has the submission keeps the correction if a merge is undone.
@@ -114,16 +146,7 @@ public final class Gradebook implements AutoCloseable {
                 .filter(key -> people.owner(key).equals(Optional.of(person)))
                 .findFirst()
                 .orElse(person.key());
-        return history()
-                .add(
-                        new Decision.Correct(
-                                new Decision.SubmissionRef(labId, account, attempt.digest(), Optional.empty()),
-                                testId,
-                                points,
-                                Correction.computedIn(attempt.score(), testId),
-                                Correction.testMaxIn(attempt.score(), testId),
-                                share),
-                        reason);
+        return new Decision.SubmissionRef(labId, account, digest, Optional.empty());
     }
 
     /**

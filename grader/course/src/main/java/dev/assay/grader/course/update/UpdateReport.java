@@ -11,6 +11,7 @@ import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.Wording;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -84,6 +85,28 @@ public final class UpdateReport {
     /** Offers to keep the test scores that a regrade has lowered. Call it after {@link #printChanges}. */
     public void offerEarlierScores(Consumer<String> print) {
         new EarlierScores(book).offer(earlierGrades, print);
+    }
+
+    /** Lists the students whose counted attempt has changed since they were marked. Call it after {@link #printChanges}. */
+    public void printMarkAgain(Consumer<String> print) {
+        Map<ReportedGrade.Key, ReportedGrade> now = GradeChanges.of(term());
+        for (String labId : term.labs()) {
+            List<String> students = new ArrayList<>();
+            for (Mark mark : term.marks(labId)) {
+                ReportedGrade.Key key =
+                        new ReportedGrade.Key(labId, mark.student().id());
+                if (GradeChanges.needsMarkingAgain(
+                        earlierGrades.getFirst().getOrDefault(key, GradeChanges.NONE),
+                        earlierGrades.getLast().getOrDefault(key, GradeChanges.NONE),
+                        now.get(key))) {
+                    students.add(Wording.oneLine(mark.student().label()));
+                }
+            }
+            if (!students.isEmpty()) {
+                print.accept("%s: mark again, because another attempt counts than when the rubric row was read: %s"
+                        .formatted(labId, String.join(", ", students)));
+            }
+        }
     }
 
     /** Prints the forbidden calls that tests reached in the attempts that count for a lab. */

@@ -183,6 +183,7 @@ public record ClassUpdate(
             Term term = report.term();
             print.accept(Wording.count(report.printChanges(isVerbose, print), "final grade")
                     + (request.isDryRun() ? " would change; nothing was stored" : " changed"));
+            report.printMarkAgain(note -> print.accept("note: " + note));
             if (!request.isDryRun()) {
                 report.offerEarlierScores(print);
             }

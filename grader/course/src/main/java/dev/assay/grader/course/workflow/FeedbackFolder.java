@@ -125,6 +125,7 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
                             LAYOUT_VERSION,
                             course.isFullFeedback(),
                             mark.student(),
+                            mark.basis().choice(),
                             mark.lab().maxPoints(),
                             mark.lab().testPoints(),
                             mark.lab().title().orElse(mark.labId()),

@@ -2,7 +2,6 @@ package dev.assay.grader.course.write;
 
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
-import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.StoredScore;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,7 +44,7 @@ public final class TestTable {
                 .map(one -> one.score().isGraded() ? "graded" : "cannot be graded")
                 .orElse(absence);
         return (mark.isExcused() ? "excused" : state)
-                + (mark.attempt().flatMap(Attempt::correctedSum).isPresent() ? "; total corrected" : "")
+                + (mark.corrections().stream().anyMatch(one -> one.testId().isEmpty()) ? "; total corrected" : "")
                 + (term.isWithheld(mark) ? "; withheld" : "");
     }
 }

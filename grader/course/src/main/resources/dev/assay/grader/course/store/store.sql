@@ -244,6 +244,12 @@ select f.lab, 'lab built from ' || f.value, d.value from setting f join setting 
 where f.name = 'the lab''s files' and d.name = 'lab digest'
 on conflict do nothing;
 
+-- Version 10 has new rules for equal attempts and withdrawals. They do not apply to what earlier runs have stored.
+insert into setting
+select '', 'last run of schema 9', cast(id as text) from run
+where id = (select max(id) from run) and (select max(version) from assay_store) < 10
+on conflict do nothing;
+
 -- One row for each committed append, so that a retry adds nothing twice.
 create table if not exists append_token (
     token text primary key,

@@ -446,7 +446,8 @@ class GitHubTermTest {
                     Optional.of(80_00),
                     Optional.of(0),
                     Optional.empty(),
-                    Optional.empty()));
+                    Optional.empty(),
+                    false));
             github.repositories.put("kv-ada", ada);
             String gone = push(-4, "work-100");
             github.fault = request -> request.contains("fetch") && request.contains(gone) ? "404" : "";

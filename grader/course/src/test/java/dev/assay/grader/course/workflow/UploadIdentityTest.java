@@ -1,6 +1,7 @@
 package dev.assay.grader.course.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.calculate.Problem;
@@ -11,6 +12,7 @@ import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.intake.IntakeReport;
 import dev.assay.grader.io.Folders;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -194,7 +196,7 @@ class UploadIdentityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Stats.java", "old/Stats.java"})
-    void onlyAChangedSourceEndsAWithdrawal(String source) throws Exception {
+    void aChangedSourceEndsAWithdrawalOnceItIsAccepted(String source) throws Exception {
         submitFolder(CalcCourse.STATS);
         withdraw();
         course.write("in/ben/design.pdf", new byte[] {'%', 0});
@@ -203,12 +205,68 @@ class UploadIdentityTest {
 
         course.write("in/ben/" + source, CalcCourse.STATS.replace("1", "2 - 1"));
         course.update();
+        assertGrade("-", 1);
+        course.decide(course.term().problems().getFirst().acceptance());
         assertGrade("100", 1);
         assertTrue(
                 course.output
                         .toString()
                         .contains("withdrawal, because " + source + (source.contains("/") ? " was added" : " changed")),
                 course.output::toString);
+    }
+
+    @Test
+    void removingAnAddedSourceRestoresAWithdrawal() throws Exception {
+        submitFolder(CalcCourse.STATS);
+        withdraw();
+        for (int round = 0; round < 2; round++) {
+            course.write("in/ben/Try.java", "package calc; class Try {}");
+            assertEquals(ClassUpdate.Outcome.BLOCKED, course.update());
+            assertGrade("-", 1);
+
+            Files.delete(folder.resolve("in/ben/Try.java"));
+            assertEquals(ClassUpdate.Outcome.UP_TO_DATE, course.update());
+            assertGrade("-", 0);
+        }
+    }
+
+    @Test
+    void theFeedbackAndTheMarkersLearnWhichAttemptCounts() throws Exception {
+        course.configure("'labs': {'kv': {'submissions': 'in', 'testPoints': 80, 'rubric': 'rubric.csv'}}");
+        course.write("rubric.csv", "student,item,points\nben,style,5\n");
+        course.submit("in/ben", CalcCourse.STATS);
+        course.update();
+        assertFalse(asksToMarkAgain());
+
+        course.submit("in/ben", CalcCourse.STUB);
+        course.update();
+        assertFalse(asksToMarkAgain());
+        String feedback = Files.readString(folder.resolve("feedback/kv/students/ben/feedback.txt"))
+                .replaceAll("\\s+", " ");
+        assertTrue(
+                feedback.contains("attempt 1 of 2. Your latest attempt does not count, because it earned fewer"),
+                feedback);
+
+        course.submit("in/ben", CalcCourse.STATS + "// Tidied.");
+        course.update();
+        assertTrue(asksToMarkAgain(), course.output::toString);
+        assertGrade("85", 3);
+        course.update();
+        assertFalse(asksToMarkAgain());
+    }
+
+    private boolean asksToMarkAgain() {
+        return course.output.stream().anyMatch(line -> line.contains("mark again") && line.contains("ben"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anEqualUploadCountsUnlessItIsMarkedLate(boolean isLate) throws Exception {
+        download(ON_TIME + "hw.zip", project("A draft."));
+        download((isLate ? LATE : "ben_502_955_") + "hw.zip", project("The finished report."));
+        assertEquals(
+                attempts().get(isLate ? 0 : 1),
+                course.term().marks().getFirst().attempt().orElseThrow());
     }
 
     @ParameterizedTest

@@ -18,6 +18,7 @@ import dev.assay.grader.course.model.Submission;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -79,8 +80,8 @@ class ClassReportTest {
         List<Mark> marks = List.of(new Mark(
                 Student.of("zoe"), "raft", Optional.empty(), 0, Optional.empty(), 0, 0, false, Optional.empty(), 
                 new Mark.Basis(new Standing(Optional.empty(), false, CourseFile.LabSettings.DEFAULT, List.of(),
-                        Optional.empty(), List.of(), List.of(), true, Optional.empty(), Optional.empty()),
-                        List.of(), Optional.empty(), false, false)));
+                        Optional.empty(), List.of(), List.of(), true, Optional.empty(), Optional.empty(), Set.of(), Set.of()),
+                        List.of(), Optional.empty(), false, false, List.of())));
         String page =
                 new ClassReport("Raft", List.of(), marks, Optional.empty(), false).html(List.of(), Optional.empty());
         assertTrue(page.contains("<h2>Not graded yet</h2>\n<p>zoe</p>"), page);
@@ -113,7 +114,7 @@ class ClassReportTest {
         Student lee = new Student("4711", "Ann Lee", "");
         Attempt one = attempt(lee, "A1");
         Correction generous = new Correction(
-                "0", Optional.of("A1"), Optional.of(1_000), "Bob's idea", Optional.empty(), Optional.empty(), Optional.empty(), 0);
+                "0", Optional.of("A1"), Optional.of(1_000), "Bob's idea", Optional.empty(), Optional.empty(), Optional.empty(), false, 0);
         Attempt corrected = Fixtures.attempt(
                 lee, Optional.empty(), "0", one.score(), one.grade().cost(), Map.of(), generous);
         Attempt unread = attempt(Student.of("eve"));

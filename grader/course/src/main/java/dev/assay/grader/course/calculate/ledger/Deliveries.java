@@ -30,6 +30,8 @@ final class Deliveries {
     private final Set<Long> reread = new HashSet<>();
     private final Set<Submission.Key> reassigned = new HashSet<>();
     private final Map<String, List<Delivery>> byAccount = new HashMap<>();
+    private final Map<String, List<Delivery>> history = new HashMap<>();
+    private final Receipts receipts;
     private final Map<RosterRow, String> firstCodeOfRow = new HashMap<>();
     private final Map<Code, String> successors = new HashMap<>();
     private final List<Delivery> graded = new ArrayList<>();
@@ -47,6 +49,7 @@ final class Deliveries {
     Deliveries(Snapshot.Lab lab, List<Run> runs, Set<Long> withdrawn, Set<Long> replaced, Receipts receipts) {
         this.withdrawn = withdrawn;
         this.replaced = replaced;
+        this.receipts = receipts;
         runs.stream()
                 .filter(run -> counts(run) && !run.is(Source.Role.PUSHES))
                 .forEach(run -> run.source().ofSameFile(runs).stream()
@@ -63,6 +66,9 @@ final class Deliveries {
                     .merge(upload, one, (old, next) -> supersedes(next, old) ? next : old);
             if (isRoster && row.isReceived()) {
                 firstCodeOfRow.putIfAbsent(RosterRow.of(row), row.digest());
+            }
+            if (!withdrawn.contains(one.run().number()) && row.isReceived()) {
+                history.computeIfAbsent(row.account(), _ -> new ArrayList<>()).add(one);
             }
             if (!withdrawn.contains(one.run().number()) && (counts(one.run()) || !isRoster)) {
                 byAccount.computeIfAbsent(row.account(), _ -> new ArrayList<>()).add(one);
@@ -186,7 +192,30 @@ final class Deliveries {
         boolean isOverwritten = row.submittedAt().isPresent()
                 && !firstCodeOfRow.getOrDefault(RosterRow.of(row), row.digest()).equals(row.digest());
         return new Provenance(
-                delivery.run(), reread.contains(delivery.run().number()), absentAt, isMismatched, isOverwritten);
+                delivery.run(),
+                firstRun(delivery),
+                reread.contains(delivery.run().number()),
+                absentAt,
+                isMismatched,
+                isOverwritten);
+    }
+
+    /** An account's deliveries in all runs that are not withdrawn, oldest first. */
+    List<Delivery> history(String account) {
+        return history.getOrDefault(account, List.of());
+    }
+
+    private Run firstRun(Delivery delivery) {
+        Submission row = delivery.submission();
+        return history(row.account()).stream()
+                .filter(other -> other.submission().digest().equals(row.digest()))
+                .filter(other -> (row.submittedAt().isPresent()
+                                && other.submission().submittedAt().isPresent())
+                        ? row.submittedAt().equals(other.submission().submittedAt())
+                        : receipts.upload(other).equals(receipts.upload(delivery)))
+                .findFirst()
+                .orElse(delivery)
+                .run();
     }
 
     /**

@@ -231,8 +231,7 @@ final class LabLedger {
                             latest(actions, Decision.Retime.class, row, upload),
                             latest(actions, Decision.Withdraw.class, row, upload),
                             Correction.inForce(corrections(student.id()).stream()
-                                    .filter(correction ->
-                                            correction.submission().equals(row.digest()))
+                                    .filter(correction -> correction.appliesTo(row, scored))
                                     .toList()),
                             receipt,
                             scored,
@@ -329,9 +328,25 @@ final class LabLedger {
                         one.computed(),
                         one.testMax(),
                         one.share(),
+                        one.isFloor(),
                         entry.number()));
             }
         }
+        return all;
+    }
+
+    /** See {@link Ledger#deliveries}. */
+    Map<Delivery, Boolean> deliveries(String studentId) {
+        List<Entry> actions = decisions.getOrDefault(studentId, List.of());
+        Map<Delivery, Boolean> all = new LinkedHashMap<>();
+        submissions.getOrDefault(studentId, List.of()).stream()
+                .map(one -> one.stored().account())
+                .distinct()
+                .flatMap(account -> deliveries.history(account).stream())
+                .forEach(one -> all.put(
+                        one,
+                        latest(actions, Decision.Withdraw.class, one.submission(), receipts.upload(one))
+                                .isPresent()));
         return all;
     }
 

@@ -4,6 +4,7 @@ import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Delivery;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Membership;
@@ -409,6 +410,18 @@ public final class Ledger {
         return submissions(labId).getOrDefault(studentId, List.of()).stream()
                 .filter(submission -> submission.withdrawal().isEmpty())
                 .toList();
+    }
+
+    /** Every delivery of the accounts behind a student's attempts, except in withdrawn runs, and whether its upload is withdrawn. */
+    public Map<Delivery, Boolean> deliveries(String labId, String studentId) {
+        return lab(labId).deliveries(studentId);
+    }
+
+    /** Whether a run is from before schema 10, whose rules for equal attempts and withdrawals then do not apply. */
+    public boolean predatesSchema10(Run run) {
+        return setting("", Setting.LAST_RUN_OF_SCHEMA_9)
+                .filter(last -> run.number() <= Long.parseLong(last))
+                .isPresent();
     }
 
     /** The ids of students with a submission that is not graded yet. */

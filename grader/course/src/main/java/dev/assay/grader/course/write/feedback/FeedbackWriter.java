@@ -58,7 +58,7 @@ final class FeedbackWriter {
 
     private Optional<StudentFeedback> write(Mark mark, boolean isPersonal) {
         return mark.reportedAttempt().map(attempt -> {
-            GradeExplanation explanation = isPersonal ? GradeExplanation.of(mark) : GradeExplanation.NONE;
+            GradeExplanation explanation = isPersonal ? GradeExplanation.of(mark) : GradeExplanation.forGroup(mark);
             if (hasFailedRepair(mark, attempt)) {
                 return withoutReport(mark, explanation, List.of(mark.basis().isWithheld()
                         ? "Course staff are still working on your submission, so there are no test results yet."

@@ -18,7 +18,21 @@ import java.util.stream.Collectors;
 record GradeExplanation(List<String> sentences, Optional<FinalGrade> grade) {
     static final GradeExplanation NONE = new GradeExplanation(List.of(), Optional.empty());
 
+    /** Only names the attempt, because everything else may differ between the members. */
+    static GradeExplanation forGroup(Mark mark) {
+        return new GradeExplanation(mark.basis().choice().stream().limit(1).toList(), Optional.empty());
+    }
+
     static GradeExplanation of(Mark mark) {
+        GradeExplanation points = ofPoints(mark);
+        List<String> sentences = new ArrayList<>(points.sentences());
+        if (!mark.basis().choice().isEmpty()) {
+            sentences.add(String.join(" ", mark.basis().choice()));
+        }
+        return new GradeExplanation(sentences, points.grade());
+    }
+
+    private static GradeExplanation ofPoints(Mark mark) {
         if (mark.basis().isWithheld()) {
             return new GradeExplanation(List.of("Your final grade is not available yet."), Optional.empty());
         }
@@ -43,7 +57,8 @@ record GradeExplanation(List<String> sentences, Optional<FinalGrade> grade) {
                 sentences.add("Your deadline was %s.".formatted(step.value()));
             } else if (isLate
                     && step.topic().equals(Step.ATTEMPT)
-                    && mark.submittedAt().isPresent()) {
+                    && mark.submittedAt().isPresent()
+                    && mark.basis().choice().isEmpty()) {
                 // The value starts with a digest, which means nothing to a student.
                 sentences.add(step.value().replaceFirst("\\S+", "This is your attempt") + ".");
             } else if (!step.remark().isEmpty() && (!hasTable || (step.total().isEmpty() && !isCorrection(step)))) {
