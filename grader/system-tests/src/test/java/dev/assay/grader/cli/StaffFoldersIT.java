@@ -78,7 +78,7 @@ class StaffFoldersIT {
                 "in/ada.zip",
                 Map.of(SOURCE, store, "design.pdf", "%PDF", "handouts/lab.md", "Lab", "figures/a.png", "PNG"));
         zip("in/bo.zip", Map.of(SOURCE, store, "design.pdf", "%PDF first"));
-        zip("in/cy.zip", Map.of(SOURCE, store, SOURCE.replace("VersionedStore", "versionedStore"), store + "// other"));
+        zip("in/cy.zip", Map.of("one/" + SOURCE, store, "two/" + SOURCE, store + "class Other {}"));
         run(1, "update");
         zip("in/bo.zip", Map.of(SOURCE, store, "design.pdf", "%PDF second"));
 
@@ -91,7 +91,7 @@ class StaffFoldersIT {
         String sheet = Files.readString(folder.resolve("marking/rubric.csv"));
         Files.writeString(folder.resolve("rubric.csv"), sheet.replaceAll("(?m),$", ",7"));
         course("", lab + ", \"rubric\": \"rubric.csv\"");
-        assertContains("ada has a first grade of 47", run(1, "update --verbose"));
+        assertContains("kv ada 40 -> 47", run(1, "update --verbose"));
     }
 
     @Test
