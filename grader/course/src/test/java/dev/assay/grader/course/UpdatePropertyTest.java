@@ -177,6 +177,9 @@ class UpdatePropertyTest {
                     course.book.correct(
                             "kv", attempt(), Optional.empty(), Optional.of(best * 100), Optional.empty(), "Checked.");
                     isCorrected = true;
+                } else if (!isCorrected && round % 2 == 1) {
+                    // A kept score is for the whole class, so it does not hold the marker on the earlier attempt.
+                    course.book.keep("kv", attempt(), best * 100, "Kept.");
                 }
             }
         });

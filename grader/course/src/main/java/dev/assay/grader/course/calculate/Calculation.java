@@ -240,7 +240,7 @@ public final class Calculation {
             tie = Optional.of("was late");
         } else if (later.submittedAt().isEmpty() && earlier.submittedAt().isPresent()) {
             tie = Optional.of("has no submission time");
-        } else if (!earlier.corrections().isEmpty()
+        } else if (!earlier.corrections().stream().allMatch(Correction::isFloor)
                 || earlier.repair().isPresent()
                 || standing.accepted().contains(earlier.stored())) {
             tie = Optional.of("course staff have reviewed the earlier one");

@@ -19,6 +19,7 @@ record ChangeReasons(ReportedGrade old, ReportedGrade now) {
                 .flatMap(topic -> topic.equals(Step.ATTEMPT)
                         ? attempt().stream()
                         : Stream.of(has(now, topic) ? stated(topic) : removed(topic)))
+                .distinct()
                 .toList();
     }
 

@@ -49,9 +49,10 @@ public record EndedDecisions(Gradebook book, String labId) {
         attempt.withdrawal().ifPresent(_ -> names.add("withdrawal"));
         attempt.retiming().ifPresent(_ -> names.add("change of time"));
         attempt.repair().ifPresent(_ -> names.add("repair"));
-        if (!attempt.corrections().isEmpty()) {
-            names.add("correction");
-        }
+        attempt.corrections().stream()
+                .map(one -> one.isFloor() ? "kept score" : "correction")
+                .distinct()
+                .forEach(names::add);
         return names;
     }
 
