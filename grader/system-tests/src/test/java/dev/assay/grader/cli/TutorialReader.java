@@ -54,7 +54,7 @@ final class TutorialReader {
         this.launcher = launcher;
     }
 
-    /** Lets a {@link WarmGrader} stand in for this launcher of the built program, after each command's first launch. */
+    /** Lets a {@link WarmGrader} replace this launcher of the built program, after each command's first launch. */
     TutorialReader replacing(Path script) {
         replaceable = Optional.of(script);
         return this;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param released the ids of the labs whose files students may have
  */
 public record Attachments(List<Path> projects, Set<String> released) {
-    /** A lab's own files are named after it, or lie in a folder that is. */
+    /** A lab's own files are named after it, or are in a folder that is. */
     private static final Pattern OWNER = Pattern.compile("handouts/(?:figures/|examples/)?([^/.]+).*");
 
     /** The files that a handout links to, by their paths from the project. */

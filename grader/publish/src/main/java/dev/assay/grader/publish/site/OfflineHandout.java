@@ -21,7 +21,7 @@ public final class OfflineHandout {
     private OfflineHandout() {}
 
     /**
-     * Makes the file. It lies in a folder beside {@code handouts/}, or in that one, and links to the
+     * Makes the file. It goes in a folder beside {@code handouts/}, or in that one, and links to the
      * attachments there. Links to other local files, missing or remote images, and raw HTML become text.
      *
      * @param projects the folder with the lab's sources, and then Assay's checkout
