@@ -16,7 +16,7 @@ import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.TableFile;
 import dev.assay.grader.course.store.StoreException;
 import dev.assay.grader.course.update.Gradebook;
-import dev.assay.grader.course.workflow.MarkerDocuments;
+import dev.assay.grader.course.update.MarkerDocuments;
 import dev.assay.grader.course.write.CanvasColumn;
 import dev.assay.grader.course.write.ExportedCells;
 import dev.assay.grader.course.write.FilledWorksheet;

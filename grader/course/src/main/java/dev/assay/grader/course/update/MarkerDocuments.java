@@ -1,12 +1,10 @@
-package dev.assay.grader.course.workflow;
+package dev.assay.grader.course.update;
 
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.course.read.submissions.UploadFinder;
-import dev.assay.grader.course.update.Gradebook;
-import dev.assay.grader.course.update.Imports;
 import dev.assay.grader.course.write.SkippedStudents;
 import dev.assay.grader.course.write.feedback.SafePaths;
 import dev.assay.grader.intake.Documents;
