@@ -175,7 +175,8 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
 
     @Option(
             names = "--public",
-            description = "Run only the public tests, which award no points. Use this for practice on a platform.")
+            description = "Run only the public tests, and count only their points."
+                    + " Use this for practice on a platform.")
     private boolean publicTests;
 
     @Option(
