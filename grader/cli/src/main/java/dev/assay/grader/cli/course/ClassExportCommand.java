@@ -10,18 +10,17 @@ import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.StoredScore;
-import dev.assay.grader.course.people.Person;
-import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.TableFile;
 import dev.assay.grader.course.store.StoreException;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.MarkerDocuments;
-import dev.assay.grader.course.write.CanvasColumn;
 import dev.assay.grader.course.write.ExportedCells;
-import dev.assay.grader.course.write.FilledWorksheet;
+import dev.assay.grader.course.write.FillRequest;
 import dev.assay.grader.course.write.GitHubFreshness;
 import dev.assay.grader.course.write.MarkTable;
+import dev.assay.grader.course.write.MarkTable.Trait;
+import dev.assay.grader.course.write.PlatformFile;
 import dev.assay.grader.course.write.TestTable;
 import dev.assay.grader.course.write.feedback.MarkerFolders;
 import dev.assay.grader.intake.Wording;
@@ -35,7 +34,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -73,7 +72,6 @@ import picocli.CommandLine.Option;
             "  assay class export --lab chat --into canvas.csv --column \"Chat lab\" --out for-canvas.csv"
         })
 final class ClassExportCommand extends LabCommand {
-    private static final int MAX_PRINTED_REMARKS = 10;
     private static final BigDecimal HUNDRED = new BigDecimal(100);
     private static final Pattern ADDRESS = Pattern.compile("[\\w.+'%&/=~!#$*?^{|}-]+@[\\w.-]+");
 
@@ -87,7 +85,8 @@ final class ClassExportCommand extends LabCommand {
             names = "--format",
             paramLabel = "FORMAT",
             defaultValue = "csv",
-            description = "Output format: csv, json, moodle or lti (default: ${DEFAULT-VALUE}).")
+            completionCandidates = FormatWords.class,
+            description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private MarkTable format;
 
     @Option(
@@ -150,7 +149,14 @@ final class ClassExportCommand extends LabCommand {
     private Path out;
 
     private boolean isIncomplete;
-    private ExportedCells cells;
+
+    /** Supplies the help's list of formats. */
+    static final class FormatWords implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return List.of(MarkTable.words()).iterator();
+        }
+    }
 
     @Override
     public Integer call() throws IOException {
@@ -158,12 +164,12 @@ final class ClassExportCommand extends LabCommand {
             exportForStaff();
             return ExitCode.HOLDS;
         }
-        boolean isOfOneLab = into.isEmpty() && (format == MarkTable.MOODLE || format == MarkTable.LTI);
-        if (isOfOneLab && labId == null) {
+        if (into.isEmpty() && format.has(Trait.ONE_LAB) && labId == null) {
             throw usage("--lab is required, because this format holds the grades of one lab");
         }
-        if ((withSections || withParts) && (isOfOneLab || !into.isEmpty())) {
-            throw usage("--sections and --parts work only with --format csv or json, and without --into");
+        if ((withSections || withParts) && !(into.isEmpty() && format.has(Trait.SECTIONS_AND_PARTS))) {
+            throw usage("--sections and --parts work only with --format %s, and without --into"
+                    .formatted(MarkTable.words(Trait.SECTIONS_AND_PARTS)));
         }
         if (column != null && labId == null) {
             throw usage("--column names the assignment of one lab; add --lab");
@@ -186,21 +192,20 @@ final class ClassExportCommand extends LabCommand {
             Set<String> read = new LinkedHashSet<>(labs);
             ledger.course().filter(_ -> labId == null).ifPresent(course -> read.addAll(course.labs().keySet()));
             read.forEach(lab -> GitHubFreshness.of(ledger, term, lab).ifPresent(store::say));
-            cells = new ExportedCells(grades.history()::exported, ledger.classList());
+            ExportedCells cells = new ExportedCells(grades.history()::exported, ledger.classList());
             for (Path file : into) {
-                fill(file, ledger, term, labs);
-                saveCells(grades);
+                fill(file, labs, new FillRequest(ledger, term, Optional.ofNullable(labId), Optional.ofNullable(column),
+                        lab -> released(term, lab), cells, store::say, this::usage));
+                save(cells, grades);
             }
             if (into.isEmpty()) {
                 List<Mark> all = labs.stream().flatMap(lab -> released(term, lab).stream()).toList();
-                if (labId != null && !spec.commandLine().getParseResult().hasMatchedOption("--out-of")) {
-                    terms = new MarkTable.Terms(
-                            terms.time(), new BigDecimal(StoredScore.points(term.settings(labId).maxPoints())), terms.known());
-                }
+                boolean isOutOfLab = labId != null && !spec.commandLine().getParseResult().hasMatchedOption("--out-of");
+                BigDecimal max = isOutOfLab ? new BigDecimal(StoredScore.points(term.settings(labId).maxPoints())) : outOf;
                 if (withSections && all.stream().allMatch(mark -> term.section(mark.student()).isEmpty())) {
                     store.say("no student has a section; declare \"sections\" in the course file to read them from its classList");
                 }
-                terms = new MarkTable.Terms(terms.time(), terms.outOf(), terms.known(),
+                terms = new MarkTable.Terms(terms.time(), max, terms.known(),
                         withSections ? Optional.of(term::section) : Optional.empty(),
                         withParts ? Optional.of(mark -> parts(mark, grades)) : Optional.empty());
                 write(format.of(all, terms).getBytes(StandardCharsets.UTF_8));
@@ -268,7 +273,7 @@ final class ClassExportCommand extends LabCommand {
                 .orElse(Map.of());
     }
 
-    private void saveCells(Gradebook grades) {
+    private void save(ExportedCells cells, Gradebook grades) {
         try {
             cells.save(grades.history());
         } catch (StoreException readOnly) {
@@ -296,9 +301,9 @@ final class ClassExportCommand extends LabCommand {
     }
 
     private BigDecimal outOf() {
-        if (outOf.signum() <= 0 || outOf.compareTo(HUNDRED) != 0 && format != MarkTable.MOODLE) {
-            throw usage("--out-of must be greater than 0 and works only with --format moodle; other formats are out"
-                    + " of the lab's points, or take the maximum from the platform's file");
+        if (outOf.signum() <= 0 || outOf.compareTo(HUNDRED) != 0 && !format.has(Trait.OUT_OF)) {
+            throw usage("--out-of must be greater than 0 and works only with --format " + MarkTable.words(Trait.OUT_OF)
+                    + "; other formats are out of the lab's points, or take the maximum from the platform's file");
         }
         return outOf;
     }
@@ -326,7 +331,7 @@ final class ClassExportCommand extends LabCommand {
         return known;
     }
 
-    private void fill(Path file, Ledger ledger, Term term, List<String> labs) throws IOException, UnusableDataException {
+    private void fill(Path file, List<String> labs, FillRequest request) throws IOException, UnusableDataException {
         if (!TableFile.of(file).exists()) {
             throw usage("--into %s: there is no such file".formatted(file));
         }
@@ -339,73 +344,21 @@ final class ClassExportCommand extends LabCommand {
             }
             store.say("%s is a workbook, so it stays as it is, and the result is CSV".formatted(file));
         }
-        if (MoodleWorksheet.isOne(file)) {
-            fillWorksheet(MoodleWorksheet.read(file), ledger, term);
-        } else if (into.size() > 1) {
-            throw usage("--into %s is not a Moodle worksheet; fill in a Canvas gradebook with a separate command"
-                    .formatted(file));
-        } else {
-            write(inCanvas(file, ledger, term, labs));
+        PlatformFile kind = PlatformFile.of(file);
+        if (into.size() > 1 && !kind.isPerLab()) {
+            throw usage("--into %s is not a Moodle worksheet; fill in a %s with a separate command".formatted(file, kind.title()));
         }
-    }
-
-    private void fillWorksheet(MoodleWorksheet worksheet, Ledger ledger, Term term) throws IOException, UnusableDataException {
-        List<String> fitting = FilledWorksheet.labsOf(worksheet, ledger);
-        if (labId == null ? fitting.size() != 1 : !fitting.isEmpty() && !fitting.contains(labId)) {
-            throw usage("--into %s matches %s; name the worksheet's lab with --lab"
-                    .formatted(worksheet.file(), fitting.isEmpty() ? "no lab" : String.join(", ", fitting)));
-        }
-        String lab = labId == null ? fitting.getFirst() : labId;
-        if (FilledWorksheet.isOfAnotherAssignment(worksheet, lab, ledger.classList())) {
-            String doubt = "%s has none of the participant numbers of %s, so it is from another assignment".formatted(worksheet.file(), lab);
-            if (labId == null) {
-                throw usage("--into %s; to fill it in anyway, add --lab %s".formatted(doubt, lab));
-            }
-            store.say(doubt);
-        }
-        FilledWorksheet filled = FilledWorksheet.of(worksheet, released(term, lab), ledger.classList(), cells);
-        filled.notes().forEach(store::say);
-        if (out == null) {
-            Path target = TableFile.of(worksheet.file()).isWorkbook() ? Path.of(worksheet.file() + ".csv") : worksheet.file();
-            OutputFolder.writeFile(target, filled.file());
+        byte[] filled = kind.fill(file, request);
+        boolean isInPlace = kind.isPerLab() && out == null;
+        if (isInPlace) {
+            Path target = TableFile.of(file).isWorkbook() ? Path.of(file + ".csv") : file;
+            OutputFolder.writeFile(target, filled);
             terminal.say("wrote " + target);
         }
         // As for every other export, `> FILE` must not leave an empty file.
-        if (out != null || (into.size() == 1 && terminal.isRedirected())) {
-            write(filled.file());
+        if (!isInPlace || (into.size() == 1 && terminal.isRedirected())) {
+            write(filled);
         }
-    }
-
-    private byte[] inCanvas(Path file, Ledger ledger, Term term, List<String> labs) throws IOException, UnusableDataException {
-        Map<String, List<Mark>> columns = new LinkedHashMap<>();
-        for (String lab : labs) {
-            String title = Optional.ofNullable(column)
-                    .or(() -> term.settings(lab).column())
-                    .or(() -> term.settings(lab).title())
-                    .or(() -> Optional.of(lab).filter(name -> !ledger.labOf(name).equals(name)))
-                    .or(() -> ledger.attempts(lab).stream().findFirst().map(one -> one.score().labTitle()))
-                    .orElse(lab);
-            if (columns.put(title, released(term, lab)) != null) {
-                throw usage("two labs use the column \"%s\"; give each lab its own column in the course file"
-                        .formatted(title));
-            }
-        }
-        CanvasColumn filled = CanvasColumn.in(
-                file, columns, student -> ledger.classList().withId(student.id()).orElseThrow().identifiers(),
-                ledger.classList().people().stream().map(Person::student).filter(one -> ledger.isDropped(one.id())).toList(),
-                cells);
-        store.say("filled in \"%s\"".formatted(filled.column()));
-        filled.notes().forEach(store::say);
-        List<Mark> remarked = columns.values().stream().flatMap(List::stream)
-                .filter(mark -> mark.points().isPresent() && !mark.remark().isEmpty())
-                .toList();
-        if (remarked.size() > MAX_PRINTED_REMARKS) {
-            store.say("Canvas has no column for the %d remarks; the feedback and --format csv have them".formatted(remarked.size()));
-        } else {
-            remarked.forEach(mark -> store.say("%s%s: %s".formatted(
-                    mark.student().id(), labs.size() > 1 ? ", " + mark.labId() : "", mark.remark())));
-        }
-        return filled.file();
     }
 
     private void write(byte[] table) throws IOException {

@@ -2,9 +2,12 @@ package dev.assay.grader.course.write;
 
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.read.table.CsvRow;
 import dev.assay.grader.course.read.table.EditableTable;
 import dev.assay.grader.course.read.table.LocalNumber;
@@ -36,6 +39,7 @@ import java.util.stream.IntStream;
  * @param notes what the instructor should know about it, a sentence each
  */
 public record CanvasColumn(byte[] file, String column, List<String> notes) {
+    private static final int MAX_PRINTED_REMARKS = 10;
     private static final String ID = "id";
     private static final String NUMBER = "\\s*\\(\\d+\\)";
     private static final String POINTS_POSSIBLE = "points possible";
@@ -51,6 +55,41 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
     /** Copies the list. */
     public CanvasColumn {
         notes = List.copyOf(notes);
+    }
+
+    /** Fills in the column of the selected lab, or those of all labs. */
+    static byte[] fill(Path export, FillRequest request) throws IOException, UnusableDataException {
+        Ledger ledger = request.ledger();
+        Term term = request.term();
+        Map<String, List<Mark>> columns = new LinkedHashMap<>();
+        for (String lab : request.labId().map(List::of).orElseGet(term::labs)) {
+            String title = request.column()
+                    .or(() -> term.settings(lab).column())
+                    .or(() -> term.settings(lab).title())
+                    .or(() -> Optional.of(lab).filter(name -> !ledger.labOf(name).equals(name)))
+                    .or(() -> ledger.attempts(lab).stream().findFirst().map(one -> one.score().labTitle()))
+                    .orElse(lab);
+            if (columns.put(title, request.released().apply(lab)) != null) {
+                throw request.usage().apply(
+                        "two labs use the column \"%s\"; give each lab its own column in the course file".formatted(title));
+            }
+        }
+        CanvasColumn filled = in(
+                export, columns, student -> ledger.classList().withId(student.id()).orElseThrow().identifiers(),
+                ledger.classList().people().stream().map(Person::student).filter(one -> ledger.isDropped(one.id())).toList(),
+                request.cells());
+        request.say().accept("filled in \"%s\"".formatted(filled.column()));
+        filled.notes().forEach(request.say());
+        List<String> remarks = columns.values().stream().flatMap(List::stream)
+                .filter(mark -> mark.points().isPresent() && !mark.remark().isEmpty())
+                .map(mark -> "%s%s: %s".formatted(mark.student().id(), columns.size() > 1 ? ", " + mark.labId() : "", mark.remark()))
+                .toList();
+        if (remarks.size() > MAX_PRINTED_REMARKS) {
+            request.say().accept("Canvas has no column for the %d remarks; the feedback and --format csv have them".formatted(remarks.size()));
+        } else {
+            remarks.forEach(request.say());
+        }
+        return filled.file();
     }
 
     /**

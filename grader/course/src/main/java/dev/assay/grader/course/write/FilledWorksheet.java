@@ -11,7 +11,9 @@ import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.read.table.CsvRow;
 import dev.assay.grader.course.read.table.LocalNumber;
 import dev.assay.grader.intake.Wording;
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +39,30 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
     /** Copies the list. */
     public FilledWorksheet {
         notes = List.copyOf(notes);
+    }
+
+    /** Fills in the grades of the lab that the worksheet belongs to. */
+    static byte[] fill(Path file, FillRequest request) throws IOException, UnusableDataException {
+        MoodleWorksheet worksheet = MoodleWorksheet.read(file);
+        ClassList people = request.ledger().classList();
+        List<String> fitting = labsOf(worksheet, request.ledger());
+        Optional<String> named = request.labId();
+        if (named.isEmpty() ? fitting.size() != 1 : !fitting.isEmpty() && !fitting.contains(named.get())) {
+            throw new UnusableDataException("%s matches %s; name the worksheet's lab with --lab"
+                    .formatted(file, fitting.isEmpty() ? "no lab" : String.join(", ", fitting)));
+        }
+        String lab = named.orElseGet(fitting::getFirst);
+        if (isOfAnotherAssignment(worksheet, lab, people)) {
+            String doubt = "%s has none of the participant numbers of %s, so it is from another assignment"
+                    .formatted(file, lab);
+            if (named.isEmpty()) {
+                throw new UnusableDataException("%s; to fill it in anyway, add --lab %s".formatted(doubt, lab));
+            }
+            request.say().accept(doubt);
+        }
+        FilledWorksheet filled = of(worksheet, request.released().apply(lab), people, request.cells());
+        filled.notes().forEach(request.say());
+        return filled.file();
     }
 
     /** The labs whose participants a worksheet has; exactly one if it has been graded. */

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 public enum MarkTable {
     /** A row a mark, for spreadsheets and scripts. */
-    CSV {
+    CSV(Trait.SECTIONS_AND_PARTS) {
         @Override
         public String of(List<Mark> marks, Terms terms) {
             // Scripts for released course files may rely on the number of columns.
@@ -64,7 +64,7 @@ public enum MarkTable {
     },
 
     /** The same for programs. */
-    JSON {
+    JSON(Trait.SECTIONS_AND_PARTS) {
         @Override
         public String of(List<Mark> marks, Terms terms) {
             JsonArray all = new JsonArray();
@@ -102,7 +102,7 @@ public enum MarkTable {
      * What Moodle's import of grades takes; its page maps the columns. One row that it does not like ends the import of
      * all, and an empty grade deletes one that is there: so there is a row for everybody with a grade and an address.
      */
-    MOODLE {
+    MOODLE(Trait.ONE_LAB, Trait.OUT_OF) {
         @Override
         public String of(List<Mark> marks, Terms terms) {
             return CsvText.of(
@@ -146,7 +146,7 @@ public enum MarkTable {
      * Scores of the LTI service for assignments and grades, version 2: one to send for each student. A platform takes a
      * score only if its {@code timestamp} is later than that of the one it has, so that is the time of the export.
      */
-    LTI {
+    LTI(Trait.ONE_LAB) {
         @Override
         public String of(List<Mark> marks, Terms terms) {
             JsonArray all = new JsonArray();
@@ -182,6 +182,16 @@ public enum MarkTable {
             return skipped.notes();
         }
     };
+
+    /** Decides which options a format needs or takes. */
+    public enum Trait {
+        /** Holds the grades of one lab, so the instructor must name it. */
+        ONE_LAB,
+        /** Scales the points to {@link Terms#outOf}. */
+        OUT_OF,
+        /** Can include {@link Terms#section} and {@link Terms#parts}. */
+        SECTIONS_AND_PARTS
+    }
 
     /**
      * What a platform has to be told besides marks.
@@ -232,6 +242,17 @@ public enum MarkTable {
             .setFormattingStyle(FormattingStyle.PRETTY.withNewline("\n"))
             .create();
 
+    private final Set<Trait> traits;
+
+    MarkTable(Trait... traits) {
+        this.traits = Set.of(traits);
+    }
+
+    /** Whether this format has the trait. */
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
     /** The marks as text; the same marks and terms give the same text. */
     public abstract String of(List<Mark> marks, Terms terms);
 
@@ -247,9 +268,11 @@ public enum MarkTable {
         }
     }
 
-    /** The word for it on the command line. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
+    /** The command line's words for the formats that have all these traits, as in "csv, json or lti". */
+    public static String words(Trait... traits) {
+        return Stream.of(values()).filter(format -> format.traits.containsAll(List.of(traits)))
+                .map(format -> format.name().toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining(", ")).replaceFirst(", (\\w+)$", " or $1");
     }
 
     static BigDecimal decimal(int hundredths) {
