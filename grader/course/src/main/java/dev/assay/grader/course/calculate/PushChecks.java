@@ -7,7 +7,6 @@ import dev.assay.grader.course.calculate.ledger.PushHistory.Kind;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Push;
-import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.Person;
 import java.time.Instant;
@@ -20,12 +19,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the final grades of one lab that the pushes on GitHub leave in doubt. */
 final class PushChecks {
+    /** Each rule looks at one student's grade, and is independent of the others. */
+    private static final List<BiFunction<PushChecks, Mark, Stream<Finding>>> RULES = List.of(
+            PushChecks::renamedRepository,
+            PushChecks::unreadPushes,
+            PushChecks::missingRepository,
+            PushChecks::workOnOtherBranch,
+            PushChecks::unrecordedPush,
+            PushChecks::lateMerge,
+            PushChecks::severalRepositories,
+            PushChecks::unknownPusher,
+            PushChecks::changeNotByStudent);
+
     private final Ledger ledger;
     private final Policy policy;
     private final String labId;
@@ -36,6 +48,13 @@ final class PushChecks {
 
     /** A repository that has pushes from the time when its name stood for another account. */
     private record Rename(String from, String to) {}
+
+    /** Users read the detail after the student's name. An acceptance stores the evidence. */
+    private record Finding(ProblemType type, Optional<String> detail, Evidence evidence) {
+        Finding(ProblemType type, String detail, Evidence evidence) {
+            this(type, Optional.of(detail), evidence);
+        }
+    }
 
     PushChecks(Ledger ledger, Policy policy, String labId, Problems problems) {
         this.ledger = ledger;
@@ -70,93 +89,83 @@ final class PushChecks {
         ids.forEach(id -> byStudent.computeIfAbsent(id, _ -> new ArrayList<>()).add(value));
     }
 
-    void check(Mark mark) {
-        Student student = mark.student();
-        for (Rename one : renamed.getOrDefault(student.id(), List.of())) {
-            problems.add(
-                    ProblemType.RENAMED_REPOSITORY,
-                    labId,
-                    student,
-                    one.from() + " to " + one.to(),
-                    Released.RENAME.of(one.from(), one.to()));
-        }
-        repositories.getOrDefault(student.id(), List.of()).forEach(one -> checkRepository(mark, one));
-        List<Item> own = pushes.getOrDefault(student.id(), List.of());
-        List<Push> attempts = own.stream()
-                .filter(item -> item.kind() == Kind.ATTEMPT)
-                .map(Item::push)
-                .toList();
-        for (Attempt attempt : mark.basis().standing().attempts()) {
-            attempts.stream()
-                    .filter(push -> push.submission().equals(attempt.digest())
-                            && attempt.submittedAt().equals(Optional.of(push.pushedAt())))
-                    .findFirst()
-                    .ifPresent(push -> checkAttempt(mark, attempt, push, attempts));
-        }
-        boolean isFinal = hasLaterCheckpoint()
-                && mark.daysLate() == 0
-                && mark.attempt()
-                        .filter(one ->
-                                one.hasPoints() && one.points() >= one.score().max())
-                        .isPresent();
-        List<Item> changes = own.stream()
-                .filter(item -> !(isFinal && isLate(mark, item.push())))
-                .filter(item -> item.kind() != Kind.UNCHANGED)
-                .toList();
-        if (!changes.isEmpty()) {
-            checkChanges(mark, changes);
-        }
+    private static <T> Stream<T> own(Map<String, List<T>> byStudent, Mark mark) {
+        return byStudent.getOrDefault(mark.student().id(), List.of()).stream();
     }
 
-    private void checkRepository(Mark mark, Push.Repository repository) {
-        Student student = mark.student();
-        String failure = repository.failure();
-        if (!failure.isEmpty()) {
-            problems.add(ProblemType.UNREAD_PUSHES, labId, student, failure, Released.STUDENT_VALUE.of(failure));
+    void check(Mark mark) {
+        RULES.stream()
+                .flatMap(rule -> rule.apply(this, mark))
+                .forEach(one -> problems.add(
+                        one.type(), labId, mark.student(), one.detail().orElse(""), one.evidence()));
+    }
+
+    private Stream<Finding> renamedRepository(Mark mark) {
+        return own(renamed, mark)
+                .map(one -> new Finding(
+                        ProblemType.RENAMED_REPOSITORY,
+                        one.from() + " to " + one.to(),
+                        Released.RENAME.of(one.from(), one.to())));
+    }
+
+    private Stream<Finding> unreadPushes(Mark mark) {
+        return own(repositories, mark)
+                .map(Push.Repository::failure)
+                .filter(failure -> !failure.isEmpty())
+                .map(failure -> new Finding(ProblemType.UNREAD_PUSHES, failure, Released.STUDENT_VALUE.of(failure)));
+    }
+
+    private Stream<Finding> missingRepository(Mark mark) {
+        return own(repositories, mark)
+                .filter(Push.Repository::isMissing)
+                .map(one -> Evidence.of(one.id(), one.readVersion()))
+                .map(evidence -> new Finding(ProblemType.MISSING_REPOSITORY, Optional.empty(), evidence));
+    }
+
+    private Stream<Finding> workOnOtherBranch(Mark mark) {
+        return own(repositories, mark)
+                .flatMap(repository -> ledger.ungradedBranches(labId, repository).stream())
+                .filter(branch -> !isForLaterCheckpoint(mark, branch) && !isProbablyMerged(mark, branch))
+                .map(branch -> aboutBranch(mark, branch));
+    }
+
+    private Stream<Finding> unrecordedPush(Mark mark) {
+        return latePushesThatMatter(mark)
+                .filter(push -> !push.isRecorded())
+                .map(push -> aboutCommit(ProblemType.UNRECORDED_PUSH, push));
+    }
+
+    private Stream<Finding> lateMerge(Mark mark) {
+        return latePushesThatMatter(mark)
+                .flatMap(push -> onTimeBranch(mark).stream()
+                        .map(branch -> "commit %s; %s".formatted(Submission.abbreviate(push.commit()), branch))
+                        .map(detail -> new Finding(ProblemType.LATE_MERGE, detail, Evidence.of(push.commit()))));
+    }
+
+    private Stream<Finding> severalRepositories(Mark mark) {
+        if (policy.attempts() != Policy.Attempts.LAST) {
+            return Stream.empty();
         }
-        if (repository.isMissing()) {
-            problems.add(
-                    ProblemType.MISSING_REPOSITORY,
-                    labId,
-                    student,
-                    "",
-                    Evidence.of(repository.id(), repository.readVersion()));
-        }
-        for (Push.Branch branch : ledger.ungradedBranches(labId, repository)) {
-            if (hasLaterCheckpoint()
-                    && isLate(mark, branch.pushedAt())
-                    && onTimeBranch(mark).isEmpty()) {
-                continue; // The later checkpoint reports this branch.
-            }
-            boolean hasNoPoints = mark.reached() == 0;
-            // A deleted branch has probably been merged if the default branch changed after it.
-            boolean isFollowed = pushes.getOrDefault(student.id(), List.of()).stream()
-                    .anyMatch(item -> branch.pushedAt()
-                            .filter(item.push().pushedAt()::isAfter)
-                            .isPresent());
-            if (branch.isDeleted() && isFollowed && !hasNoPoints) {
-                continue;
-            }
-            // Points from a late push do not settle this. If a branch was on time, LATE_MERGE reports it.
-            boolean hadNoPoints = !hasNoPoints
-                    && mark.daysLate() > 0
-                    && onTimeBranch(mark).isEmpty()
-                    && mark.basis().standing().attempts().stream()
-                            .filter(Attempt::hasPoints)
-                            .allMatch(one -> one.submittedAt()
-                                    .filter(branch.pushedAt().orElse(Instant.MAX)::isBefore)
-                                    .isPresent());
-            problems.add(
-                    hasNoPoints || hadNoPoints ? ProblemType.ONLY_OTHER_BRANCH : ProblemType.OTHER_BRANCH,
-                    labId,
-                    student,
-                    "branch " + branch.name() + (hadNoPoints ? ", not counting late pushes after it" : ""),
-                    Evidence.of(branch.submission()));
-        }
+        return countedPush(mark)
+                .filter(push -> attemptPushes(mark).anyMatch(other -> other.repository() != push.repository()))
+                .map(push -> aboutCommit(ProblemType.SEVERAL_REPOSITORIES, push));
+    }
+
+    private Stream<Finding> unknownPusher(Mark mark) {
+        return countedPush(mark)
+                .filter(push -> isLate(mark, push) && !push.pusher().isEmpty() && !isByRecipient(push))
+                .map(push -> aboutPusher(ProblemType.UNKNOWN_PUSHER, mark, push));
     }
 
     /** Checks the last change that was on time and each later one, so that a late edit removes no doubt. */
-    private void checkChanges(Mark mark, List<Item> changes) {
+    private Stream<Finding> changeNotByStudent(Mark mark) {
+        boolean ignoresLate = hasLaterCheckpoint() && hasFullPointsOnTime(mark);
+        List<Item> changes = own(pushes, mark)
+                .filter(item -> item.kind() != Kind.UNCHANGED && !(ignoresLate && isLate(mark, item.push())))
+                .toList();
+        if (changes.isEmpty()) {
+            return Stream.empty();
+        }
         long onTime =
                 changes.stream().filter(item -> !isLate(mark, item.push())).count();
         List<Push> byStaff = changes.stream()
@@ -164,21 +173,34 @@ final class PushChecks {
                 .filter(item -> item.kind() == Kind.STAFF && !isSettled(mark, item.push()))
                 .map(Item::push)
                 .toList();
-        List<Attempt> attempts = mark.basis().standing().attempts();
-        // Staff may have uploaded or merged the student's own work.
-        Optional<Push> doubtful = byStaff.reversed().stream()
-                .filter(push -> !isLate(mark, push)
-                        || onTimeBranch(mark).isPresent()
-                        || (!mark.isWaiting() && attempts.stream().allMatch(one -> follows(one, push))))
-                .findFirst();
-        Item last = changes.getLast();
-        if (doubtful.isPresent()) {
-            addPusher(ProblemType.STAFF_SUBMISSION, mark, doubtful.get());
-        } else if (byStaff.contains(last.push())) {
-            addPusher(ProblemType.STAFF_PUSH, mark, last.push());
-        } else if (last.kind() == Kind.TEMPLATE && attempts.isEmpty() && !mark.isWaiting()) {
-            problems.add(ProblemType.UNTOUCHED_TEMPLATE, labId, mark.student());
+        for (Push push : byStaff.reversed()) {
+            if (mayBeStudentsWork(mark, push)) {
+                return Stream.of(aboutPusher(ProblemType.STAFF_SUBMISSION, mark, push));
+            }
         }
+        Item last = changes.getLast();
+        if (byStaff.contains(last.push())) {
+            return Stream.of(aboutPusher(ProblemType.STAFF_PUSH, mark, last.push()));
+        }
+        if (last.kind() == Kind.TEMPLATE && attempts(mark).findAny().isEmpty() && !mark.isWaiting()) {
+            return Stream.of(new Finding(ProblemType.UNTOUCHED_TEMPLATE, Optional.empty(), Evidence.of()));
+        }
+        return Stream.empty();
+    }
+
+    private static boolean hasFullPointsOnTime(Mark mark) {
+        return mark.daysLate() == 0
+                && mark.attempt()
+                        .filter(one ->
+                                one.hasPoints() && one.points() >= one.score().max())
+                        .isPresent();
+    }
+
+    /** Staff may have uploaded or merged the student's own work. */
+    private boolean mayBeStudentsWork(Mark mark, Push push) {
+        return !isLate(mark, push)
+                || onTimeBranch(mark).isPresent()
+                || (!mark.isWaiting() && attempts(mark).allMatch(one -> follows(one, push)));
     }
 
     /** Whether the sources that staff pushed count anyway, or the instructor has retimed a later attempt. */
@@ -187,7 +209,7 @@ final class PushChecks {
                         .filter(one ->
                                 one.digest().equals(push.submission()) && (mark.daysLate() == 0 || !follows(one, push)))
                         .isPresent()
-                || mark.basis().standing().attempts().stream()
+                || attempts(mark)
                         .anyMatch(one -> follows(one, push)
                                 && !one.submittedAt().equals(one.stored().submittedAt()));
     }
@@ -196,49 +218,87 @@ final class PushChecks {
         return attempt.stored().submittedAt().filter(push.pushedAt()::isBefore).isPresent();
     }
 
-    private void checkAttempt(Mark mark, Attempt attempt, Push push, List<Push> all) {
-        String commit = Submission.abbreviate(push.commit());
-        Consumer<ProblemType> add =
-                type -> problems.add(type, labId, mark.student(), "commit " + commit, Released.COMMIT.of(commit));
-        boolean isCounted = mark.attempt().equals(Optional.of(attempt));
-        boolean isLast = policy.attempts() == Policy.Attempts.LAST;
-        boolean couldCount = policy.checkpoints().contains(labId)
-                ? couldRaise(mark, attempt)
-                : isLast
-                        ? mark.submittedAt().filter(push.pushedAt()::isBefore).isEmpty()
-                        : mark.daysLate() > 0 || attempt.points() > mark.reached();
-        if (isLate(mark, push) && !push.isRecorded() && (isCounted || couldCount)) {
-            add.accept(ProblemType.UNRECORDED_PUSH);
+    private static Stream<Attempt> attempts(Mark mark) {
+        return mark.basis().standing().attempts().stream();
+    }
+
+    private Stream<Push> attemptPushes(Mark mark) {
+        return own(pushes, mark).filter(item -> item.kind() == Kind.ATTEMPT).map(Item::push);
+    }
+
+    /** Empty for an attempt that was uploaded or retimed. */
+    private Stream<Push> pushOf(Mark mark, Attempt attempt) {
+        return attemptPushes(mark)
+                .filter(push -> push.submission().equals(attempt.digest()))
+                .filter(push -> attempt.submittedAt().equals(Optional.of(push.pushedAt())))
+                .limit(1);
+    }
+
+    private static boolean isCounted(Mark mark, Attempt attempt) {
+        return mark.attempt().equals(Optional.of(attempt));
+    }
+
+    private Stream<Push> countedPush(Mark mark) {
+        return attempts(mark).filter(one -> isCounted(mark, one)).flatMap(one -> pushOf(mark, one));
+    }
+
+    /** The late pushes that count, or that could count if they were on time. */
+    private Stream<Push> latePushesThatMatter(Mark mark) {
+        return attempts(mark)
+                .flatMap(one -> pushOf(mark, one)
+                        .filter(push -> isLate(mark, push) && (isCounted(mark, one) || couldCount(mark, one, push))));
+    }
+
+    private boolean couldCount(Mark mark, Attempt attempt, Push push) {
+        if (policy.checkpoints().contains(labId)) {
+            return couldRaise(mark, attempt);
         }
-        if (isLate(mark, push) && (isCounted || couldCount)) {
-            onTimeBranch(mark)
-                    .ifPresent(branch -> problems.add(
-                            ProblemType.LATE_MERGE,
-                            labId,
-                            mark.student(),
-                            "commit %s; %s".formatted(commit, branch),
-                            Evidence.of(push.commit())));
+        if (policy.attempts() == Policy.Attempts.LAST) {
+            return mark.submittedAt().filter(push.pushedAt()::isBefore).isEmpty();
         }
-        if (isCounted && isLast && all.stream().anyMatch(other -> other.repository() != push.repository())) {
-            add.accept(ProblemType.SEVERAL_REPOSITORIES);
-        }
-        if (isCounted
-                && isLate(mark, push)
-                && !push.pusher().isEmpty()
-                && ledger.recipients(labId, push.account()).stream()
-                        .flatMap(person -> person.identifiers().stream())
-                        .noneMatch(id -> id.value().equalsIgnoreCase(push.pusher()))) {
-            addPusher(ProblemType.UNKNOWN_PUSHER, mark, push);
-        }
+        return mark.daysLate() > 0 || attempt.points() > mark.reached();
     }
 
     /** Whether an attempt could raise the grade if it were on time, and is the first late one with that many points. */
     private boolean couldRaise(Mark mark, Attempt attempt) {
         return attempt.points() > (mark.daysLate() > 0 ? 0 : mark.reached())
-                && mark.basis().standing().attempts().stream()
+                && attempts(mark)
                         .takeWhile(other -> !other.equals(attempt))
                         .filter(other -> isLate(mark, other.submittedAt()))
                         .allMatch(other -> other.points() < attempt.points());
+    }
+
+    private boolean isByRecipient(Push push) {
+        return ledger.recipients(labId, push.account()).stream()
+                .flatMap(person -> person.identifiers().stream())
+                .anyMatch(id -> id.value().equalsIgnoreCase(push.pusher()));
+    }
+
+    /** The later checkpoint reports such a branch. */
+    private boolean isForLaterCheckpoint(Mark mark, Push.Branch branch) {
+        return hasLaterCheckpoint()
+                && isLate(mark, branch.pushedAt())
+                && onTimeBranch(mark).isEmpty();
+    }
+
+    /** A deleted branch has probably been merged if the default branch changed after it, and earns points. */
+    private boolean isProbablyMerged(Mark mark, Push.Branch branch) {
+        Instant pushed = branch.pushedAt().orElse(Instant.MAX);
+        return branch.isDeleted()
+                && mark.reached() != 0
+                && own(pushes, mark).anyMatch(item -> item.push().pushedAt().isAfter(pushed));
+    }
+
+    /** Points from a late push do not settle the doubt about a branch. If one was on time, LATE_MERGE reports it. */
+    private boolean hasOnlyLatePointsAfter(Mark mark, Push.Branch branch) {
+        Instant pushed = branch.pushedAt().orElse(Instant.MAX);
+        return mark.reached() != 0
+                && mark.daysLate() > 0
+                && onTimeBranch(mark).isEmpty()
+                && attempts(mark)
+                        .filter(Attempt::hasPoints)
+                        .allMatch(one ->
+                                one.submittedAt().filter(pushed::isBefore).isPresent());
     }
 
     /** Whether students go on to work for a later checkpoint in this lab's repositories. */
@@ -250,16 +310,13 @@ final class PushChecks {
 
     /** Names a branch whose work may have been finished on time, but did not reach the default branch on time. */
     private Optional<String> onTimeBranch(Mark mark) {
-        List<Item> own = pushes.getOrDefault(mark.student().id(), List.of());
-        return repositories.getOrDefault(mark.student().id(), List.of()).stream()
+        return own(repositories, mark)
                 .flatMap(repository -> repository.branches().stream())
-                .filter(branch -> branch.pushedAt()
-                        .filter(time -> Calculation.daysLate(policy, mark, time) > 0)
-                        .isEmpty())
+                .filter(branch -> !isLate(mark, branch.pushedAt()))
                 .filter(branch -> branch.asOf()
                         .filter(time -> Calculation.daysLate(policy, mark, time) == 0)
                         .isEmpty())
-                .filter(branch -> own.stream()
+                .filter(branch -> own(pushes, mark)
                         .noneMatch(item -> item.push().submission().equals(branch.submission())
                                 && (item.kind() == Kind.TEMPLATE || !isLate(mark, item.push()))))
                 .max(Comparator.comparing(branch -> branch.pushedAt().orElse(Instant.MIN)))
@@ -269,10 +326,23 @@ final class PushChecks {
                                 .orElse(" may be on time, but GitHub has no record of its push"));
     }
 
-    private void addPusher(ProblemType type, Mark mark, Push push) {
+    private Finding aboutBranch(Mark mark, Push.Branch branch) {
+        boolean hadNoPoints = hasOnlyLatePointsAfter(mark, branch);
+        return new Finding(
+                mark.reached() == 0 || hadNoPoints ? ProblemType.ONLY_OTHER_BRANCH : ProblemType.OTHER_BRANCH,
+                "branch " + branch.name() + (hadNoPoints ? ", not counting late pushes after it" : ""),
+                Evidence.of(branch.submission()));
+    }
+
+    private static Finding aboutCommit(ProblemType type, Push push) {
+        String commit = Submission.abbreviate(push.commit());
+        return new Finding(type, "commit " + commit, Released.COMMIT.of(commit));
+    }
+
+    private Finding aboutPusher(ProblemType type, Mark mark, Push push) {
         String detail = "commit %s by %s".formatted(Submission.abbreviate(push.commit()), push.pusher())
                 + onTimeBranch(mark).map(branch -> "; " + branch).orElse("");
-        problems.add(type, labId, mark.student(), detail, Evidence.of(push.commit()));
+        return new Finding(type, detail, Evidence.of(push.commit()));
     }
 
     private boolean isLate(Mark mark, Optional<Instant> time) {

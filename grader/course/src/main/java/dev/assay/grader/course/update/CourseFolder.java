@@ -77,7 +77,7 @@ public final class CourseFolder {
             List<Path> groups = lab.getValue().groups();
             if (!lab.getValue().withholdsDoubtful()) {
                 recordLists(id, Source.Role.GROUPS, groups);
-                recordProblem(id, ProblemType.UNREAD_GROUPS, "");
+                clearProblem(id, ProblemType.UNREAD_GROUPS);
             } else {
                 recordProblem(
                         id,
@@ -282,7 +282,7 @@ public final class CourseFolder {
             }
         }
         // Earlier releases recorded this note as a setting.
-        recordProblem(labId, ProblemType.IGNORED_COLUMNS, "");
+        clearProblem(labId, ProblemType.IGNORED_COLUMNS);
         add(revision.get(), new Rubric(files.stream().map(this::name).toList(), rows, flaws).toJson(), List.of());
     }
 
@@ -360,6 +360,10 @@ public final class CourseFolder {
         if (!book.history().setting(labId, type.setting()).orElse("").equals(detail)) {
             book.history().record(labId, type.setting(), detail);
         }
+    }
+
+    void clearProblem(String labId, ProblemType type) {
+        recordProblem(labId, type, "");
     }
 
     String name(Path file) {
