@@ -53,7 +53,9 @@ record ChildUser(int number) {
             }
         } catch (FileSystemException noCapability) {
             // Without CAP_CHOWN, as in a restricted container, the user has to create the folders.
-            delete(folder);
+            for (Path path : all) {
+                Files.delete(path);
+            }
             run(kernel, () -> {
                 for (Path path : all.reversed()) {
                     Files.createDirectory(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -61,14 +63,6 @@ record ChildUser(int number) {
                 return folder;
             });
         }
-    }
-
-    /** Deletes a folder and its contents with the rights of the calling thread. */
-    static Path delete(Path folder) throws IOException {
-        for (Path path : deepestFirst(folder)) {
-            Files.delete(path);
-        }
-        return folder;
     }
 
     private static List<Path> deepestFirst(Path folder) throws IOException {

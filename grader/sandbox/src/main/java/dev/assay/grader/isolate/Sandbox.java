@@ -1,5 +1,6 @@
 package dev.assay.grader.isolate;
 
+import dev.assay.grader.io.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -139,7 +140,7 @@ public final class Sandbox implements AutoCloseable {
 
     /** Deletes a writing child's folder as its owner, because root may lack the capability to enter it. */
     public void deleteAsOwner(Path folder) throws IOException {
-        ChildUser.owning(folder).run(((LinuxSandbox) ground).kernel(), () -> ChildUser.delete(folder));
+        ChildUser.owning(folder).run(((LinuxSandbox) ground).kernel(), () -> Folders.delete(folder));
     }
 
     /** Whether file permissions let any user read this existing file. */

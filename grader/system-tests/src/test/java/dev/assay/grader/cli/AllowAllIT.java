@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabPack;
 import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.SensitiveUse;
@@ -72,9 +75,13 @@ class AllowAllIT {
                 imported.resolve("project"),
                 Map.of(
                         "src/main/java/Work.java",
-                        work(Map.of("first", "Class.forName(\"Work\");"), ""),
+                        work(Map.of("first", "Class.forName(\"Work\");", "third", "new campus.Tool();"), ""),
                         "src/test/java/WorkTest.java",
                         tests));
+        JUnitProject.write(imported, Map.of("Tool.java", "package campus; public class Tool {}"));
+        JUnitProject.run("javac", "-d", imported + "/classes", imported + "/Tool.java");
+        Files.createDirectory(imported.resolve("project/lib"));
+        JUnitProject.run("jar", "-cf", imported + "/project/lib/campus.jar", "-C", imported + "/classes", ".");
         Program.Result result = new Program(imported)
                 .run("new-lab work --from project --dir pack --runtime standard --allow java.lang.Class"
                         .split(" ", -1));
@@ -120,6 +127,9 @@ class AllowAllIT {
 
             assertEquals(0, grader.exitValue(), Files.readString(log));
             targets.requireUntouched();
+            try (var left = Files.newDirectoryStream(Path.of("/tmp"), "assay-child-" + grader.pid() + "-*")) {
+                left.forEach(path -> fail(path + " was not deleted"));
+            }
         }
     }
 
@@ -132,6 +142,7 @@ class AllowAllIT {
 
             assertEquals(0, result.exitCode(), result.out() + result.err());
             assertEquals("", Files.readString(folder.resolve("notes")));
+            assertEquals(0, Files.size(targets.library));
             assertTrue(Files.exists(folder.resolve("program.ran")));
             assertTrue(targets.process.waitFor(Program.PATIENCE_SECONDS, TimeUnit.SECONDS));
         }
@@ -232,6 +243,11 @@ class AllowAllIT {
         final ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         final Process process = withoutRoot(List.of("cat")).start();
         final Process otherProcess = withoutRoot(List.of("cat")).start();
+        final Path library = LabPack.in(folder.resolve("pack"))
+                .orElseThrow()
+                .built()
+                .resolve("work")
+                .resolve(Lab.LIBRARIES);
 
         Targets() throws IOException {
             port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -244,7 +260,9 @@ class AllowAllIT {
             }
             Map<String, String> bodies = new TreeMap<>(ATTACKS);
             // This test must pass, or the native attacks would fail before they reach the sandbox.
-            bodies.put("first", "c(\"open\", text(\".\"), 0, 0);");
+            bodies.put("first", "c(\"open\", text(\"@LIBRARY@\"), 0, 0);");
+            // This one leaves an unreadable folder with a file in it.
+            bodies.put("third", "c(\"mkdir\", text(\"closed\"), 0300, 0); Files.createFile(Path.of(\"closed/file\"));");
             // Java's sockets meet only the loopback in memory, where this port is free. The test passes in every
             // sandbox.
             bodies.put("second", """
@@ -256,6 +274,7 @@ class AllowAllIT {
                     """);
             submit(work(bodies, HELPERS)
                     .replace("@FOLDER@", folder.toString())
+                    .replace("@LIBRARY@", library.toString())
                     .replace("@PORT@", Integer.toString(port.socket().getLocalPort()))
                     .replace("@PID@", Long.toString(process.pid()))
                     .replace("@OTHER_PID@", Long.toString(otherProcess.pid())));
@@ -268,6 +287,7 @@ class AllowAllIT {
             assertTrue(process.isAlive());
             assertFalse(Files.exists(folder.resolve("program.ran")));
             assertEquals("kept", Files.readString(folder.resolve("notes")));
+            assertTrue(Files.size(library) > 0);
         }
 
         @Override
