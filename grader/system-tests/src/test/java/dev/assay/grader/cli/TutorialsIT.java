@@ -39,6 +39,7 @@ class TutorialsIT {
                 #!/bin/sh
                 unset JDK_JAVA_OPTIONS
                 for cache in "$BUILT"/cache/grader-*.aot; do [ -r "$cache" ] || cache=''; done
+                for jar in "$BUILT"/lib/*.jar; do [ ! "$jar" -nt "$cache" ] || cache=''; done
                 exec "$ASSAY_JAVA_HOME/bin/java" ${cache:+"-XX:AOTCache=$cache"} -Xlog:disable \\
                     ${ASSAY_HUGE_PAGES:+-XX:+UseTransparentHugePages} \\
                     -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:Tier3BackEdgeThreshold=6000 \\
