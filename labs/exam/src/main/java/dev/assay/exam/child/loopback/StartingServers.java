@@ -33,6 +33,9 @@ final class StartingServers {
     /** A thread that another has just woken looks idle until it is scheduled. */
     private static final int IDLE_LOOKS = 10;
 
+    /** The class of the JDK's service threads, such as its pollers. They wait in native code, and so seem to run. */
+    private static final String SERVICE_THREAD = "jdk.internal.misc.InnocuousThread";
+
     private final Network network;
     private final Predicate<Thread> isOfTest;
     private final BooleanSupplier hasTime;
@@ -70,6 +73,7 @@ final class StartingServers {
         Thread[] threads = new Thread[2 * root.activeCount()];
         return Arrays.stream(threads, 0, root.enumerate(threads))
                 .filter(thread -> !(thread instanceof Watcher) && isOfTest.test(thread))
+                .filter(thread -> !thread.getClass().getName().equals(SERVICE_THREAD))
                 .filter(thread -> excluded.stream().noneMatch(one -> one.threadId() == thread.threadId()))
                 .filter(thread -> states.contains(thread.getState()))
                 .count();

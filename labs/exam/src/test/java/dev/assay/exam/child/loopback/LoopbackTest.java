@@ -39,6 +39,11 @@ class LoopbackTest {
     }
 
     @Test
+    void aVirtualThreadIsWaitedForButTheServiceThreadsOfTheJdkAreNot() throws Exception {
+        assertObserves("virtual threads", "idle -> " + REFUSED, "read -> 42");
+    }
+
+    @Test
     void aNonBlockingConnectionStaysPendingMeanwhile() throws Exception {
         assertObserves("slow server and selector", "before -> [false, false]", "ready -> 0", "after -> [1, true]");
     }

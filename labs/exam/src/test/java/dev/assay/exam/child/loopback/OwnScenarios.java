@@ -18,6 +18,7 @@ import java.nio.channels.SocketChannel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
@@ -34,8 +35,12 @@ final class OwnScenarios {
 
     /** Keeps a thread running until the program ends, or until it is told to start a server. */
     private static void compute(Transcript t, BooleanSupplier starts, InetSocketAddress port) {
+        compute(t, Thread.ofPlatform(), starts, port);
+    }
+
+    private static void compute(Transcript t, Thread.Builder kind, BooleanSupplier starts, InetSocketAddress port) {
         AtomicBoolean hasEnded = new AtomicBoolean();
-        Thread thread = Thread.ofPlatform().start(() -> {
+        Thread thread = kind.start(() -> {
             while (!hasEnded.get() && !starts.getAsBoolean()) {
                 Thread.onSpinWait();
             }
@@ -77,6 +82,25 @@ final class OwnScenarios {
         ALL.put("slow server", t -> {
             InetSocketAddress port = unusedPort();
             compute(t, OwnScenarios::isConnecting, port);
+            t.see(
+                    "read",
+                    () -> t.keep(new Socket(port.getAddress(), port.getPort()))
+                            .getInputStream()
+                            .read());
+        });
+        ALL.put("virtual threads", t -> {
+            Thread.startVirtualThread(() -> {}).join();
+            while (Thread.getAllStackTraces().keySet().stream()
+                    .anyMatch(one -> one instanceof ForkJoinWorkerThread && one.getState() == Thread.State.RUNNABLE)) {
+                Thread.sleep(1);
+            }
+            t.see("idle", () -> connectWithoutBlocking(t, unusedPort()));
+            InetSocketAddress port = unusedPort();
+            AtomicBoolean isRunning = new AtomicBoolean();
+            compute(t, Thread.ofVirtual(), () -> isRunning.getAndSet(true) && isConnecting(), port);
+            while (!isRunning.get()) {
+                Thread.sleep(1);
+            }
             t.see(
                     "read",
                     () -> t.keep(new Socket(port.getAddress(), port.getPort()))
