@@ -90,7 +90,7 @@ public enum Audience {
         }
         // A test that the manifest does not know reveals nothing.
         Feedback level = lab.test(test.id()).map(LabManifest.Test::feedback).orElse(Feedback.SCORE);
-        boolean seesRule = level.compareTo(Feedback.RULE) >= 0 || test.dependsOnMachine() || test.followsUnsupportedCall();
+        boolean seesRule = level.compareTo(Feedback.RULE) >= 0 || test.dependsOnMachine();
         boolean seesHint = level.compareTo(Feedback.HINT) >= 0;
         // Rules about how a submission is built are judged without any input: a place in the sources tells nothing.
         boolean isAboutDesign = lab.design().stream().anyMatch(rule -> rule.test().equals(Optional.of(test.id())));

@@ -199,8 +199,7 @@ public final class Scorer {
                 outcome.trace().map(run -> TRACES + test.id() + ".json"),
                 Stream.concat(test.needs().stream(), present(outcome.unmetNeed()).stream()).distinct().toList(),
                 unsupported.isPresent() && isHidden(test)
-                        ? Optional.of("This test failed after using %s, which its loopback network does not support."
-                                .formatted(unsupported.get()))
+                        ? Optional.of("This test failed after a call that its loopback network does not support.")
                         : statement(test, outcome),
                 startHere,
                 order.isNotStarted(outcome),

@@ -166,8 +166,11 @@ class SocketLabIT {
         Map<String, Scorecard.TestScore> failures = failures("uploads/ada");
         for (String title : List.of("probes", "probesAgain")) {
             assertTrue(failures.get(title).followsUnsupportedCall(), title);
-            assertTrue(failures.get(title).message().orElseThrow().contains("InetAddress.isReachable"), title);
         }
+        assertTrue(failures.get("probes").message().orElseThrow().contains("InetAddress.isReachable"));
+        assertEquals(
+                "This test failed after a call that its loopback network does not support.",
+                failures.get("probesAgain").message().orElseThrow());
         assertFalse(failures.get("answers").followsUnsupportedCall());
         assertTrue(result.err().contains("an instructor should review"), result.err());
         Files.writeString(folder.resolve("course.json"), """
