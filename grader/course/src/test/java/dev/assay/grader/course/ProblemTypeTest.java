@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every rule that withholds a grade or adds a note, in its {@link ProblemScenarios scenario}. */
@@ -92,6 +93,17 @@ class ProblemTypeTest {
         assertEquals(List.of("one"), problems(type).stream().map(Problem::labId).toList());
         before.forEach(problem -> course.decide(problem.acceptance()));
         assertEquals(List.of(), problems(type));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"partial, 2020-10-09 22:00, 1", "full, 2020-10-09 22:00, 0", "partial, 2020-10-20 22:00, 0"})
+    void anUnsupportedCallInAnotherAttemptIsAProblemIfItMayHaveCostPoints(String draft, String time, int count)
+            throws Exception {
+        scenarios.failAfter(draft, time);
+        List<Problem> found = problems(ProblemType.UNSUPPORTED_CALL);
+        assertEquals(count, found.size());
+        found.forEach(problem -> course.decide(problem.acceptance()));
+        assertEquals(List.of(), problems(ProblemType.UNSUPPORTED_CALL));
     }
 
     /** The file has what earlier versions store when they accept each scenario's problem. Never regenerate it. */

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /** Finds the doubts about the files, attempts and corrections behind the grades of one lab. */
@@ -183,7 +184,6 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         mark.attempt()
                 .filter(one -> one.score().dependsOnMachine())
                 .ifPresent(one -> add(ProblemType.CPU_TIME, mark, "", Evidence.of(one.digest())));
-        mark.attempt().ifPresent(one -> checkUnsupportedCalls(mark, one));
         if (mark.basis().hasTooLateWork()) {
             add(ProblemType.TOO_LATE, mark);
         }
@@ -194,10 +194,16 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                         add(ProblemType.WORKSHEET_MISMATCH, mark, "", Evidence.of(one.digest(), one.storedAt())));
     }
 
-    private void checkUnsupportedCalls(Mark mark, Attempt counted) {
-        List<String> tests = counted.score().testsWithUnsupportedCalls();
-        if (!tests.isEmpty()) {
-            add(ProblemType.UNSUPPORTED_CALL, mark, String.join(", ", tests), Evidence.of(counted.digest(), tests));
+    /** Examines the attempt that counts, and each one that would raise the final grade if it were correct. */
+    void checkUnsupportedCalls(Mark mark, BiPredicate<Attempt, Attempt> wouldRise) {
+        for (Attempt one : mark.basis().standing().attempts()) {
+            List<String> tests = one.score().testsWithUnsupportedCalls();
+            boolean counts = mark.attempt().equals(Optional.of(one));
+            if (!tests.isEmpty() && (counts || wouldRise.test(one, one.withFullScore()))) {
+                String detail = String.join(", ", tests)
+                        + (counts ? "" : " in the uncounted submission " + Submission.abbreviate(one.digest()));
+                add(ProblemType.UNSUPPORTED_CALL, mark, detail, Evidence.of(one.digest(), tests));
+            }
         }
     }
 

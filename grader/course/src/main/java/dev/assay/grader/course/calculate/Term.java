@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -117,10 +118,12 @@ public final class Term {
                     .toList();
             LabChecks checks = new LabChecks(ledger, policy, lab, found);
             checks.checkGrades(calculated);
-            calculated.forEach(mark -> untested.addAll(UntestedWork.check(
-                    mark,
-                    (attempt, other) -> Calculation.wouldRise(policy, mark, attempt, other, freeDaysBefore(mark)),
-                    found)));
+            for (Mark mark : calculated) {
+                BiPredicate<Attempt, Attempt> wouldRise =
+                        (attempt, other) -> Calculation.wouldRise(policy, mark, attempt, other, freeDaysBefore(mark));
+                checks.checkUnsupportedCalls(mark, wouldRise);
+                untested.addAll(UntestedWork.check(mark, wouldRise, found));
+            }
             marks.forEach(checks::checkMaximum);
             manual.get(lab).check(calculated, settings(lab));
             labs().stream().takeWhile(other -> !other.equals(lab)).forEach(manual.get(lab)::checkReuse);
