@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
@@ -149,6 +150,42 @@ class ImportedMaterialsIT {
                         .matcher(index)
                         .find(),
                 index);
+    }
+
+    @Test
+    void anUpdatePublishesNoHiddenFileAndNoEarlierHandout() throws Exception {
+        write("project", """
+                //// src/main/java/Sums.java
+                class Sums { static int twice(int n) { return 2 * n; } }
+                //// src/test/java/SumsTest.java
+                class SumsTest { @org.junit.jupiter.api.Test void one() { assert Sums.twice(1) == 2; } }
+                //// src/test/resources/answers.txt
+                first
+                //// annotated.pdf
+                %PDF
+                //// spec.md
+                Write it.
+                """);
+        importProject("--hidden", "*answers*", "--handout", "annotated.pdf");
+        Path pdf = folder.resolve("pack/handouts/figures/tables/handout.pdf");
+        assertTrue(Files.exists(pdf));
+        Files.delete(folder.resolve("pack/handouts/tables.md"));
+        String resources = "project/src/test/resources";
+
+        write(resources, "//// answers2.txt\nsecond\n//// copy.txt\nfirst\n//// input.txt\nopen\n");
+        String second = importProject("--update", "--handout", "spec.md");
+        Files.delete(folder.resolve(resources).resolve("answers2.txt"));
+        write(resources, "//// renamed.txt\nedited\n//// chosen.txt\nchosen\n");
+        String third = importProject("--update", "--public", "chosen.txt");
+
+        assertFalse(Files.exists(pdf));
+        assertTrue(second.contains("resources/answers2.txt") && second.contains("resources/copy.txt"), second);
+        assertTrue(third.contains("resources/renamed.txt"), third);
+        assertEquals(
+                Set.of("chosen.txt", "input.txt"),
+                Set.of(folder.resolve("pack/labs/tables/src/test/resources")
+                        .toFile()
+                        .list()));
     }
 
     @Test

@@ -1,11 +1,13 @@
 package dev.assay.grader.importer.assemble;
 
+import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.importer.files.Notes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,9 +15,10 @@ import java.util.regex.Pattern;
 /**
  * Copies the pictures that a project's README shows to the handout's folder of figures, which students get.
  *
- * @param notes gets a message for each picture that is not in the project
+ * @param hiddenFiles the resources of the hidden tests, which are never copied
+ * @param notes gets a message for each picture that is not copied
  */
-record HandoutPictures(Path project, Path pack, String id, Notes notes) {
+record HandoutPictures(Path project, Path pack, String id, Map<String, byte[]> hiddenFiles, Notes notes) {
     /** Code, which is left alone, or an image with a path that is not a URL: the text before the path, and the path. */
     private static final Pattern CODE_OR_IMAGE =
             Pattern.compile("(?s)```.*?```|`[^`\\n]*`|(!\\[[^\\]]*]\\()([^\\s():]+)(?=[\\s)])");
@@ -44,8 +47,18 @@ record HandoutPictures(Path project, Path pack, String id, Notes notes) {
         String name = root.relativize(picture.get()).toString().replace('\\', '/');
         String path = "figures/%s/%s".formatted(id, name.replaceAll("[^\\p{L}\\p{N}./_-]", "_"));
         Path copy = pack.resolve("handouts").resolve(path);
+        byte[] bytes = Files.readAllBytes(picture.get());
+        for (Map.Entry<String, byte[]> hidden : hiddenFiles.entrySet()) {
+            if (Arrays.equals(hidden.getValue(), bytes)) {
+                Files.deleteIfExists(copy);
+                notes.add(
+                        "The handout shows the hidden file %s. Students will not see it unless you update with --public '%s'."
+                                .formatted(destination, hidden.getKey().replace(ExaminationOrder.WORKING_FILE, "")));
+                return destination;
+            }
+        }
         Files.createDirectories(copy.getParent());
-        Files.copy(picture.get(), copy, StandardCopyOption.REPLACE_EXISTING);
+        Files.write(copy, bytes);
         return path;
     }
 

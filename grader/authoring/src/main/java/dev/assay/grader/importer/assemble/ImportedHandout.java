@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The handout of an imported lab. It follows the project's description until the instructor edits it in the pack. */
-record ImportedHandout(Path pack, String id, String title, Notes notes) {
+record ImportedHandout(Path pack, String id, String title, Map<String, byte[]> hiddenFiles, Notes notes) {
     /** Has the digest of the handout that the last import generated. */
     private static final String RECORD = "imported-handout.sha256";
 
@@ -38,7 +40,7 @@ record ImportedHandout(Path pack, String id, String title, Notes notes) {
                 && TITLE.matcher(body).lookingAt();
         String text = description.isEmpty()
                 ? titled
-                : new HandoutPictures(description.get().folder(), pack, id, notes)
+                : new HandoutPictures(description.get().folder(), pack, id, hiddenFiles, notes)
                         .copiedFrom(hasTitle ? body + "\n" : titled);
 
         Path record = pack.resolve("labs").resolve(id).resolve(RECORD);
@@ -50,6 +52,7 @@ record ImportedHandout(Path pack, String id, String title, Notes notes) {
         if (!isCurrent && !isEdited) {
             Files.createDirectories(file.getParent());
             Files.writeString(file, text);
+            removeFigures(present.orElse(""), text);
         } else if (!isCurrent && !digest(text).equals(generated)) {
             notes.add("%s may have your edits, so it was not updated from %s. Edit it, or delete it and update again."
                     .formatted(place, description.orElseThrow().origin()));
@@ -61,6 +64,17 @@ record ImportedHandout(Path pack, String id, String title, Notes notes) {
         return isCurrent || isEdited
                 ? Optional.empty()
                 : Optional.of("%s: the handout for students, %s".formatted(place, origin));
+    }
+
+    /** Students get the whole folder of figures, so it must not keep those of a replaced handout. */
+    private void removeFigures(String replaced, String text) throws IOException {
+        Matcher link = Pattern.compile("]\\((figures/%s(/(?!\\.\\./)[\\p{L}\\p{N}._-]+)+)(?=[\\s)])".formatted(id))
+                .matcher(replaced);
+        while (link.find()) {
+            if (!text.contains(link.group(1))) {
+                Files.deleteIfExists(pack.resolve("handouts").resolve(link.group(1)));
+            }
+        }
     }
 
     private static String digest(String text) {

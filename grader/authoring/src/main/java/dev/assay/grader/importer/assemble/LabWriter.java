@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 
 /** Writes an imported lab into its pack, and adds to the notes what the instructor should know. */
 public record LabWriter(Path pack, Notes notes) {
+    private static final String PDF = "(?i).*\\.pdf";
+    private static final String PDF_COPY = "figures/%s/handout.pdf";
+
     /** Returns a line for each place in the pack that says what is in it. */
     public List<String> write(
             LabManifest manifest, JUnitSources sources, TestList tests, ProjectFiles project, ImportRecord record)
@@ -31,7 +34,11 @@ public record LabWriter(Path pack, Notes notes) {
         NewPack.create(pack);
         SortedMap<Path, byte[]> files = sources.files(id);
         saveEdits(id, LabReplacement.edits(pack, id, files));
+        Optional<String> earlierHandout = ImportRecord.in(pack, id).handout();
         LabReplacement.write(pack, manifest, record.json(), files);
+        if (earlierHandout.filter(path -> path.matches(PDF)).isPresent()) {
+            Files.deleteIfExists(pack.resolve("handouts").resolve(PDF_COPY.formatted(id)));
+        }
         long hidden =
                 manifest.tests().stream().filter(LabManifest.Test::isHidden).count();
         written.add("labs/%s: %s and %s in %s; edit their points in lab.json"
@@ -60,7 +67,7 @@ public record LabWriter(Path pack, Notes notes) {
                             "../%s is outside the project, so it is not the handout. If it is meant for students, copy it to handouts/%s.md."
                                     .formatted(file.getFileName(), id)));
         }
-        new ImportedHandout(pack, id, manifest.title(), notes)
+        new ImportedHandout(pack, id, manifest.title(), sources.hiddenTests().resources(), notes)
                 .write(
                         instructions,
                         (sources.isAllSupplied() ? "Write tests for %s." : "Implement %s so that the tests pass.")
@@ -91,11 +98,11 @@ public record LabWriter(Path pack, Notes notes) {
     /** A PDF is copied into the pack, and the handout links to it. */
     private ProjectFiles.Instructions chosen(String path, ProjectFiles project, String id) throws IOException {
         Path file = project.root().resolve(path).normalize();
-        if (!path.matches("(?i).*\\.pdf")) {
+        if (!path.matches(PDF)) {
             return new ProjectFiles.Instructions(
                     path, JUnitSources.text(file, path).strip(), file.getParent());
         }
-        String link = "figures/%s/handout.pdf".formatted(id);
+        String link = PDF_COPY.formatted(id);
         Path copy = pack.resolve("handouts").resolve(link);
         Files.createDirectories(copy.getParent());
         Files.write(copy, Files.readAllBytes(file));

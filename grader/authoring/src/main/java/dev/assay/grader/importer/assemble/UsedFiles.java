@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -76,6 +77,8 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
         SortedMap<String, byte[]> secret = new TreeMap<>();
         List<String> tooLarge = new ArrayList<>();
         List<String> listed = new ArrayList<>();
+        Set<String> suspects = new TreeSet<>();
+        boolean hasLostHidden = earlier.hidOtherThan(files.keySet());
         long room = JUnitBuild.MAX_RESOURCE_BYTES;
         for (String key : files.keySet().stream()
                 .sorted(Comparator.comparing((String one) -> !users.containsKey(one))
@@ -94,17 +97,25 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
             if (added.containsKey(key)) {
                 // A second copy of one of the lab's files could publish a hidden one.
                 boolean isCopy = kept.contains(added.get(key));
-                isForHidden = !others.mayBePublic(key) || isCopy || hiddenEarlier.select(path);
+                isForHidden = !others.mayBePublic(key) || isCopy;
             }
+            byte[] bytes = isFolder ? new byte[0] : Files.readAllBytes(files.get(key));
+            boolean isSuspect = !earlier.isHidden().containsKey(key)
+                    && (hiddenEarlier.select(path) || (hasLostHidden && !isFolder) || earlier.hid(bytes));
             boolean isHidden = hidden.select(path)
-                    || (!published.select(path) && earlier.isHidden().getOrDefault(key, isForHidden));
+                    || (!published.select(path) && earlier.isHidden().getOrDefault(key, isForHidden || isSuspect));
+            if (isSuspect && isHidden && !isForHidden && !hidden.select(path)) {
+                suspects.add(path);
+            }
             if (added.containsKey(key)) {
                 listed.add(path + (isHidden ? " (hidden)" : " (public)"));
             }
-            (isHidden ? secret : open)
-                    .put(
-                            isFolder ? key + ExaminationOrder.FOLDER_MARK : key,
-                            isFolder ? new byte[0] : Files.readAllBytes(files.get(key)));
+            (isHidden ? secret : open).put(isFolder ? key + ExaminationOrder.FOLDER_MARK : key, bytes);
+        }
+        if (!suspects.isEmpty()) {
+            notes.addCause(
+                    "These new files are hidden, because they match an earlier --hidden, or may be a hidden file under another name. To publish one, update with --public FILE:\n"
+                            + String.join("\n", suspects));
         }
         if (!listed.isEmpty()) {
             notes.add("Added by --data:\n" + listed.stream().sorted().collect(Collectors.joining("\n")));

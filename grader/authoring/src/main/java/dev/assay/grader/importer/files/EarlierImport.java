@@ -1,22 +1,26 @@
 package dev.assay.grader.importer.files;
 
+import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The decisions that {@code --update} keeps.
  *
  * @param isHidden by test class or by the path of a resource
  * @param supplied paths of the course's own sources
+ * @param hiddenFiles the resources of the hidden tests
  */
-public record EarlierImport(Map<String, Boolean> isHidden, List<String> supplied) {
-    public static final EarlierImport NONE = new EarlierImport(Map.of(), List.of());
+public record EarlierImport(Map<String, Boolean> isHidden, List<String> supplied, Map<String, byte[]> hiddenFiles) {
+    public static final EarlierImport NONE = new EarlierImport(Map.of(), List.of(), Map.of());
 
     public static EarlierImport in(Path pack, LabManifest manifest) throws IOException {
         if (manifest.tests().isEmpty()) {
@@ -29,7 +33,20 @@ public record EarlierImport(Map<String, Boolean> isHidden, List<String> supplied
         manifest.tests()
                 .forEach(test ->
                         isHidden.merge(test.type().replaceFirst("[$/].*", ""), test.isHidden(), Boolean::logicalOr));
-        return new EarlierImport(isHidden, manifest.setup().supplied());
+        return new EarlierImport(
+                isHidden, manifest.setup().supplied(), sources.hiddenTests().resources());
+    }
+
+    /** Whether a hidden data file is not among these resources, perhaps because it was renamed. */
+    public boolean hidOtherThan(Set<String> keys) {
+        return hiddenFiles.keySet().stream()
+                .filter(key -> !key.startsWith(JUnitSources.CASES) && !key.endsWith("/" + ExaminationOrder.FOLDER_MARK))
+                .anyMatch(key -> !keys.contains(key));
+    }
+
+    /** Whether a hidden file had these contents, and they are not empty. */
+    public boolean hid(byte[] contents) {
+        return contents.length > 0 && hiddenFiles.values().stream().anyMatch(old -> Arrays.equals(old, contents));
     }
 
     /** Whether a file's tests were hidden; empty if they are new. */

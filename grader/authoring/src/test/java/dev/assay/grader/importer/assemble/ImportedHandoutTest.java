@@ -8,8 +8,11 @@ import dev.assay.grader.importer.files.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,10 +25,11 @@ class ImportedHandoutTest {
     private Path project;
 
     private final Notes notes = new Notes();
+    private final Map<String, byte[]> hidden = new HashMap<>();
 
     private String imported(String readme) throws IOException {
         Files.createDirectories(pack.resolve("labs/notes"));
-        new ImportedHandout(pack, "notes", "Notes", notes)
+        new ImportedHandout(pack, "notes", "Notes", hidden, notes)
                 .write(Optional.of(new ProjectFiles.Instructions("README.md", readme, project)), "");
         return Files.readString(pack.resolve("handouts/notes.md"));
     }
@@ -53,6 +57,22 @@ class ImportedHandoutTest {
         assertEquals("# Notes\n\n![a](figures/notes/img/a_tree.png) " + rest + "\n", handout);
         assertEquals("tree", Files.readString(pack.resolve("handouts/figures/notes/img/a_tree.png")));
         assertEquals(2, notes.ofSuccess().size(), notes.ofSuccess().toString());
+    }
+
+    @Test
+    void removesPicturesThatAreHiddenOrNoLongerShown() throws IOException {
+        for (String name : List.of("answer.png", "draft.png", "kept.png")) {
+            Files.writeString(project.resolve(name), name);
+        }
+        imported("![a](answer.png) ![b](draft.png) ![c](kept.png)");
+        Path figures = pack.resolve("handouts/figures/notes");
+        Files.writeString(figures.resolve("mine.png"), "");
+        hidden.put("ASSAY-FILES/answer.png", Files.readAllBytes(project.resolve("answer.png")));
+
+        imported("![a](answer.png) ![c](kept.png)");
+
+        assertEquals(Set.of("kept.png", "mine.png"), Set.of(figures.toFile().list()));
+        assertTrue(notes.ofSuccess().getFirst().contains("--public 'answer.png'"));
     }
 
     @Test

@@ -118,7 +118,7 @@ class CaseFilesTest {
     void anUpdateKeepsCasesHiddenAndDoesNotPublishARenamedOne() throws IOException {
         write("io/big.out");
         program("Shop.java", PROGRAM);
-        EarlierImport earlier = new EarlierImport(Map.of("cases/big.out", true), List.of());
+        EarlierImport earlier = new EarlierImport(Map.of("cases/big.out", true), List.of(), Map.of());
 
         assertEquals(
                 Map.of(),
