@@ -23,9 +23,12 @@ public record CommentedCode(String rest, List<String> removed) {
             "[{}\\s;]*[{}];?|.*(\\w\\(|(?<![=!<>])=(?!=)|\\[|\\+\\+|--|&&|\\|\\||[<>]{2}=).*|[\\w<>,.]+ \\w+;|[-+%.&|?:].*;|[\\w.]+\\)+;");
 
     /** A line such as "Hint: call sort(a);" is code only if it goes on like "was: return a;" or "old: a = b;". */
-    private static final Pattern REMARK =
-            Pattern.compile("(?:(?!default|case )\\p{L}+(?: \\p{L}+)?:|TODO\\b)\\s*(.*;)");
+    private static final Pattern REMARK = Pattern.compile("(?:(?!default|case )[\\p{L} ]*\\p{L}:|TODO\\b)\\s*(.*;)");
 
+    /** The start of a body, or a whole one, makes a line code whatever precedes it. */
+    private static final Pattern BODY = Pattern.compile(".*\\)\\s*(throws [\\w., ]+)?\\{(.*;\\s*}.*)?");
+
+    private static final Pattern ANNOTATION = Pattern.compile("@\\p{Lu}\\w*(\\([^)]*\\))?\\s*");
     private static final Pattern STATEMENT = Pattern.compile("return\\b.*|.*(?<![=!<>])=(?!=).*");
     private static final Pattern JAVADOC_SIGN = Pattern.compile("(?m)<pre|<code|\\{@|^\\s*\\*");
 
@@ -140,6 +143,10 @@ public record CommentedCode(String rest, List<String> removed) {
 
     private static boolean isCode(String line) {
         String code = JavaLexer.replace(line, _ -> "", _ -> "0").strip();
+        code = ANNOTATION.matcher(code).replaceAll("");
+        if (BODY.matcher(code).matches()) {
+            return true;
+        }
         Matcher remark = REMARK.matcher(code);
         if (remark.matches()) {
             return STATEMENT.matcher(remark.group(1)).matches() && isCode(remark.group(1));

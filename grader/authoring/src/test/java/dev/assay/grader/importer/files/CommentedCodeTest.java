@@ -19,6 +19,11 @@ class CommentedCodeTest {
                 "/** int find() { return secret; } */",
                 "/// int twice(int n) {\n///     return secret;\n/// }",
                 "// was: return secret * secret;",
+                "// @Override public String toString() { return secret; }",
+                "// @SuppressWarnings(\"all\") private Secret secret;",
+                "/* TODO remove the old version: public int f(int n) { return n; } */",
+                "// it used to be int f(int n) throws Oops {\n//     return n;\n// }",
+                "// TODO remove the old version: return n * n;",
                 "//// List<String> secret;"
             })
     void codeIsRemoved(String comment) {
@@ -39,6 +44,8 @@ class CommentedCodeTest {
                 "// Returns the sum of both numbers;\n// for an empty list, it returns zero.",
                 "/* Licensed under the Apache License, Version 2.0 (the \"License\"); */",
                 "// one of {1, 2}",
+                "// Remember to add @Override to it;",
+                "// A hint for you: call sort(a);",
                 "// precondition: a != null;",
                 "// Invariant:\n// size == items.length;\n// TODO implement;\n// Hint: use Math.abs(n);",
                 "//@ requires n >= 0;",
