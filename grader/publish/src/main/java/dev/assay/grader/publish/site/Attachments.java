@@ -8,8 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,9 +17,6 @@ import java.util.stream.Stream;
  * @param released the ids of the labs whose files students may have
  */
 public record Attachments(List<Path> projects, Set<String> released) {
-    /** A lab's own files are named after it, or are in a folder that is. */
-    private static final Pattern OWNER = Pattern.compile("handouts/(?:figures/|examples/)?([^/.]+).*");
-
     /** The files that a handout links to, by their paths from the project. */
     public SortedMap<String, Path> of(String handout, String markdown) {
         SortedMap<String, Path> files = new TreeMap<>();
@@ -33,22 +28,30 @@ public record Attachments(List<Path> projects, Set<String> released) {
 
     /** The file with this normalized path, if it may be published. */
     Optional<Path> find(String path) {
-        SourceTree tree = new SourceTree(projects);
-        Matcher owner = OWNER.matcher(path);
-        if (!owner.matches()) {
-            return Optional.empty();
-        }
-        String lab = owner.group(1).toLowerCase(Locale.ROOT);
-        boolean isWithheld = !released.contains(lab) || path.equalsIgnoreCase("handouts/%s.md".formatted(lab));
-        if (isWithheld && tree.find("labs/" + lab).isPresent()) {
-            return Optional.empty();
-        }
         // A symbolic link could lead to a solution.
-        return tree.find(path)
+        return projects.stream()
+                .filter(project -> path.startsWith("handouts/") && Files.exists(project.resolve(path)))
+                .findFirst()
+                .filter(project -> !isWithheld(project, path.toLowerCase(Locale.ROOT)))
+                .map(project -> project.resolve(path))
                 .filter(file -> Files.isRegularFile(file)
                         && !path.contains("/.")
                         && Stream.iterate(file, Path::getParent)
                                 .limit(Path.of(path).getNameCount() - 1)
                                 .noneMatch(Files::isSymbolicLink));
+    }
+
+    private boolean isWithheld(Path project, String path) {
+        return Stream.of(path.split("/"))
+                .skip(1)
+                .flatMap(name -> owner(project, name).stream())
+                .anyMatch(lab -> !released.contains(lab) || path.equals("handouts/%s.md".formatted(lab)));
+    }
+
+    /** The longest id of a lab that is this name, or is followed in it by a dot, a hyphen or an underscore. */
+    private static Optional<String> owner(Path project, String name) {
+        return Stream.iterate(name, id -> !id.isEmpty(), id -> id.replaceFirst("[._-]?[^._-]*$", ""))
+                .filter(id -> Files.isDirectory(project.resolve("labs").resolve(id)))
+                .findFirst();
     }
 }

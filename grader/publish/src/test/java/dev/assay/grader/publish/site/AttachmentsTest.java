@@ -14,13 +14,20 @@ import org.junit.jupiter.api.io.TempDir;
 class AttachmentsTest {
     @Test
     void onlyHandoutFilesOfReleasedLabsArePublished(@TempDir Path pack) throws IOException {
-        List<String> published = List.of("figures/two/a.pdf", "one.pdf", "syllabus.pdf");
+        List<String> published =
+                List.of("figures/two/a.pdf", "one.pdf", "syllabus.pdf", "three-d-spec.pdf", "threes.pdf");
         List<String> withheld = List.of(
                 "two.md",
                 "three.md",
                 "three.pdf",
                 "figures/three/a.pdf",
                 "three/data.csv",
+                "Three-spec.pdf",
+                "data/three.csv",
+                "three_data/a.csv",
+                "two-more.pdf",
+                "../labs/two-more/a",
+                "../labs/three-d/a",
                 "../labs/one/a",
                 "../labs/two/a",
                 "../labs/three/a");
@@ -33,7 +40,7 @@ class AttachmentsTest {
             handout.append(" [text](%s#page=2)".formatted(link));
         }
 
-        Set<String> found = new Attachments(List.of(pack), Set.of("one", "two"))
+        Set<String> found = new Attachments(List.of(pack), Set.of("one", "two", "three-d"))
                 .of("handouts/one.md", handout.toString())
                 .keySet();
 
