@@ -21,19 +21,21 @@ public record Documents(String upload, SortedMap<String, byte[]> files, int omit
 
     private static final Pattern TEXT = Pattern.compile("(?is).*\\.(pdf|docx?|od[tsp]|rtf|txt|md|tex|pptx?|xlsx?)");
     private static final Pattern PICTURE = Pattern.compile("(?is).*\\.(png|jpe?g|gif|svg|webp|bmp|heic)");
+    private static final Pattern PAGE = Pattern.compile("(?is).*\\.html?");
 
     /** What a student's project brings along, and the resources of the program and its tests. */
     private static final Pattern OF_PROJECT = Pattern.compile(
-            "(?s)(.*/)?(\\.[^/]*|handouts|docs/(how-to|reference|tutorials|images)|src/[^/]+/resources)/.*");
+            "(?s)(.*/)?((\\.[^/]*|handouts/figures|docs/(how-to|reference)|src/[^/]+/resources)/.*|handouts/[^/]*\\.html)");
 
-    /** Texts come before pictures, so that many screenshots cannot crowd out a report. */
+    /** Texts come first and web pages last, so that screenshots or Javadoc cannot crowd out a report. */
     static List<SubmittedFile> among(List<SubmittedFile> files) {
         return all(files)
                 .filter(file -> file.entry().kind() == FileTree.Kind.FILE
                         && !file.entry().isByproduct())
                 .filter(file -> !OF_PROJECT.matcher(file.place()).matches())
                 .sorted(Comparator.comparing((SubmittedFile file) ->
-                                PICTURE.matcher(file.path()).matches())
+                                PAGE.matcher(file.path()).matches())
+                        .thenComparing(file -> PICTURE.matcher(file.path()).matches())
                         .thenComparing(SubmittedFile::place))
                 .toList();
     }
@@ -41,8 +43,8 @@ public record Documents(String upload, SortedMap<String, byte[]> files, int omit
     /** Many documents are archives themselves, and so are libraries. */
     private static Stream<SubmittedFile> all(List<SubmittedFile> files) {
         return files.stream().flatMap(file -> {
-            if (TEXT.matcher(file.path()).matches()
-                    || PICTURE.matcher(file.path()).matches()) {
+            if (Stream.of(TEXT, PICTURE, PAGE)
+                    .anyMatch(kind -> kind.matcher(file.path()).matches())) {
                 return Stream.of(file);
             }
             return file.path().endsWith(".jar") ? Stream.empty() : all(file.inside());

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -74,9 +75,11 @@ class StaffFoldersIT {
         String lab =
                 "\"submissions\": \"in\", \"testPoints\": 40, \"maxPoints\": 50, \"items\": {\"design\": {\"max\": 10}}";
         course("", lab);
-        zip(
-                "in/ada.zip",
-                Map.of(SOURCE, store, "design.pdf", "%PDF", "handouts/lab.md", "Lab", "figures/a.png", "PNG"));
+        List<String> own = List.of("design.pdf", "docs/images/uml.png", "handouts/my-answers.md", "report.html");
+        Map<String, String> upload = new HashMap<>(Map.of(SOURCE, store));
+        Stream.concat(own.stream(), Stream.of("handouts/lab.html", "handouts/figures/a.png", "docs/how-to/run.md"))
+                .forEach(path -> upload.put(path, "Text"));
+        zip("in/ada.zip", upload);
         zip("in/bo.zip", Map.of(SOURCE, store, "design.pdf", "%PDF first"));
         zip("in/cy.zip", Map.of("one/" + SOURCE, store, "two/" + SOURCE, store + "class Other {}"));
         run(1, "update");
@@ -84,7 +87,7 @@ class StaffFoldersIT {
 
         String out = run(0, "export --lab kv --code marking");
 
-        assertEquals(List.of("design.pdf", "figures/a.png"), files("marking/ada/documents"));
+        assertEquals(own, files("marking/ada/documents"));
         assertFalse(Files.exists(folder.resolve("marking/bo/documents")));
         assertContains("no longer holds the upload that counts: bo", out);
         assertEquals(2, files("marking/cy/sources").size());
