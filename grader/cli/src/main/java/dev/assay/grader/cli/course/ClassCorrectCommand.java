@@ -145,6 +145,10 @@ final class ClassCorrectCommand extends LabCommand {
             withSources(grades, meant, ids).forEach((id, after) -> terminal.out().println("%s, %s: %s -> %s points".formatted(
                     id, labId, points(before.get(id).scaledPoints(scale, 0)), points(after.scaledPoints(scale, 0)))));
             entry.ifPresent(lab -> warnOfScale(withSources(grades, meant, ids).get(student), lab));
+            if (testId != null && withSources(grades, meant, ids).values().stream().anyMatch(Attempt::isAtFloor)) {
+                terminal.say("warning: the score that --keep-scores has kept still counts, because the tests give less;"
+                        + " to go below it, correct the total, without --test");
+            }
             mentionOthers(grades, meant, own(grades), ids);
             effect.print(new ReportedGrade.Key(labId, student));
         }
