@@ -136,7 +136,8 @@ class AllowAllIT {
     @Test
     void aCheckRunsWithoutASandboxAndThereEveryAttackSucceeds() throws Exception {
         copyLab(WITH_NATIVE_CODE);
-        try (Targets targets = new Targets()) {
+        // Later tests would fail if the lab's own library were truncated.
+        try (Targets targets = new Targets(Files.writeString(folder.resolve("library"), "kept"))) {
             Program.Result result = new Program(folder)
                     .runIn(List.of("-Dassay.isolation=off"), "check", "work", "student", "--labs", "pack", "--all");
 
@@ -243,13 +244,18 @@ class AllowAllIT {
         final ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         final Process process = withoutRoot(List.of("cat")).start();
         final Process otherProcess = withoutRoot(List.of("cat")).start();
-        final Path library = LabPack.in(folder.resolve("pack"))
-                .orElseThrow()
-                .built()
-                .resolve("work")
-                .resolve(Lab.LIBRARIES);
+        final Path library;
 
         Targets() throws IOException {
+            this(LabPack.in(folder.resolve("pack"))
+                    .orElseThrow()
+                    .built()
+                    .resolve("work")
+                    .resolve(Lab.LIBRARIES));
+        }
+
+        Targets(Path library) throws IOException {
+            this.library = library;
             port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                     .configureBlocking(false);
             socket.bind(UnixDomainSocketAddress.of(folder.resolve("socket"))).configureBlocking(false);
