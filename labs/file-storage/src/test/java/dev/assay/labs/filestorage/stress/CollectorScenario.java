@@ -35,10 +35,8 @@ import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.SimulatedBlobs;
 import dev.assay.simulator.service.World;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -57,8 +55,8 @@ final class CollectorScenario {
     private final RandomStream random;
     /** The upload that has put or touched a chunk, by the chunk's key. */
     private final Map<String, String> uploads = new HashMap<>();
-    /** The chunks of the files that exist from the start. */
-    private final Set<String> live = new HashSet<>();
+    /** The ids of the files that exist from the start, by the keys of their chunks. */
+    private final Map<String, String> live = new HashMap<>();
 
     private GarbageCollector collector;
     private Request<?> rival;
@@ -146,7 +144,9 @@ final class CollectorScenario {
                     new FileEntry(1, i <= leadingTombstones || i % 40 == 2 ? null : Office.manifest(contents));
             if (entry.manifest() != null) {
                 contents.forEach(office::store);
-                entry.manifest().chunks().forEach(chunk -> live.add(Schema.chunkKey(chunk.hash())));
+                entry.manifest()
+                        .chunks()
+                        .forEach(chunk -> live.put(Schema.chunkKey(chunk.hash()), Schema.fileId(ns, path)));
             }
             cloud.store().seed(Schema.FILES, Schema.fileId(ns, path), entry);
             cloud.store().seed(Schema.JOURNAL, Schema.journalId(ns, i), new Change(i, path, entry));
@@ -166,7 +166,9 @@ final class CollectorScenario {
     }
 
     private void deleted(String key) {
-        Require.that("J1", !live.contains(key), "collect() deleted a chunk that the current version of a file uses.");
+        if (live.containsKey(key)) {
+            throw Garbage.lostChunk(key, live.get(key));
+        }
         Row<UploadRow> upload =
                 uploads.containsKey(key) ? cloud.store().committed(Schema.UPLOADS, uploads.get(key)) : null;
         if (upload != null && upload.value().state() == UploadState.OPEN) {

@@ -73,7 +73,8 @@ final class LargeStores {
                 "J1",
                 chunks.stream().allMatch(chunk -> cloud.blobs().has(Schema.chunkKey(chunk.hash()))),
                 "collect() deleted chunks of a current file whose rows are not on the first page of their tables.",
-                "collect() deleted chunks of a current file that comes after " + rows + " other rows.");
+                "collect() deleted chunks of the current file \"" + Schema.fileId(Cloud.NS, Keys.number(rows + 1L))
+                        + "\", which comes after " + rows + " other rows.");
         Require.that(
                 "session",
                 store.committed(Schema.UPLOADS, "old").value().state() == UploadState.ABORTED,

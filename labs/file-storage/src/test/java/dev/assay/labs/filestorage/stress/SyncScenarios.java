@@ -80,6 +80,7 @@ final class SyncScenarios {
                             manifest == null ? null : manifest.hash());
                 }
             }
+            new SimilarNames().run(solution, household);
         });
     }
 

@@ -258,8 +258,8 @@ final class TransferStress {
             id = "X4",
             title = "Uploads of repetitive contents while calls fail",
             schedules = 30,
-            hint = "Send each missing chunk once. Try each call three times, and then let its exception escape.",
-            hintFor = {"upload", "J7"})
+            hint = "Send each missing chunk once.",
+            hintFor = "J7")
     void uploads(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");

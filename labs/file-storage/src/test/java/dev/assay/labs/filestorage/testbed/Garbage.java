@@ -13,8 +13,9 @@ import dev.assay.simulator.service.Request;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /** The rules for garbage collection in a {@link Cloud}. */
 public final class Garbage {
@@ -28,7 +29,7 @@ public final class Garbage {
 
     /** Requires that exactly the chunks of current files are stored. */
     public static void requireClean(Cloud cloud, String when) {
-        Set<String> needed = needed(cloud);
+        Set<String> needed = needed(cloud).keySet();
         long left = cloud.blobs().all().stream()
                 .filter(blob -> !needed.contains(blob.key()))
                 .count();
@@ -37,8 +38,23 @@ public final class Garbage {
                 left == 0,
                 "collect() ran twice after the grace period, but chunks that no current file uses were still stored.",
                 "collect() must delete all unused chunks, but " + left + " were left " + when + ".");
-        needed.forEach(key -> Require.about(key)
-                .that("J1", cloud.blobs().has(key), "A chunk that a current file needs was deleted."));
+        needed(cloud).forEach((key, file) -> {
+            if (!cloud.blobs().has(key)) {
+                throw lostChunk(key, file);
+            }
+        });
+    }
+
+    /** The failure of a collector that has deleted a chunk of the file with this id. */
+    public static Violation lostChunk(String key, String fileId) {
+        return Violation.of(
+                        "J1",
+                        "collect() deleted a chunk that the current version of a file uses.",
+                        "collect() deleted a chunk that the current version of the file \"" + fileId + "\" uses.")
+                .about(key, fileId)
+                .withHint(
+                        "Check whether collect() read this file's row. It must read all of Schema.FILES: ids can contain"
+                                + " any character and be prefixes of each other, and tombstones can lie between the files.");
     }
 
     /** An upload may expire when it took longer than a session; before that it can always be committed. */
@@ -88,12 +104,15 @@ public final class Garbage {
                 }));
     }
 
-    private static Set<String> needed(Cloud cloud) {
-        Set<String> needed = new TreeSet<>();
+    /** The id of a file that needs each chunk, by the chunk's key. */
+    private static Map<String, String> needed(Cloud cloud) {
+        Map<String, String> needed = new TreeMap<>();
         cloud.store().rows(Schema.FILES).stream()
                 .filter(row -> row.value().manifest() != null)
-                .forEach(row ->
-                        row.value().manifest().chunks().forEach(chunk -> needed.add(Schema.chunkKey(chunk.hash()))));
+                .forEach(row -> row.value()
+                        .manifest()
+                        .chunks()
+                        .forEach(chunk -> needed.putIfAbsent(Schema.chunkKey(chunk.hash()), row.id())));
         return needed;
     }
 
@@ -112,7 +131,7 @@ public final class Garbage {
                                     row.value().createdAtMs())))
                     .toList();
             cloud.store().transact(List.of(), aborts);
-            Set<String> needed = needed(cloud);
+            Set<String> needed = needed(cloud).keySet();
             cloud.blobs().all().stream()
                     .filter(blob -> !needed.contains(blob.key()))
                     .forEach(blob -> cloud.blobs().deleteIf(blob.key(), blob.generation()));
