@@ -32,6 +32,7 @@ public final class TraceText {
     private static final int MOST_WIDTH = 140;
     private static final int MOST_CHARS = 1_000;
     private static final int MOST_HEAD_CHARS = 2_000;
+    private static final int MAX_REASON_LINES = 6;
     private static final int TIME_WIDTH = 11;
     private static final int MOST_NAME_WIDTH = 12;
     /** So far stand the further lines of an event to the right of its first. */
@@ -145,6 +146,12 @@ public final class TraceText {
                 : PrintableText.lines(trace.run().verdict().message(), MOST_HEAD_CHARS);
         return WorkflowCommands.inert("%s  %s\n%s\n".formatted(
                 trace.test().id(), PrintableText.line(trace.test().title(), MOST_HEAD_CHARS), verdict));
+    }
+
+    /** The beginning of a failed run's message, short enough to stay on the screen; ends with a line end. */
+    public static String reason(FailedRun run) {
+        String message = PrintableText.lines(run.verdict().message(), MOST_CHARS);
+        return WorkflowCommands.inert(message.lines().limit(MAX_REASON_LINES).collect(Collectors.joining("\n", "", "\n")));
     }
 
     /** The steps of a run; ends with a line end. */

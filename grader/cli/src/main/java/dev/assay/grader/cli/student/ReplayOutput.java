@@ -28,6 +28,9 @@ record ReplayOutput(
         Terminal terminal, TerminalCard.Style style, String command, boolean steps, boolean allSteps, boolean debug) {
     private static final int MAX_DIAGNOSTICS = 20;
 
+    /** With its heading and the menu, a run of this many lines fills a window of 24 rows. */
+    private static final int MAX_SHORT_RUN_LINES = 10;
+
     /** The output of a replay without options. */
     static ReplayOutput standard(Terminal terminal, TerminalCard.Style style, String command) {
         return new ReplayOutput(terminal, style, command, false, false, false);
@@ -40,6 +43,7 @@ record ReplayOutput(
         if (trace.run().replay().isPresent() && !allSteps && !trace.run().hasPassed()) {
             offerAllSteps();
         }
+        repeatReason(trace.run());
     }
 
     /**
@@ -87,6 +91,7 @@ record ReplayOutput(
                         && answer.run().isPresent()) {
                     offerAllSteps();
                 }
+                answer.run().filter(_ -> showsSteps).ifPresent(this::repeatReason);
                 yield answer.answer().rule().isEmpty() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
             }
         };
@@ -100,6 +105,13 @@ record ReplayOutput(
             terminal.out()
                     .println(lines.size() == all.size() ? "\nOutput of this run:" : "\nOther output of this run:");
             lines.forEach(line -> terminal.out().println(WorkflowCommands.inert("  " + line)));
+        }
+    }
+
+    /** The reason is also above the steps, where a long run pushes it off the screen. */
+    private void repeatReason(FailedRun run) {
+        if (!run.hasPassed() && TraceText.render(run, style, allSteps).lines().count() > MAX_SHORT_RUN_LINES) {
+            terminal.out().print("\nWhy it failed: " + TraceText.reason(run));
         }
     }
 
