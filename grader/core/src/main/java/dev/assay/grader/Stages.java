@@ -10,6 +10,7 @@ import dev.assay.grader.design.Review;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.ExaminationResult.Outcomes;
+import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
@@ -21,6 +22,7 @@ import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.RunReport;
+import dev.assay.grader.score.LaterSteps;
 import dev.assay.grader.score.Scorer;
 import dev.assay.grader.score.SensitiveUses;
 import dev.assay.grader.score.UnwrittenCode;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -85,7 +88,9 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
     Plan plan(SubmissionBuild.Ready program, EarlierSolution.Built earlier) {
         List<SourceFile> files = program.compiled().files();
         UnwrittenCode unwritten = UnwrittenCode.in(lab, program.compiled(), files);
-        var marked = StubMarks.addedTo(earlier.with(program.admitted()), unwritten.stubs());
+        var marked = request instanceof Check
+                ? unwritten.markedIn(earlier.with(program.admitted()), lab.manifest())
+                : StubMarks.addedTo(earlier.with(program.admitted()), unwritten.stubs());
         ExaminationRequest all = ExaminationRequest.of(lab, SuppliedClasses.markedIn(marked, lab, program.compiled()))
                 .withReference(resources.builder.reference(lab))
                 .tracing(request.tracing());
@@ -99,7 +104,7 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
         Lab reviewed =
                 lab.manifest().rules().isEmpty() && lab.manifest().goals().isEmpty() ? lab : tests.lab();
         Future<Review> review = resources.startReview(reviewed, program.compiled());
-        ExaminationResult result = timer.in("examine", () -> runTests(tests));
+        ExaminationResult result = timer.in("examine", () -> runTests(tests, continues(plan)));
         try {
             return switch (result) {
                 case Outcomes outcomes -> new Examined(outcomes, review.get());
@@ -117,11 +122,24 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
     Plan reached(Plan plan, Examined examined) {
         ExaminationRequest all = plan.tests().request();
         List<LabManifest.Test> ran = stepwise()
-                .map(order -> order.reached(all.tests(), lab.manifest().guidance(), examined.outcomes()))
+                .map(order ->
+                        order.reached(all.tests(), lab.manifest().guidance(), examined.outcomes(), continues(plan)))
                 .orElse(all.tests());
         return ran.size() == all.tests().size()
                 ? plan
                 : new Plan(plan.tests().only(ran), plan.unwritten(), plan.trapped());
+    }
+
+    /**
+     * Whether the tests after one with this outcome run. A failure in later code leads on to that step's own tests, unless
+     * it is the failure that the student is working on.
+     */
+    private Predicate<Outcome> continues(Plan plan) {
+        LaterSteps later = new LaterSteps(plan.tests().request().lab().manifest(), plan.unwritten());
+        List<String> first = stepwise().map(StepwiseOrder::first).orElse(List.of());
+        return outcome -> outcome.hasPassed()
+                || later.awaitedBy(outcome).isPresent()
+                || (later.hasRun(outcome) && !first.contains(outcome.testId()));
     }
 
     private Optional<StepwiseOrder> stepwise() {
@@ -191,14 +209,17 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
                                 .formatted(test.method(), lab.manifest().id()));
     }
 
-    private ExaminationResult runTests(ExaminationRequest tests) {
+    private ExaminationResult runTests(ExaminationRequest tests, Predicate<Outcome> continues) {
         ExaminationRequest ordered = stepwise()
                 .map(order -> tests.withTests(
                         order.chained(tests.tests(), lab.manifest().guidance())))
                 .orElse(tests);
-        return request instanceof Check check && check.keepsProcess()
-                ? resources.repeatedChecks.examine(ordered, check.choice().own(), watcher)
-                : resources.examiner.examine(ordered, watcher);
+        return ResumedRun.of(
+                ordered,
+                continues,
+                some -> request instanceof Check check && check.keepsProcess()
+                        ? resources.repeatedChecks.examine(some, check.choice().own(), watcher)
+                        : resources.examiner.examine(some, watcher));
     }
 
     private RunReport report(Optional<SubmittedSources> sources, Optional<ExaminationResult> examined) {

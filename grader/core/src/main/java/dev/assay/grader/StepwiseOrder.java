@@ -5,16 +5,18 @@ import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest.Test;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The order of a check that ends early. Tests run in groups: first the given tests, and then each step's other tests.
- * No group runs after one with a failure.
+ * The order of a check that ends early. Tests run in groups: first the given tests, and then each step's other tests,
+ * both task by task. No group runs after one with a failure.
  *
  * @param first ids of the tests that run first; unknown ids are ignored
  */
@@ -41,14 +43,17 @@ public record StepwiseOrder(List<String> first) {
         return chain;
     }
 
-    /** The tests of the groups that ran, in their original order. */
-    List<Test> reached(List<Test> tests, Guidance guidance, Outcomes outcomes) {
+    /**
+     * The tests of the groups that ran, in their original order.
+     *
+     * @param continues whether the tests after one with this outcome run
+     */
+    List<Test> reached(List<Test> tests, Guidance guidance, Outcomes outcomes, Predicate<Outcome> continues) {
         Set<Test> reached = new HashSet<>();
         for (List<Test> group : groups(tests, guidance)) {
             reached.addAll(group);
             if (!group.stream()
-                    .allMatch(test ->
-                            outcomes.of(test.id()).filter(Outcome::hasPassed).isPresent())) {
+                    .allMatch(test -> outcomes.of(test.id()).filter(continues).isPresent())) {
                 break;
             }
         }
@@ -58,9 +63,17 @@ public record StepwiseOrder(List<String> first) {
     private Iterable<List<Test>> groups(List<Test> tests, Guidance guidance) {
         return tests.stream()
                 .collect(Collectors.groupingBy(
-                        test -> first.contains(test.id()) ? -1 : guidance.stepIndex(test),
-                        TreeMap::new,
+                        test -> groupOf(test, guidance),
+                        () -> new TreeMap<>(Comparator.comparingInt(Group::step).thenComparingInt(Group::task)),
                         Collectors.toList()))
                 .values();
+    }
+
+    private record Group(int step, int task) {}
+
+    private Group groupOf(Test test, Guidance guidance) {
+        int step = guidance.stepIndex(test);
+        int task = step < guidance.steps().size() ? guidance.steps().get(step).taskIndex(test.id()) : 0;
+        return new Group(first.contains(test.id()) ? -1 : step, task);
     }
 }

@@ -33,7 +33,7 @@ class StepwiseOrderTest {
     }
 
     private static List<String> reached(StepwiseOrder order, Outcome... outcomes) {
-        return order.reached(TESTS, STEPS, outcomes(outcomes)).stream()
+        return order.reached(TESTS, STEPS, outcomes(outcomes), Outcome::hasPassed).stream()
                 .map(LabManifest.Test::id)
                 .toList();
     }

@@ -145,9 +145,10 @@ public record Scorecard(
         return steps.stream().filter(step -> step.tests().contains(test.id())).findFirst();
     }
 
-    /** The first step that has not passed. */
+    /** The first step that is neither passed nor deferred. */
     public Optional<StepProgress> nextStep() {
-        return steps.stream().filter(step -> step.state() != StepProgress.State.PASSED).findFirst();
+        return steps.stream().filter(step -> step.state() != StepProgress.State.PASSED && step.state() != StepProgress.State.DEFERRED)
+                .findFirst();
     }
 
     /**
@@ -243,8 +244,14 @@ public record Scorecard(
      * @param step the id of the violated rule's step, if that comes before the test's
      * @param stress the id of the stress test in whose workload a graded test has failed
      * @param suggestsStress whether it is a hidden failure that the lab's stress tests may find too
+     * @param laterCode what the test ran of a later step; not stored in score.json
      */
-    public record Cause(Optional<String> step, Optional<String> stress, boolean suggestsStress) {
+    public record Cause(Optional<String> step, Optional<String> stress, boolean suggestsStress, Optional<LaterCode> laterCode) {
+        /** A cause without later code. */
+        public Cause(Optional<String> step, Optional<String> stress, boolean suggestsStress) {
+            this(step, stress, suggestsStress, Optional.empty());
+        }
+
         /** Nothing is known. */
         public static final Cause UNKNOWN = new Cause(Optional.empty(), Optional.empty(), false);
     }
@@ -385,6 +392,20 @@ public record Scorecard(
         /** Whether it is a goal for the student's tests, which has a message even if it has passed. */
         public boolean isGoal() {
             return rule.equals(Optional.of(GOAL));
+        }
+
+        /** Whether it is skipped because it stopped at a later step's stub, in code that grading takes from the reference. */
+        public boolean waits() {
+            return has(LaterCode.Effect.WAITS);
+        }
+
+        /** Whether it failed after running code of a later step whose own failures come first. */
+        public boolean isDeferred() {
+            return has(LaterCode.Effect.DEFERS_FAILURE);
+        }
+
+        private boolean has(LaterCode.Effect effect) {
+            return cause.laterCode().filter(code -> code.effect() == effect).isPresent();
         }
 
         /** Whether it was run, and has not passed. */

@@ -70,7 +70,7 @@ public final class Scorer {
         List<TestScore> tests = lab.entries().stream()
                 .map(test -> withheld.filter(outcome -> outcome.testId().equals(test.id()))
                         .or(() -> outcomes.of(test.id()))
-                        .map(outcome -> tested(test, outcome, points(test, outcome, goals), start.equals(Optional.of(test.id())), order))
+                        .map(outcome -> tested(test, outcome, points(test, outcome, goals), start.equals(Optional.of(test.id())), order, outcomes.outcomes()))
                         .orElseGet(() -> ungraded(test)))
                 .toList();
         Stream<Diagnostic> races = outcomes.outcomes().stream()
@@ -176,7 +176,13 @@ public final class Scorer {
                         .toList());
     }
 
-    private TestScore tested(LabManifest.Test test, Outcome outcome, int points, boolean startHere, WorkOrder order) {
+    private TestScore tested(
+            LabManifest.Test test, Outcome result, int points, boolean startHere, WorkOrder order, List<Outcome> all) {
+        Scorecard.Cause cause = order.cause(result, all);
+        Outcome outcome = cause.laterCode()
+                .filter(code -> code.effect() == LaterCode.Effect.WAITS)
+                .map(code -> Outcome.skipped(test.id(), "").saying("It waits for %s.".formatted(code.method())))
+                .orElse(result);
         boolean hasPassed = outcome.hasPassed();
         Optional<String> unsupported = unsupportedCall(test, outcome);
         return new TestScore(
@@ -206,7 +212,7 @@ public final class Scorer {
                 order.stubOf(outcome).map(UnwrittenCode::method),
                 outcome.observations().measurement(),
                 hasPassed && isHidden(test) ? TestOutput.NONE : outcome.observations().output(),
-                order.cause(outcome));
+                cause);
     }
 
     /** The first unsupported call of a failed test that the reference solution does not make in that test. */

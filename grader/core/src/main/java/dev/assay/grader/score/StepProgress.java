@@ -36,7 +36,7 @@ public record StepProgress(
         return new StepProgress(id, title, state, tests, unwritten, awaitsGrading, count);
     }
 
-    /** The states of a step. The first step that has not passed is the student's next step. */
+    /** The states of a step. The first step that is neither passed nor deferred is the student's next step. */
     public enum State {
         /** All of its tests pass. */
         PASSED,
@@ -45,7 +45,9 @@ public record StepProgress(
         /** Its methods are still the skeleton's stubs. */
         NOT_STARTED,
         /** An earlier step is unfinished, and the stubs cannot tell whether work on this one has begun, or its search was stopped. */
-        WAITING;
+        WAITING,
+        /** Its only failures ran code of an unfinished later step, which comes first. See {@link LaterCode}. */
+        DEFERRED;
 
         /** As written in score.json. */
         public String word() {

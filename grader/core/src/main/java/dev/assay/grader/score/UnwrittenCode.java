@@ -3,28 +3,65 @@ package dev.assay.grader.score;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.stub.SkeletonStubs;
 import dev.assay.grader.stub.Stub;
+import dev.assay.grader.stub.StubMarks;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * The stubs that are left in a submission.
  *
  * @param stubs as {@link SkeletonStubs#leftIn} returns them
  * @param isInHandoutOrder whether the lab has declared their order
+ * @param unassigned the stubs of the steps that an instructor has left out
  */
-public record UnwrittenCode(List<Stub> stubs, boolean isInHandoutOrder) {
+public record UnwrittenCode(List<Stub> stubs, boolean isInHandoutOrder, List<Stub> unassigned) {
+    /** In a lab with all its steps. */
+    public UnwrittenCode(List<Stub> stubs, boolean isInHandoutOrder) {
+        this(stubs, isInHandoutOrder, List.of());
+    }
+
     /** For a submission without stubs. */
     public static final UnwrittenCode NONE = new UnwrittenCode(List.of(), false);
 
     /** The stubs that a compiled submission has left of a lab's skeleton. */
     public static UnwrittenCode in(Lab lab, Compiled.Classes classes, List<SourceFile> sources) {
         SkeletonStubs skeleton = SkeletonStubs.of(lab);
+        List<Stub> unassigned = lab.manifest().guidance().omitted().isEmpty()
+                ? List.of()
+                : new SkeletonStubs(List.of(), skeleton.starter())
+                        .leftIn(classes, sources).stream()
+                                .filter(stub -> !skeleton.methods().contains(stub.name()))
+                                .toList();
         return new UnwrittenCode(
-                skeleton.leftIn(classes, sources), !skeleton.methods().isEmpty());
+                skeleton.leftIn(classes, sources), !skeleton.methods().isEmpty(), unassigned);
+    }
+
+    /** The rewritten classes with marks at the stubs, and with the copy that a lab's open tests use as the reference. */
+    public SortedMap<String, byte[]> markedIn(SortedMap<String, byte[]> classes, LabManifest lab) {
+        SortedMap<String, byte[]> marked = StubMarks.addedTo(classes, stubs);
+        Guidance guidance = lab.guidance();
+        if (lab.has(Capability.CONTRACT) && lab.tests().stream().anyMatch(LabManifest.Test::isOpen)) {
+            List<String> methods = new ArrayList<>(
+                    guidance.methodsOfFirstSteps(guidance.steps().size()));
+            // A project does not list the methods of unassigned steps, so this reports any use of the copy.
+            methods.add(Stub.name(lab.entry(), "<init>"));
+            marked.putAll(StubMarks.borrowedCopy(classes, all(), methods));
+        }
+        return marked;
+    }
+
+    List<Stub> all() {
+        return Stream.concat(stubs.stream(), unassigned.stream()).toList();
     }
 
     /** The first stub that a failed test has reached, preferring one that throws. */

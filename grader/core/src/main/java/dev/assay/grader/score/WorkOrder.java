@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -25,12 +26,14 @@ public final class WorkOrder {
     private final LabManifest lab;
     private final Guidance guidance;
     private final UnwrittenCode unwritten;
+    private final LaterSteps laterSteps;
 
     /** @param lab lists the tests that were run */
     public WorkOrder(LabManifest lab, UnwrittenCode unwritten) {
         this.lab = lab;
         this.guidance = lab.guidance();
         this.unwritten = unwritten;
+        this.laterSteps = new LaterSteps(lab, unwritten);
     }
 
     /** The index of the step that a test belongs to; the same for all tests of a lab without steps. */
@@ -44,11 +47,38 @@ public final class WorkOrder {
     }
 
     /** Where to look for the cause of a failure. */
-    Scorecard.Cause cause(Outcome outcome) {
+    Scorecard.Cause cause(Outcome outcome, List<Outcome> all) {
         return new Scorecard.Cause(
                 earlierStep(outcome).filter(step -> pointsTo(outcome, step)).map(Step::id),
                 workload(outcome),
-                hasFailed(outcome) && mayFailUnderStress(test(outcome)) && isWithinReachOfStress(outcome));
+                hasFailed(outcome) && mayFailUnderStress(test(outcome)) && isWithinReachOfStress(outcome),
+                laterCode(outcome, all));
+    }
+
+    private Optional<LaterCode> laterCode(Outcome outcome, List<Outcome> all) {
+        return isBug(outcome)
+                ? unfinishedLaterCode(outcome, all)
+                        .or(() -> laterSteps.ranBy(
+                                outcome, step -> !isUntouched(step), LaterCode.Effect.MAY_CAUSE_FAILURE))
+                        .or(() -> laterSteps.unassignedIn(outcome))
+                : laterSteps.awaitedBy(outcome);
+    }
+
+    /** The code that a failed test ran of a later step which is started and has failures of its own. */
+    private Optional<LaterCode> unfinishedLaterCode(Outcome outcome, List<Outcome> all) {
+        return laterSteps.ranBy(
+                outcome,
+                step -> !isUntouched(step)
+                        && all.stream().anyMatch(other -> hasFailed(other) && !waits(other) && step.has(test(other))),
+                LaterCode.Effect.DEFERS_FAILURE);
+    }
+
+    private boolean isDeferred(Outcome outcome, List<Outcome> all) {
+        return isBug(outcome) && unfinishedLaterCode(outcome, all).isPresent();
+    }
+
+    private boolean waits(Outcome outcome) {
+        return laterSteps.awaitedBy(outcome).isPresent();
     }
 
     /** That a step awards the points for a failure is no evidence that the bug is in its code. */
@@ -118,13 +148,14 @@ public final class WorkOrder {
 
     /** Whether a test ran and failed for another reason than unwritten code. */
     public boolean isBug(Outcome outcome) {
-        return hasFailed(outcome) && !isNotStarted(outcome);
+        return hasFailed(outcome) && !isNotStarted(outcome) && !waits(outcome);
     }
 
     /** Whether a test stopped at a stub, or failed in a step that is not started. */
     boolean isNotStarted(Outcome outcome) {
-        return unwritten.hasStopped(outcome)
+        return (unwritten.hasStopped(outcome) && !waits(outcome))
                 || (hasFailed(outcome)
+                        && !waits(outcome)
                         && stepOf(outcome).filter(this::isUntouched).isPresent());
     }
 
@@ -153,10 +184,9 @@ public final class WorkOrder {
 
     /** The state of each step that has a test in the manifest. */
     public List<StepProgress> steps(List<Outcome> outcomes) {
-        Set<String> passed = outcomes.stream()
-                .filter(Outcome::hasPassed)
-                .map(Outcome::testId)
-                .collect(Collectors.toSet());
+        Set<String> settled = idsOf(outcomes, outcome -> outcome.hasPassed() || waits(outcome));
+        Set<String> deferred =
+                idsOf(outcomes, outcome -> lab.test(outcome.testId()).isPresent() && isDeferred(outcome, outcomes));
         List<StepProgress> progress = new ArrayList<>();
         boolean isEarlierUnfinished = false;
         // A failed stress test is listed in the step to fix, and ends the search in all later steps.
@@ -171,12 +201,14 @@ public final class WorkOrder {
                             stressBugs.containsKey(test.id()) ? stressBugs.get(test.id()) == index : step.has(test))
                     .toList();
             List<LabManifest.Test> open = tests.stream()
-                    .filter(test -> !passed.contains(test.id()))
+                    .filter(test -> !settled.contains(test.id()))
                     .filter(test -> test.points() > 0 || !test.isHidden())
                     .toList();
             State withoutFailure =
                     stressBugs.values().stream().anyMatch(bug -> bug < index) ? State.WAITING : State.PASSED;
-            State state = open.isEmpty() ? withoutFailure : unfinishedState(step, isEarlierUnfinished);
+            boolean isDeferred = !open.isEmpty() && open.stream().allMatch(test -> deferred.contains(test.id()));
+            State unfinished = isDeferred ? State.DEFERRED : unfinishedState(step, isEarlierUnfinished);
+            State state = open.isEmpty() ? withoutFailure : unfinished;
             if (!tests.isEmpty()) {
                 progress.add(new StepProgress(
                         step.id(),
@@ -192,9 +224,13 @@ public final class WorkOrder {
                                 && tests.stream().noneMatch(test -> step.parts().contains(test.part())),
                         0));
             }
-            isEarlierUnfinished |= open.stream().anyMatch(test -> !test.isHidden());
+            isEarlierUnfinished |= !isDeferred && open.stream().anyMatch(test -> !test.isHidden());
         }
         return progress;
+    }
+
+    private static Set<String> idsOf(List<Outcome> outcomes, Predicate<Outcome> isWanted) {
+        return outcomes.stream().filter(isWanted).map(Outcome::testId).collect(Collectors.toSet());
     }
 
     private State unfinishedState(Step step, boolean isEarlierUnfinished) {
@@ -232,7 +268,7 @@ public final class WorkOrder {
                 .filter(test -> (test.points() > 0 || !test.isHidden()) && !waiting.contains(test.id()))
                 .flatMap(test -> outcomes.of(test.id()).stream())
                 .filter(this::isBug)
-                .filter(outcome -> !isOfLaterTask(outcome, outcomes))
+                .filter(outcome -> !isOfLaterTask(outcome, outcomes) && !isDeferred(outcome, outcomes.outcomes()))
                 .min(order.thenComparing(this::isStressWithoutTrace)
                         .thenComparingInt(
                                 outcome -> stubOf(outcome).isPresent() ? 0 : guidance.distance(outcome.rule()))

@@ -51,7 +51,8 @@ public record Stub(
         return name(className, methodName);
     }
 
-    static String name(String className, String methodName) {
+    /** The {@link #name()} of a method, given its class's binary name and its name in the class file. */
+    public static String name(String className, String methodName) {
         String type = className.substring(className.lastIndexOf('.') + 1).replaceAll("\\$\\d+", "");
         String method = methodName.equals("<init>") ? "new" : methodName.replaceFirst("^lambda\\$(.+)\\$\\d+$", "$1");
         return type.substring(type.lastIndexOf('$') + 1) + "." + method;

@@ -38,8 +38,8 @@ class JUnitStressTest {
     }
 
     private Scorecard.Cause cause(String id, String rule) throws IOException {
-        return new WorkOrder(read(JSON), UnwrittenCode.NONE)
-                .cause(new Outcome(id, Outcome.Status.FAILED, rule, "Wrong.", "", 0, 0, 1, 5, "", Optional.empty()));
+        Outcome outcome = new Outcome(id, Outcome.Status.FAILED, rule, "Wrong.", "", 0, 0, 1, 5, "", Optional.empty());
+        return new WorkOrder(read(JSON), UnwrittenCode.NONE).cause(outcome, List.of(outcome));
     }
 
     private static List<String> ids(LabManifest lab) {

@@ -59,6 +59,13 @@ public record Step(
                 : tasks.stream().limit(done).anyMatch(task -> task.tests().contains(test.id()));
     }
 
+    /** The index of the task after which one of this step's tests must pass; 0 in a step without tasks. */
+    public int taskIndex(String testId) {
+        int unlisted = (int)
+                tasks.stream().takeWhile(task -> !task.tests().contains(testId)).count();
+        return Math.min(unlisted, Math.max(0, tasks.size() - 1));
+    }
+
     /** This step with other public tests and parts. A task that loses all its tests keeps its number. */
     public Step with(List<String> testIds, List<String> partIds) {
         List<Task> kept = tasks.stream()

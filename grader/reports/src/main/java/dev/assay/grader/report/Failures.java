@@ -41,6 +41,7 @@ public final class Failures {
         List<TestScore> failures = card.tests().stream()
                 .filter(test -> test.hasFailed() && !test.isStretchGoal() && !test.notStarted())
                 .sorted(Comparator.comparing((TestScore test) -> !test.startHere())
+                        .thenComparing(TestScore::isDeferred)
                         .thenComparingInt(test ->
                                 card.stepOf(test).map(card.steps()::indexOf).orElse(Integer.MAX_VALUE))
                         .thenComparing(test -> test.stub().isPresent()))
@@ -65,9 +66,10 @@ public final class Failures {
         return Stream.concat(of(card).stream(), lost).distinct().toList();
     }
 
-    /** The failures of {@link #of}, without those that may only be due to an unfinished earlier step. */
+    /** The failures of {@link #of}, without those that may only be due to another unfinished step. */
     public static List<TestScore> toFixNow(Scorecard card) {
         return of(card).stream()
+                .filter(test -> !test.isDeferred())
                 .filter(test -> card.stepOf(test)
                         .filter(step -> step.state() == StepProgress.State.WAITING)
                         .isEmpty())
@@ -93,7 +95,10 @@ public final class Failures {
     public static List<TestScore> skipped(Scorecard card) {
         List<TestScore> waiting = NotStarted.of(card).map(NotStarted::tests).orElse(List.of());
         return card.tests().stream()
-                .filter(test -> test.status() == TestStatus.SKIPPED && !test.isStretchGoal() && !waiting.contains(test))
+                .filter(test -> test.status() == TestStatus.SKIPPED
+                        && !test.isStretchGoal()
+                        && !waiting.contains(test)
+                        && !test.waits())
                 .toList();
     }
 

@@ -36,7 +36,7 @@ public record NotStarted(List<UnwrittenMethod> methods, List<TestScore> tests, U
             if (waits || test.status() == TestStatus.PASSED) {
                 passedOrWaiting.add(test.id());
             }
-            if (waits && !test.isStretchGoal()) {
+            if (waits && !test.isStretchGoal() && !test.waits()) {
                 tests.add(test);
             }
         }

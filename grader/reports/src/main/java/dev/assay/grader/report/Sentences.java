@@ -91,7 +91,12 @@ final class Sentences {
         }
         return passed == run && (run != 1 || card.isSelection())
                 ? Advice.allPassed(card, run)
-                : StressSummary.sentence(card).orElse("%d of %d tests passed.".formatted(passed, run));
+                : StressSummary.sentence(card).orElse("%d of %d tests passed%s.".formatted(passed, run, waiting(card)));
+    }
+
+    private static String waiting(Scorecard card) {
+        long waiting = card.tests().stream().filter(TestScore::waits).count();
+        return waiting == 0 ? "" : ", and %d %s for unwritten code".formatted(waiting, waiting == 1 ? "waits" : "wait");
     }
 
     static boolean allPassed(Scorecard card) {

@@ -5,6 +5,7 @@ import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import dev.assay.grader.score.StepProgress;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The words for the state of a step, which are the same in the terminal and on a page. */
 public final class StepText {
@@ -15,6 +16,11 @@ public final class StepText {
         List<TestScore> tests = card.tests().stream()
                 .filter(test -> step.tests().contains(test.id()))
                 .toList();
+        long waiting = tests.stream().filter(TestScore::waits).count();
+        return result(step, tests) + (waiting == 0 ? "" : ", %d waiting".formatted(waiting));
+    }
+
+    private static String result(StepProgress step, List<TestScore> tests) {
         if (step.unselected() > 0
                 && (step.state() == StepProgress.State.PASSED || step.state() == StepProgress.State.STARTED)) {
             return "%s, %d not run".formatted(passed(tests), step.unselected());
@@ -24,7 +30,7 @@ public final class StepText {
                 StressSummary.isStress(tests.getFirst())
                         ? "no test failed"
                         : step.awaitsGrading() ? "answered" : "passed";
-            case STARTED -> passed(tests);
+            case STARTED, DEFERRED -> passed(tests);
             case NOT_STARTED -> "not started";
             case WAITING ->
                 tests.stream().allMatch(test -> test.status() == TestStatus.PASSED) ? "stopped early" : "later";
@@ -38,12 +44,12 @@ public final class StepText {
                 && Failures.of(card).stream().noneMatch(StressSummary::isStress);
     }
 
-    /** A sentence for each step whose result is {@code answered}. */
+    /** A sentence for each step whose result is {@code answered}, and for the tests that depend on later steps. */
     public static List<String> notes(Scorecard card) {
-        return card.steps().stream()
+        Stream<String> answered = card.steps().stream()
                 .filter(step -> step.awaitsGrading() && step.state() == StepProgress.State.PASSED)
-                .map(step -> "Only grading checks all answers of step %s.".formatted(Sentences.line(step.id())))
-                .toList();
+                .map(step -> "Only grading checks all answers of step %s.".formatted(Sentences.line(step.id())));
+        return Stream.concat(answered, LaterCodeText.notes(card).stream()).toList();
     }
 
     static String passed(List<TestScore> tests) {

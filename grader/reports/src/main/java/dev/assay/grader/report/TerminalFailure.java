@@ -146,10 +146,11 @@ final class TerminalFailure {
         }
     }
 
-    /** The student's line unless the message has it, and a stub that the test ran through. */
+    /** The student's line unless the message has it, and a stub or later code that the test ran through. */
     void place(TestScore test, String message) {
         Failures.placeBesides(message, test).ifPresent(place -> page.indented("at", place, Colour.CYAN));
         Failures.todo(test).ifPresent(todo -> page.indented("todo", todo, Colour.YELLOW));
+        LaterCodeText.of(test).ifPresent(note -> page.indented("note", note, Colour.YELLOW));
     }
 
     /** Writes nothing if the test has no trace, or if its rule names no step. */

@@ -2,7 +2,6 @@ package dev.assay.grader.report;
 
 import static dev.assay.grader.report.TerminalPage.safe;
 
-import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Step;
 import dev.assay.grader.report.TerminalPage.Colour;
 import dev.assay.grader.score.Scorecard;
@@ -19,59 +18,51 @@ final class TerminalProgress {
 
     private final Scorecard card;
     private final TerminalPage page;
+    private boolean hasPoints;
 
     TerminalProgress(Scorecard card, TerminalPage page) {
         this.card = card;
         this.page = page;
+        this.hasPoints = card.max() > 0;
     }
 
     private record Row(String mark, String id, String title, String tests, String result, Colour colour) {}
 
     void steps() {
         table(card.steps().stream().map(this::row).toList());
+        notes();
     }
 
-    /** A line for each step of a lab, including those that did not run. */
-    void stepsOf(LabManifest lab) {
-        table(withTests(lab).stream()
-                .map(step -> progress(step)
-                        .map(this::row)
-                        .orElse(new Row(" ", safe(step.id()), safe(step.title()), "", "not run", Colour.DIM)))
-                .toList());
+    void notes() {
+        StepText.notes(card).forEach(note -> Cells.wrap(note, page.width()).forEach(page::line));
     }
 
-    /** The progress in a sentence or two, which are complete without the lines of the steps. */
-    void summaryOf(LabManifest lab) {
-        long notRun = lab.entries().stream()
-                .filter(entry ->
-                        card.tests().stream().noneMatch(test -> test.id().equals(entry.id())))
-                .count();
-        List<String> steps = withTests(lab).stream()
-                .filter(step -> progress(step).isEmpty())
-                .map(step -> safe(step.id()))
-                .toList();
-        long passed = Sentences.passedCount(card);
-        String counts = notRun == 0 || Sentences.allPassed(card)
-                ? Sentences.passed(card)
-                : "%d passed, %d failing,".formatted(passed, card.tests().size() - passed);
-        String including = steps.isEmpty()
-                ? ""
-                : ", including step%s %s".formatted(steps.size() == 1 ? "" : "s", String.join(", ", steps));
-        String points = card.max() == 0 ? "" : " Points: %s.".formatted(Sentences.total(card));
-        String text = card.nextStep()
-                        .map(step -> "Step %s is unfinished: ".formatted(safe(step.id())))
-                        .orElse("")
-                + counts
-                + (notRun == 0 ? points : " %d not run%s.".formatted(notRun, including));
-        boolean hasPassed = notRun == 0 && Sentences.allPassed(card) && passed > 0;
-        Cells.wrap(text, page.width())
-                .forEach(line -> page.line(page.paint(hasPassed ? Colour.GREEN : Colour.BOLD, line)));
+    /** A line for each step of a lab. A step that the check did not run in full shows its last result. */
+    void stepsOf(WatchProgress known) {
+        hasPoints = known.steps().stream()
+                .anyMatch(step -> known.last(step).stream().anyMatch(test -> test.max() > 0));
+        table(known.steps().stream().map(step -> row(step, known)).toList());
     }
 
-    private static List<Step> withTests(LabManifest lab) {
-        return lab.guidance().steps().stream()
-                .filter(step -> lab.tests().stream().anyMatch(step::has))
-                .toList();
+    private Row row(Step step, WatchProgress known) {
+        Optional<Row> current = progress(step).map(this::row);
+        if (known.earlier(step).isEmpty()) {
+            return current.orElse(new Row(" ", safe(step.id()), safe(step.title()), "", "not run", Colour.DIM));
+        }
+        boolean isNext =
+                card.nextStep().filter(next -> next.id().equals(step.id())).isPresent();
+        return new Row(
+                mark(known.isFinished(step), isNext),
+                safe(step.id()),
+                safe(step.title()),
+                "",
+                known.earlierResult(step) + points(known.current(step).isEmpty() ? known.last(step) : List.of()),
+                isNext ? Colour.YELLOW : Colour.DIM);
+    }
+
+    void summaryOf(WatchProgress known) {
+        Cells.wrap(known.summary(), page.width())
+                .forEach(line -> page.line(page.paint(known.hasPassed() ? Colour.GREEN : Colour.BOLD, line)));
     }
 
     private Optional<StepProgress> progress(Step step) {
@@ -105,7 +96,6 @@ final class TerminalProgress {
                             page.paint(row.colour(), Cells.padStart(row.result(), results)))
                     .stripTrailing());
         }
-        StepText.notes(card).forEach(note -> Cells.wrap(note, page.width()).forEach(page::line));
     }
 
     /** @param showsAll whether to explain every failure, except those of tests that stopped at a stub */
@@ -139,25 +129,29 @@ final class TerminalProgress {
 
     private Row row(StepProgress step) {
         boolean isNext = card.nextStep().equals(Optional.of(step));
-        boolean isPlain = page.style().isPlain();
         boolean hasPassed = StepText.isTicked(card, step);
         return new Row(
-                hasPassed ? (isPlain ? "+" : "✓") : isNext ? (isPlain ? ">" : "→") : " ",
+                mark(hasPassed, isNext),
                 safe(step.id()),
                 safe(step.title()),
                 safe(TestIds.inRanges(step.tests())),
-                StepText.result(card, step) + points(step),
+                StepText.result(card, step)
+                        + points(card.tests().stream()
+                                .filter(test -> step.tests().contains(test.id()))
+                                .toList()),
                 hasPassed ? Colour.GREEN : isNext ? Colour.YELLOW : Colour.DIM);
     }
 
+    private String mark(boolean hasPassed, boolean isNext) {
+        boolean isPlain = page.style().isPlain();
+        return hasPassed ? (isPlain ? "+" : "✓") : isNext ? (isPlain ? ">" : "→") : " ";
+    }
+
     /** The step's points as a column, if the project has tests with points. */
-    private String points(StepProgress step) {
-        if (card.max() == 0) {
+    private String points(List<TestScore> tests) {
+        if (!hasPoints) {
             return "";
         }
-        List<TestScore> tests = card.tests().stream()
-                .filter(test -> step.tests().contains(test.id()))
-                .toList();
         int max = tests.stream().mapToInt(TestScore::max).sum();
         int score = tests.stream().mapToInt(TestScore::score).sum();
         return "  " + Cells.padStart(max == 0 ? "" : Sentences.points(score, max), POINTS_WIDTH);

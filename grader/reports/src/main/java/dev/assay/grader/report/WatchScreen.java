@@ -43,11 +43,13 @@ public final class WatchScreen {
      * What a check or a stress search has found.
      *
      * @param lab lists all tests of a complete check; empty for a stress search
+     * @param known the last result of each test that has run in this session, by id
      * @param notes sentences that follow the result, such as advice and warnings
      */
     public record Content(
             Scorecard card,
             Optional<LabManifest> lab,
+            Map<String, TestScore> known,
             List<SourceFile> sources,
             Map<String, TraceFile> traces,
             List<String> notes) {}
@@ -72,9 +74,13 @@ public final class WatchScreen {
     private List<String> lines(Content content) {
         Optional<TestScore> failure = shownFailure(card);
         boolean hasRun = card.status() == Scorecard.Status.GRADED;
-        Optional<LabManifest> lab = content.lab().filter(_ -> hasRun);
-        Part steps = part(page -> lab.ifPresent(new TerminalProgress(card, page)::stepsOf));
-        Part count = part(page -> lab.ifPresent(new TerminalProgress(card, page)::summaryOf));
+        Optional<WatchProgress> progress =
+                content.lab().filter(_ -> hasRun).map(lab -> new WatchProgress(lab, card, content.known()));
+        Part steps = part(page -> progress.ifPresent(new TerminalProgress(card, page)::stepsOf));
+        Part stepNotes = part(page -> new TerminalProgress(card, page).notes());
+        Part count = part(page -> progress.ifPresent(new TerminalProgress(card, page)::summaryOf));
+        Part task = part(page -> progress.flatMap(WatchProgress::nextTask)
+                .ifPresent(next -> page.line(page.paint(Colour.BOLD, Cells.cut(next, page.width(), page.ellipsis())))));
         Part gap = part(page -> failure.ifPresent(_ -> page.line("")));
         Part heading =
                 part(page -> failure.ifPresent(test -> writer(page, content).title(test)));
@@ -97,13 +103,15 @@ public final class WatchScreen {
         grant(count, 1);
         grant(reason, FIRST_REASON_ROWS);
         grant(place, 1);
+        grant(task, 1);
         grant(notes, failure.isPresent() ? FIRST_NOTE_ROWS : ALL);
         grant(output, FIRST_OUTPUT_ROWS);
         grant(problems, FIRST_NOTE_ROWS);
         Stream.of(step, reason, heading, place, count, notes, output).forEach(part -> grant(part, ALL));
-        grant(steps, steps.lines.size() <= freeRows ? ALL : 0);
+        Stream.of(steps, stepNotes).forEach(part -> grant(part, part.lines.size() <= freeRows ? ALL : 0));
         Stream.of(problems, label, gap).forEach(part -> grant(part, ALL));
-        Stream<Part> body = Stream.of(steps, count, gap, heading, reason, place, step, label, output, problems);
+        Stream<Part> body =
+                Stream.of(steps, stepNotes, count, task, gap, heading, reason, place, step, label, output, problems);
         // The notes of a stress search are its progress.
         return (content.lab().isEmpty() ? Stream.concat(Stream.of(notes), body) : Stream.concat(body, Stream.of(notes)))
                 .flatMap(part -> shown(part).stream())

@@ -679,7 +679,8 @@ class StepsTest {
     }
 
     private static List<String> watched(Scorecard card, int rows) {
-        var content = new WatchScreen.Content(card, Optional.of(LAB.withPublicTests()), List.of(), Map.of(), List.of());
+        var content = new WatchScreen.Content(
+                card, Optional.of(LAB.withPublicTests()), Map.of(), List.of(), Map.of(), List.of());
         return WatchScreen.render(content, new TerminalCard.Style(false, 60, true), rows);
     }
 
@@ -711,7 +712,7 @@ class StepsTest {
     void aSmallWindowKeepsTheReasonTheLineAndTheLatestPrints() {
         assertEquals(
                 List.of(
-                        "Step B is unfinished: 0 passed, 1 failing, 3 not run,",
+                        "Step B is unfinished: 1 failing.",
                         "x P4  Title of P4",
                         "    why   The reason.",
                         "    at    s/Ring.java:9",

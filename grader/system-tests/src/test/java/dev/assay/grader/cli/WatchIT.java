@@ -51,13 +51,13 @@ class WatchIT {
         start("exec %s");
         String first = readUntil(MENU);
         assertContains("Step 3 is unfinished", first);
-        assertContains("not run, including steps 4, 5", first);
+        assertTrue(first.lines().anyMatch(line -> line.matches(" +4 .*not run *")), first);
         assertFalse(first.replace("[h] hint", "").contains("hint"), first);
         assertContains("explains all failures", type("help", MENU));
         assertContains("hint", type("h", MENU).replace("[h] hint", ""));
         List<ProcessHandle> warm = terminal.descendants().sorted().toList();
         assertContains("REPRODUCED", type("r", MENU));
-        assertContains("13 of 19 tests passed.", type("c", MENU));
+        assertContains("Step 3 is unfinished: 1 passed, 2 failing.", type("c", MENU));
         assertTrue(
                 type("a", MENU).lines().filter(line -> line.contains("rerun ")).count() > 1);
         assertContains("Each save runs X", type("s", MENU));

@@ -284,10 +284,13 @@ final class Examination {
                 // Students have no reference: their open tests run on their own classes throughout.
                 ? Optional.of(submission).filter(own -> !test.isHidden())
                 : Optional.of(loaders.reference(order, parent));
+        Optional<SolutionLoader> borrowed = loaders.borrowed(order, test, parent);
         TestContext fresh = TestContext.inChild(
-                submission, reference.map(ClassLoader.class::cast), order.rootSeedOf(test), order.seedFactor(),
+                submission, borrowed.or(() -> reference).map(ClassLoader.class::cast), order.rootSeedOf(test), order.seedFactor(),
                 attribution);
         TestContext testContext = only.map(fresh::repeating).orElse(fresh);
+        // Most tests never ask for the reference solution, so the copy is loaded on demand.
+        borrowed.ifPresent(copy -> testContext.borrow(() -> initializeFreeOfCharge(copy)));
         Submission.begin(testContext);
         long budget = budgets.next(test.part());
         Fuel.refill(budget);
@@ -385,6 +388,15 @@ final class Examination {
                 0,
                 trial.recording(),
                 replay));
+    }
+
+    private static void initializeFreeOfCharge(SolutionLoader loader) {
+        long[] fuel = Fuel.pause();
+        try {
+            loader.initializeAll();
+        } finally {
+            Fuel.resume(fuel);
+        }
     }
 
     /** Makes the classes ready, and judges what their static initialisers throw. */

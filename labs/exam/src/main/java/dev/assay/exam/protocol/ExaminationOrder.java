@@ -53,6 +53,9 @@ public record ExaminationOrder(
     /** Marks the classes of a student's own tests among those of the submission; no class name has a colon. */
     public static final String OWN_CLASS = "own:";
 
+    /** Marks the classes that differ in the copy of a submission that open tests use in place of the reference solution. */
+    public static final String BORROWED_CLASS = "borrowed:";
+
     /** The class that the grader adds to a submission to measure coverage. It must be loaded again for each test. */
     public static final String COVERAGE_PROBE = "dev.assay.grader.coverage.BlockProbe";
 
@@ -135,10 +138,18 @@ public record ExaminationOrder(
     public SortedMap<String, byte[]> classesFor(Test test) {
         SortedMap<String, byte[]> classes = new TreeMap<>();
         submission.forEach((name, bytes) -> {
-            if (!name.startsWith(GIVEN_CLASS) && (test.isOwn() || !name.startsWith(OWN_CLASS))) {
+            if (!name.startsWith(GIVEN_CLASS) && !name.startsWith(BORROWED_CLASS) && (test.isOwn() || !name.startsWith(OWN_CLASS))) {
                 classes.putIfAbsent(name.substring(name.indexOf(':') + 1), bytes);
             }
         });
+        return classes;
+    }
+
+    /** The classes of that copy for a test of the lab; empty if the order has no such copy. */
+    public SortedMap<String, byte[]> borrowedClasses(Test test) {
+        SortedMap<String, byte[]> marked = submission.subMap(BORROWED_CLASS, BORROWED_CLASS + Character.MAX_VALUE);
+        SortedMap<String, byte[]> classes = marked.isEmpty() || test.isOwn() ? new TreeMap<>() : classesFor(test);
+        classes.replaceAll((name, bytes) -> marked.getOrDefault(BORROWED_CLASS + name, bytes));
         return classes;
     }
 

@@ -170,6 +170,8 @@ public final class FrameCodec {
                 .flag(one.measuresCost()));
         sink.list(finished.observations().series(), Series.MAX_PER_TEST, "series", SeriesCodec::write);
         sink.texts(finished.observations().unsupportedCalls(), Finished.MAX_UNSUPPORTED_CALLS, MOST_NAME_CHARS);
+        sink.texts(finished.observations().borrowed().methods(), Finished.MAX_STUBS, MOST_NAME_CHARS)
+                .texts(finished.observations().borrowed().stubs(), Finished.MAX_STUBS, MOST_NAME_CHARS);
     }
 
     private static void output(FrameWriter sink, TestOutput output) {
@@ -329,7 +331,9 @@ public final class FrameCodec {
                                 source.list(Reach.MAX_SITUATIONS, () ->
                                         new Reach.BudgetUse(source.text(MOST_NAME_CHARS), source.number(), source.flag()))),
                         source.list(Series.MAX_PER_TEST, () -> SeriesCodec.read(source)),
-                        source.texts(Finished.MAX_UNSUPPORTED_CALLS, MOST_NAME_CHARS)));
+                        source.texts(Finished.MAX_UNSUPPORTED_CALLS, MOST_NAME_CHARS),
+                        new Observations.Borrowed(source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS),
+                                source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS))));
     }
 
     private static TestOutput output(FrameReader source) throws MalformedFrame {

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
  * @param reach how much a test of a lab with a contract has explored
  * @param series what a public test has measured for its plots, if the order asks for them
  * @param unsupportedCalls the calls that the test has made although the loopback network cannot imitate them
+ * @param borrowed the student's code that ran in place of the reference solution
  */
 public record Observations(
         long elapsedNanos,
@@ -34,7 +35,8 @@ public record Observations(
         BitSet probes,
         Reach reach,
         List<Series> series,
-        List<String> unsupportedCalls) {
+        List<String> unsupportedCalls,
+        Borrowed borrowed) {
     /** Nothing was noticed. */
     public static final Observations NONE = new Observations(
             0,
@@ -48,7 +50,16 @@ public record Observations(
             new BitSet(),
             Reach.NONE,
             List.of(),
-            List.of());
+            List.of(),
+            new Borrowed(List.of(), List.of()));
+
+    /**
+     * What an open test ran of the copy of a submission that replaces the reference solution.
+     *
+     * @param methods the steps' methods, as {@code Class.method}, except for stubs that throw
+     * @param stubs those of {@link Observations#stubs} that only the copy has reached
+     */
+    public record Borrowed(List<String> methods, List<String> stubs) {}
 
     /**
      * Where a failure belongs.
@@ -121,6 +132,10 @@ public record Observations(
         return with(copy -> copy.series = measured);
     }
 
+    public Observations borrowing(Borrowed code) {
+        return with(copy -> copy.borrowed = code);
+    }
+
     public Observations afterUnsupported(List<String> calls) {
         return with(copy -> copy.unsupportedCalls = calls);
     }
@@ -143,6 +158,7 @@ public record Observations(
         private Reach reach = Observations.this.reach;
         private List<Series> series = Observations.this.series;
         private List<String> unsupportedCalls = Observations.this.unsupportedCalls;
+        private Borrowed borrowed = Observations.this.borrowed;
     }
 
     private Observations with(Consumer<Copy> change) {
@@ -160,6 +176,7 @@ public record Observations(
                 copy.probes,
                 copy.reach,
                 copy.series,
-                copy.unsupportedCalls);
+                copy.unsupportedCalls,
+                copy.borrowed);
     }
 }

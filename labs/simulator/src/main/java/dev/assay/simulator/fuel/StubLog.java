@@ -13,6 +13,8 @@ import java.util.function.Predicate;
 public final class StubLog {
     private static final Set<String> REACHED = new LinkedHashSet<>();
     private static final Set<String> THROWING = new HashSet<>();
+    private static final Set<String> BORROWED_METHODS = new LinkedHashSet<>();
+    private static final Set<String> BORROWED_STUBS = new HashSet<>();
     private static boolean isOpen;
 
     private StubLog() {}
@@ -21,6 +23,8 @@ public final class StubLog {
     public static synchronized void open() {
         REACHED.clear();
         THROWING.clear();
+        BORROWED_METHODS.clear();
+        BORROWED_STUBS.clear();
         isOpen = true;
     }
 
@@ -36,7 +40,33 @@ public final class StubLog {
         if (isOpen) {
             REACHED.add(stub);
             THROWING.add(stub);
+            BORROWED_STUBS.remove(stub);
         }
+    }
+
+    /** Called instead of {@link #reachedThrowing} in the copy of a submission that replaces the reference solution. */
+    public static synchronized void reachedBorrowed(String stub) {
+        if (isOpen && REACHED.add(stub)) {
+            THROWING.add(stub);
+            BORROWED_STUBS.add(stub);
+        }
+    }
+
+    /** Called by each method of a step in that copy, with the method's name. */
+    public static synchronized void ranBorrowed(String method) {
+        if (isOpen) {
+            BORROWED_METHODS.add(method);
+        }
+    }
+
+    /** The methods that ran in that copy, in the order of their first calls. */
+    public static synchronized List<String> borrowedMethods() {
+        return List.copyOf(BORROWED_METHODS);
+    }
+
+    /** Whether a stub was reached only in that copy. */
+    public static synchronized boolean isBorrowed(String stub) {
+        return BORROWED_STUBS.contains(stub);
     }
 
     /** Whether one of the {@link #stubs} throws the skeleton's exception. */

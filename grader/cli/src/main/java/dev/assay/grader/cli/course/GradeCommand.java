@@ -249,7 +249,7 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
 
     private Job job(Audience audience, Optional<Classroom50.Call> classroom50) throws IOException {
         if (publicTests && (course.hasOverrides() || courseFile != null)) {
-            throw usage("%s cannot be combined with --public, because public tests award no points"
+            throw usage("%s cannot be combined with --public, because the public tests alone are not a grade"
                     .formatted(course.hasOverrides() ? "--overrides" : "--course"));
         }
         String id = courseFile == null ? labId : assignment().labId();

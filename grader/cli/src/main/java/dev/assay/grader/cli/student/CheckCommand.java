@@ -37,8 +37,8 @@ import picocli.CommandLine.Parameters;
                     + " Any points shown are for practice and are not your grade."
         },
         exitCodeList = {
-            "0:All tests passed.",
-            "1:A test failed, or was skipped because a test that it depends on failed.",
+            "0:All tests passed, apart from those that wait for a later step.",
+            "1:A test failed, a test that it depends on failed, or a test named with --test waits.",
             "2:The lab, path, step or test does not exist, or the project was updated during --watch.",
             "3:Your code does not compile, or uses something that is not allowed.",
             "4:Internal error. This is not a problem with your code."

@@ -115,7 +115,7 @@ record ProjectRuns(
                 yield RunResult.of(ExitCode.TROUBLE);
             }
             case Graded.Verdict verdict -> {
-                if (order.isEmpty() || exitCode(verdict.card()) == ExitCode.HOLDS) {
+                if (order.isEmpty() || exitCode(verdict.card(), selection) == ExitCode.HOLDS) {
                     requireNamedTests(verdict.card(), subject.lab(), selection);
                 }
                 List<PlotTable> plots = plots(verdict);
@@ -131,7 +131,7 @@ record ProjectRuns(
                 ContractEdits.warning(subject.path()).ifPresent(terminal::say);
                 new FailurePage(terminal, folder, Path.of(style.results()), "check.html")
                         .write(card, verdict.sources(), verdict.traces(), style, plots);
-                yield new RunResult(exitCode(verdict.card()), Optional.of(findings));
+                yield new RunResult(exitCode(verdict.card(), selection), Optional.of(findings));
             }
         };
     }
@@ -201,8 +201,8 @@ record ProjectRuns(
     private void advise(Scorecard card, SelectionOptions selection) throws IOException {
         subject.notice().besideVerdict(terminal);
         ProjectLab.omittedTests(subject.program(), subject.lab()).ifPresent(terminal.out()::println);
-        boolean showsPoints =
-                card.max() > 0 && (!style.hasMenu() || (!card.isSelection() && exitCode(card) == ExitCode.HOLDS));
+        boolean showsPoints = card.max() > 0
+                && (!style.hasMenu() || (!card.isSelection() && exitCode(card, selection) == ExitCode.HOLDS));
         if (showsPoints && card.status() == Scorecard.Status.GRADED) {
             terminal.out()
                     .println(
@@ -211,7 +211,7 @@ record ProjectRuns(
                                     : "These points are for practice: the real grade uses different random schedules.");
         }
         LabManifest lab = subject.lab().manifest();
-        if (exitCode(card) == ExitCode.HOLDS && !card.steps().isEmpty()) {
+        if (exitCode(card, selection) == ExitCode.HOLDS && !card.steps().isEmpty()) {
             AfterPassing next = new AfterPassing(lab, selection.step(lab), style);
             boolean namesTests = !selection.namedTests().isEmpty();
             (namesTests ? next.nextTask(card) : next.check(card))
@@ -230,11 +230,14 @@ record ProjectRuns(
                 !selection.namedTests().isEmpty());
     }
 
-    private static int exitCode(Scorecard card) {
+    /** A waiting test holds up nothing, unless the student asked for that very test. */
+    private static int exitCode(Scorecard card, SelectionOptions selection) {
         if (card.status() == Scorecard.Status.UNGRADABLE) {
             return ExitCode.UNGRADABLE;
         }
-        return card.tests().stream().allMatch(test -> test.status() == TestStatus.PASSED)
+        return card.tests().stream()
+                        .allMatch(test -> test.status() == TestStatus.PASSED
+                                || (test.waits() && !selection.namedTests().contains(test.id())))
                 ? ExitCode.HOLDS
                 : ExitCode.DOES_NOT_HOLD;
     }

@@ -4,6 +4,7 @@ import dev.assay.grader.StepwiseOrder;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.Failures;
 import dev.assay.grader.report.WatchScreen;
 import dev.assay.grader.score.Scorecard;
@@ -13,7 +14,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
@@ -22,6 +25,7 @@ import java.util.stream.Stream;
 /** What a watch session knows about the student's code, and which tests it therefore runs next. */
 final class WatchResults {
     private final StressFailures stressFailures = new StressFailures();
+    private final Map<String, TestScore> known = new HashMap<>();
     private RunResult lastCheck = RunResult.of(ExitCode.DOES_NOT_HOLD);
     private boolean isCurrent;
     private List<String> justFailed = List.of();
@@ -43,6 +47,11 @@ final class WatchResults {
     /** What the run behind {@link #shown} has said besides its findings. */
     List<String> notes() {
         return notes;
+    }
+
+    /** The last result of each test that a check of this session has run, by id. */
+    Map<String, TestScore> known() {
+        return Map.copyOf(known);
     }
 
     StressFailures stressFailures() {
@@ -89,17 +98,18 @@ final class WatchResults {
             check.findings()
                     .map(Findings::card)
                     .filter(card -> card.status() == Scorecard.Status.GRADED)
-                    .ifPresent(card -> justFailed = toRunFirst(card));
+                    .ifPresent(card -> {
+                        justFailed = toRunFirst(card, printing.subject().lab().manifest());
+                        card.tests().forEach(test -> known.put(test.id(), test));
+                    });
             if (stress.isPresent() && check.exitCode() == ExitCode.HOLDS) {
                 accept(
                         stress.get(),
                         ofStress,
                         List.of("The %d other tests that ran have passed."
-                                .formatted(check.findings()
-                                        .orElseThrow()
-                                        .card()
-                                        .tests()
-                                        .size())));
+                                .formatted(check.findings().orElseThrow().card().tests().stream()
+                                        .filter(test -> !test.waits())
+                                        .count())));
             } else {
                 accept(check, ofStress, ofCheck.lines());
             }
@@ -120,10 +130,12 @@ final class WatchResults {
 
     /**
      * The failures of the first unfinished step. While an example fails, graded tests are left out, because they take much
-     * longer. If the step only lacks code, all its tests are included, so that the screen counts those that pass.
+     * longer. If the step only lacks code, all its tests are included, so that the screen counts those that pass. So they
+     * are if an earlier task than the failure's is unfinished.
      */
-    private static List<String> toRunFirst(Scorecard card) {
+    private static List<String> toRunFirst(Scorecard card, LabManifest lab) {
         return WatchScreen.shownFailure(card)
+                .filter(first -> !followsUnfinishedTask(first, card, lab))
                 .map(first -> Failures.toFixNow(card).stream()
                         .filter(test -> card.stepOf(test).equals(card.stepOf(first)))
                         .filter(test -> test.max() == 0 || first.max() > 0)
@@ -131,6 +143,13 @@ final class WatchResults {
                         .toList())
                 .or(() -> card.nextStep().map(StepProgress::tests))
                 .orElse(List.of());
+    }
+
+    private static boolean followsUnfinishedTask(TestScore failure, Scorecard card, LabManifest lab) {
+        return card.stepOf(failure).flatMap(step -> lab.guidance().step(step.id())).stream()
+                .anyMatch(step -> card.tests().stream()
+                        .filter(test -> test.hasFailed() && step.tests().contains(test.id()))
+                        .anyMatch(test -> step.taskIndex(test.id()) < step.taskIndex(failure.id())));
     }
 
     /** Runs a stress search. Its findings are shown and kept only if it has found a bug. Empty if it was interrupted. */

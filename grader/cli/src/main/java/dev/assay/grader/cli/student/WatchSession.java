@@ -152,6 +152,7 @@ final class WatchSession {
                         new WatchScreen.Content(
                                 found.card(),
                                 Optional.of(lab.withPublicTests()).filter(_ -> found.origin() == Findings.Origin.CHECK),
+                                results.known(),
                                 found.sources(),
                                 found.traces(),
                                 notes),

@@ -2,6 +2,7 @@ package dev.assay.grader.report.html;
 
 import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.report.Failures;
+import dev.assay.grader.report.LaterCodeText;
 import dev.assay.grader.report.NotStarted;
 import dev.assay.grader.report.OutputText;
 import dev.assay.grader.report.StressSummary;
@@ -78,6 +79,7 @@ final class Tests {
             }
         });
         Failures.todo(test).ifPresent(todo -> fact(body, "To do", Element.of("bdi", "said").text(todo)));
+        LaterCodeText.of(test).ifPresent(note -> fact(body, "Note", Element.of("bdi", "said").text(note)));
         test.hint().ifPresent(hint -> fact(body, "Hint", Element.of("span", "hint").lines(hint)));
         output(body, test);
         List<String> calls = Failures.calls(test);

@@ -3,6 +3,7 @@ package dev.assay.exam.child.loading;
 import dev.assay.exam.protocol.ExaminationOrder;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -15,7 +16,8 @@ public final class SolutionLoaders {
     private enum Use {
         PUBLIC_TESTS,
         HIDDEN_TESTS,
-        REFERENCE
+        REFERENCE,
+        BORROWED
     }
 
     private final Map<Use, SolutionLoader> latest = new EnumMap<>(Use.class);
@@ -34,6 +36,15 @@ public final class SolutionLoaders {
     /** The loader of the reference solution, for an order that has one. */
     public SolutionLoader reference(ExaminationOrder order, SubmissionClassLoader parent) {
         return reused(Use.REFERENCE, SolutionLoader.REFERENCE, order.reference(), parent);
+    }
+
+    /** The loader of the copy of the submission that replaces the reference solution. Its failures are the student's. */
+    public Optional<SolutionLoader> borrowed(
+            ExaminationOrder order, ExaminationOrder.Test test, SubmissionClassLoader parent) {
+        SortedMap<String, byte[]> classes = order.borrowedClasses(test);
+        return classes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(reused(Use.BORROWED, SolutionLoader.SUBMISSION, classes, parent));
     }
 
     private SolutionLoader reused(

@@ -1,6 +1,7 @@
 package dev.assay.exam.child.verdict;
 
 import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.protocol.Observations;
 import dev.assay.exam.protocol.Tracing;
 import dev.assay.simulator.Blame;
 import dev.assay.simulator.fuel.StubLog;
@@ -35,11 +36,15 @@ public final class ReachedStubs {
         StubLog.close(stub -> origins.contains(stub) || (!isStudents && !afterwards.contains(stub)));
     }
 
-    /** Adds the recorded stubs to the result of a test that has not passed. */
+    /** Adds the borrowed code that a test has run to its result, and the recorded stubs if it has not passed. */
     public static Finished addedTo(Finished result) {
-        return result.status() == Finished.Status.PASSED || StubLog.isEmpty()
+        List<String> stubs = result.status() == Finished.Status.PASSED ? List.of() : reported();
+        var borrowed = new Observations.Borrowed(
+                StubLog.borrowedMethods().stream().limit(Finished.MAX_STUBS).toList(),
+                stubs.stream().filter(StubLog::isBorrowed).toList());
+        return stubs.isEmpty() && borrowed.methods().isEmpty()
                 ? result
-                : result.observing(seen -> seen.reaching(reported()));
+                : result.observing(seen -> seen.reaching(stubs).borrowing(borrowed));
     }
 
     /**
