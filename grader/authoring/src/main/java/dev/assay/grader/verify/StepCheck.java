@@ -22,9 +22,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,6 +44,7 @@ final class StepCheck {
     private final SolutionExaminer gradedExaminer;
     private final SortedMap<String, byte[]> reference;
     private final VerifyOptions options;
+    private final Map<Integer, Built> afterSteps = new ConcurrentHashMap<>();
 
     /**
      * @param gradedExaminer runs the graded tests, and may skip those that behave as in the reference solution
@@ -63,8 +66,12 @@ final class StepCheck {
         this.options = options;
     }
 
-    /** One result for each step. */
-    List<VerifyReport.Result> run(VerifyFindings findings) {
+    /**
+     * One result for each step.
+     *
+     * @param isOfPack whether tests that hold up a student only when they are open are warnings instead of problems
+     */
+    List<VerifyReport.Result> run(VerifyFindings findings, boolean isOfPack) {
         String manifest = "labs/%s/lab.json: ".formatted(lab.manifest().id());
         solutions
                 .unknownMethods()
@@ -84,12 +91,23 @@ final class StepCheck {
         }
         List<VerifyFindings> found =
                 Parallel.map(IntStream.rangeClosed(0, steps.size()).boxed().toList(), options.atOnce(), this::check);
+        List<VerifyFindings> whenOpen = OpenStepCheck.run(
+                lab,
+                IntStream.rangeClosed(1, steps.size())
+                        .mapToObj(done -> Optional.ofNullable(afterSteps.get(done)))
+                        .toList(),
+                examiner);
         List<VerifyReport.Result> results = new ArrayList<>();
         for (int done = 0; done <= steps.size(); done++) {
             String solution = done == 0
                     ? "the skeleton "
                     : "the solution of step %s ".formatted(steps.get(done - 1).id());
             VerifyFindings one = found.get(done);
+            if (done > 0 && one.problems.isEmpty()) {
+                (isOfPack ? one.warnings : one.problems).addAll(whenOpen.get(done - 1).problems);
+                one.troubles.addAll(whenOpen.get(done - 1).troubles);
+            }
+            one.warnings.forEach(warning -> findings.warnings.add(manifest + solution + warning));
             one.problems.forEach(problem -> findings.problems.add(manifest + solution + problem));
             one.troubles.forEach(trouble -> findings.troubles.add(manifest + solution + trouble));
             if (done > 0) {
@@ -110,6 +128,7 @@ final class StepCheck {
         try {
             Optional<Built> inOrder = build(solutions.after(done), "", findings);
             if (inOrder.isPresent()) {
+                afterSteps.put(done, inOrder.get());
                 check(done, inOrder.get(), findings);
             }
         } catch (Overlay.Invalid e) {
@@ -196,7 +215,7 @@ final class StepCheck {
         });
     }
 
-    private record Built(SubmittedSources sources, PreparedSolution.Fit fit, UnwrittenCode unwritten) {}
+    record Built(SubmittedSources sources, PreparedSolution.Fit fit, UnwrittenCode unwritten) {}
 
     private Optional<Built> build(SubmittedSources sources, String problemPrefix, VerifyFindings findings) {
         PreparedSolution prepared = examiner.prepare(sources);
@@ -251,7 +270,7 @@ final class StepCheck {
         return tests;
     }
 
-    private static void requirePassed(List<Outcome> outcomes, String problem, VerifyFindings findings) {
+    static void requirePassed(List<Outcome> outcomes, String problem, VerifyFindings findings) {
         List<Outcome> failed =
                 outcomes.stream().filter(outcome -> !outcome.hasPassed()).toList();
         if (!failed.isEmpty()) {
@@ -306,7 +325,7 @@ final class StepCheck {
     }
 
     /** The outcomes of a run. If there are none, the findings say why. */
-    private static List<Outcome> outcomes(SolutionResult result, VerifyFindings findings) {
+    static List<Outcome> outcomes(SolutionResult result, VerifyFindings findings) {
         switch (result) {
             case SolutionResult.Examined examined -> {
                 return examined.outcomes();

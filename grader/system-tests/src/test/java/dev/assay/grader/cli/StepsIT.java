@@ -103,6 +103,31 @@ class StepsIT {
     }
 
     @Test
+    @DisplayName("verify warns the author of a pack if an open test fails at a later stub instead of waiting")
+    void openTests() throws Exception {
+        pack.replace(
+                "labs/tally/pom.xml",
+                "</project>",
+                "<properties><assay.reference.packed>true</assay.reference.packed></properties></project>");
+        pack.replace(
+                "labs/tally/src/hidden/java/course/tally/hidden/Graded.java",
+                "all.forEach(one -> {",
+                "expect(2, doubled(Submission.reference(TallySolution.class).tally(), 1)); all.forEach(one -> {");
+        String waiting = expect(0, "verify tally --only steps --strict", "3 of 3 steps");
+        assertFalse(waiting.contains("with open tests"), waiting);
+
+        pack.replace(
+                SteppedPack.COUNTER,
+                "return 2 * total;",
+                "// STUB: // TODO Double it.\n// STUB: return 0;\nreturn 2 * total;");
+        expect(
+                0,
+                "verify tally --only steps --strict",
+                "warnings:",
+                "the solution of step 2 fails the tests below in a project with open tests");
+    }
+
+    @Test
     @DisplayName("a finished task names the next one, and only the last task ticks the step")
     void tasks() throws Exception {
         Program assay = new Program(folder);
