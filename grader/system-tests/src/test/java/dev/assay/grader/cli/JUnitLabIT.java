@@ -362,6 +362,8 @@ class JUnitLabIT {
         Program.Result graded = assay.run("grade", "counter", "counter", "--labs", "pack", "--audience", "instructor");
         assertEquals(4, graded.exitCode(), graded.out());
         assertContains(graded.err(), "SecretTest#secret, which the lab no longer has");
+        assertContains(
+                assay.run("grade", "counter", "counter", "--labs", "pack").err(), "run `assay verify` on it");
         assertContains(assay.run("verify", "counter", "--labs", "pack").out(), "closed tests no longer exist");
 
         Files.writeString(

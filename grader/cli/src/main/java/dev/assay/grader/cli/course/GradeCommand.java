@@ -304,7 +304,8 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
         } else {
             terminal.say("internal error (not a problem with the submission): "
                     + (audience == Audience.INSTRUCTOR ? trouble.message() : RunReport.FOR_INSTRUCTORS
-                            + "; run `assay doctor` to check this machine, and make sure that it has free disk space and memory"));
+                            + ". If the lab was edited, run `assay verify` on it. Otherwise, run `assay doctor` to check this machine,"
+                            + " and make sure that it has free disk space and memory."));
             terminal.say("details are in " + runJson);
         }
         return ExitCode.TROUBLE;
