@@ -138,6 +138,8 @@ class ImportedMaterialsIT {
                 assertTrue(Files.exists(zip.getPath("tables", path)), path);
             }
             assertTrue(Files.exists(zip.getPath("tables/src/main/resources/names.txt")));
+            assertTrue(Files.readString(zip.getPath("tables/docs/reference/submissions.md"))
+                    .contains("](what-you-may-use-junit.md)"));
             assertFalse(Files.readString(zip.getPath("tables/src/main/java/Tables.java"))
                     .contains("path.length"));
         }

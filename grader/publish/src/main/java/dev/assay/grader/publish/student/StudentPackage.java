@@ -235,6 +235,7 @@ public final class StudentPackage {
         }
         bundle.add(WRITING_TESTS, Resources.text(StudentPackage.class, "junit-writing-tests.md.template").replace("@worth@", hasGoals ? GOALS + " Tests that you add to a supplied file count too." : NO_GOALS));
         Map<String, String> guides = pages(JUNIT_GUIDES, bundle);
+        guides.replaceAll((_, text) -> text.replace("](what-you-may-use.md)", "](what-you-may-use-junit.md)"));
         guides.put(JUNIT_ALLOWED, AllowedPage.markdown(lab.manifest().setup()));
         addLinked(bundle, guides);
         List<String> ofMain = ImportRecord.in(sources(), lab.manifest().id()).mainResources();
