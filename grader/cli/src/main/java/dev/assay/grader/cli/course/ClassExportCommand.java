@@ -78,7 +78,7 @@ final class ClassExportCommand extends LabCommand {
     @Option(
             names = "--lab",
             paramLabel = "LAB",
-            description = "Export only this lab. The formats `moodle` and `lti` require this option.")
+            description = "Export only this lab. A format for a platform, such as `moodle` or `lti`, requires this option.")
     private String labId;
 
     @Option(
@@ -105,8 +105,8 @@ final class ClassExportCommand extends LabCommand {
     @Option(
             names = "--out-of",
             paramLabel = "N",
-            description = "The assignment's maximum points in Moodle (default: the lab's maxPoints). This option applies"
-                    + " to `--format moodle`. Exports for Canvas and LTI do not need it.")
+            description = "The assignment's maximum points on the platform (default: the lab's maxPoints), for a format"
+                    + " that scales grades, such as `moodle`. Exports for Canvas and LTI do not need it.")
     private BigDecimal outOf = HUNDRED;
 
     @Option(
