@@ -158,7 +158,8 @@ class TracedFailuresIT {
 
         assertTrue(stress.err().contains("X12 failed: create was called"), stress.err());
         assertTrue(stress.out().contains("1 of 2 stress tests failed."), stress.out());
-        assertTrue(replay.contains("REPRODUCED") && replay.strip().endsWith("X12.json project --all-steps"), replay);
+        assertTrue(replay.contains("REPRODUCED") && replay.contains("X12.json project --all-steps\n"), replay);
+        assertTrue(replay.strip().lines().toList().getLast().startsWith("Why it failed: create was called"), replay);
         assertTrue(replay.contains("[payment/Charges.java:") && replay.contains("claim:"), replay);
         String all = assay.run("replay", "assay-out/traces/X12.json", "project", "--all-steps")
                 .out();
