@@ -108,7 +108,7 @@ record StressWorkload(Method method, AlsoRuns use, Method test) {
             throw new IllegalStateException(
                     "@AlsoRuns names a method that %s does not have: %s".formatted(type.getName(), own));
         }
-        if (own.isEmpty() || context.isStudentsCopy()) {
+        if (own.isEmpty() || context.isOwnReference()) {
             return submitted;
         }
         Object reference = context.reference(type);

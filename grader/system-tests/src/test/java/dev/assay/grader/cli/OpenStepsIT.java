@@ -56,6 +56,18 @@ class OpenStepsIT {
     }
 
     @Test
+    void aStressWorkloadWaitsForTheClassesThatGradingTakesFromTheReference() throws Exception {
+        expect(0, "start raft-key-value work");
+        String replica = "src/main/java/raftkv/MachineReplica.java";
+        Files.copy(
+                Checkout.root().resolve("solutions/raft-key-value/reference/" + replica),
+                folder.resolve("work/" + replica),
+                StandardCopyOption.REPLACE_EXISTING);
+
+        expect(0, "check work --part A", "wait for step 4 (KeyValueMachine.apply)");
+    }
+
+    @Test
     void theFailuresOfALaterStepComeBeforeThoseThatItsCodeCauses() throws Exception {
         expect(0, "start file-storage work");
         write("Metadata", "Sweeper");
