@@ -8,6 +8,7 @@ import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -86,8 +87,14 @@ public record JUnitSources(
                 LabManifest.readHead(lab.resolve(Lab.MANIFEST)).setup());
     }
 
-    /** The same sources with other libraries and another setup. Only the standard runtime keeps the working folder's files. */
+    /** The same sources and resources with other libraries and another setup. */
     public JUnitSources with(List<Path> otherLibraries, JUnitSetup other) {
+        return new JUnitSources(reference, starter, publicTests, hiddenTests, otherLibraries, other);
+    }
+
+    /** The same lab in a runtime. Only the standard runtime keeps the working folder's files. */
+    public JUnitSources in(JUnitRuntime runtime) {
+        JUnitSetup other = setup.in(runtime);
         UnaryOperator<Tests> fitted = tests -> {
             SortedMap<String, byte[]> resources = new TreeMap<>(tests.resources());
             resources
@@ -97,7 +104,7 @@ public record JUnitSources(
             return new Tests(tests.sources(), resources);
         };
         return new JUnitSources(
-                reference, starter, fitted.apply(publicTests), fitted.apply(hiddenTests), otherLibraries, other);
+                reference, starter, fitted.apply(publicTests), fitted.apply(hiddenTests), libraries, other);
     }
 
     /** The same lab with other tests. */

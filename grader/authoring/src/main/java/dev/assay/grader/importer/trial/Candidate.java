@@ -81,7 +81,7 @@ public final class Candidate {
             Compiler compiler)
             throws IOException {
         JUnitRuntime runtime = demand.runtime();
-        build = JUnitBuild.of(project.with(project.libraries(), project.setup().in(runtime)), program, compiler);
+        build = JUnitBuild.of(project.in(runtime), program, compiler);
         Optional<JUnitSetup> earlier = start.tests().isEmpty() ? Optional.empty() : Optional.of(start.setup());
         access = new LibraryAccess(build, project.setup().project().mainLibraries(), earlier, demand);
         JUnitSetup setup = new JUnitSetup(
@@ -91,7 +91,7 @@ public final class Candidate {
                 access.allowed(),
                 start.setup().threads(),
                 project.setup().project());
-        sources = project.with(build.usedLibraries(), setup);
+        sources = project.in(runtime).with(build.usedLibraries(), setup);
         tests = new TestList(build.publicTests(), build.hiddenTests());
         if (tests.methods().isEmpty()) {
             throw new InvalidLab(
