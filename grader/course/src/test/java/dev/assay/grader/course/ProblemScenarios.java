@@ -673,7 +673,7 @@ record ProblemScenarios(FakeCourse course) {
         rescoreWithRule(labDigest, status, testStatus, Scorecard.CPU_TIME, students);
     }
 
-    /** Ada hands in this project on time, and then one that fails after an unsupported call. */
+    /** Ada submits this project on time, and then one that fails after an unsupported call. */
     void failAfter(String project, String time) throws Exception {
         course.project("final", 90);
         roster("ada,%s,2020-10-08 22:00\nada,final,%s\nbo,partial,2020-10-09 22:00".formatted(project, time));
