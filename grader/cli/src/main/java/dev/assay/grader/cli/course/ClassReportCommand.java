@@ -83,7 +83,7 @@ final class ClassReportCommand extends LabCommand {
                 + (grades.ledger().labOf(labId).equals(labId) ? "" : " (" + labId + ")");
         Optional<SolutionMatches> matches = SolutionDigests.find(LabPacks.asBuilt(spec), grades.ledger().labOf(labId))
                 .map(solutions -> new SolutionMatches(solutions, all, grades.store()));
-        return new ClassReport(title, attempts, all, grades.similarity(labId), isAnonymous)
+        return new ClassReport(title, all, grades.similarity(labId), isAnonymous)
                 .html(ComparedAttempts.of(grades.ledger(), labId, all), matches);
     }
 }

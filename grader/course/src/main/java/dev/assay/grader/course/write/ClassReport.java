@@ -45,7 +45,7 @@ public final class ClassReport {
     private static final String LAST = "~";
 
     private final String title;
-    private final Map<String, Attempt> latest = new TreeMap<>();
+    private final Map<String, Attempt> counted = new TreeMap<>();
     private final List<Mark> marks;
     private final Optional<Similarity> similarity;
     private final boolean isAnonymous;
@@ -53,14 +53,12 @@ public final class ClassReport {
 
     /**
      * @param title the lab's name for people
-     * @param attempts what was handed in; of several by one student the last one is looked at
-     * @param marks the marks of everybody who takes the course
+     * @param marks the final grades of everybody who takes the course; the page describes the attempts that count
      * @param similarity which submissions look alike; empty if nobody has compared them
      * @param isAnonymous whether numbers stand in place of names
      */
     public ClassReport(
             String title,
-            List<Attempt> attempts,
             List<Mark> marks,
             Optional<Similarity> similarity,
             boolean isAnonymous) {
@@ -68,12 +66,12 @@ public final class ClassReport {
         this.marks = List.copyOf(marks);
         this.similarity = similarity;
         this.isAnonymous = isAnonymous;
-        attempts.forEach(attempt -> latest.put(attempt.student().id(), attempt));
+        marks.forEach(mark -> mark.attempt().ifPresent(attempt -> counted.put(mark.student().id(), attempt)));
         marks.stream()
                 .map(Mark::student)
                 // Marks come in the order of ids, and whoever knows those could count.
-                .sorted(Comparator.comparing(student -> isAnonymous && latest.containsKey(student.id())
-                        ? latest.get(student.id()).digest()
+                .sorted(Comparator.comparing(student -> isAnonymous && counted.containsKey(student.id())
+                        ? counted.get(student.id()).digest()
                         : LAST))
                 .forEach(student -> names.put(student.id(), isAnonymous
                         ? "student " + (names.size() + 1)
@@ -104,7 +102,7 @@ public final class ClassReport {
         page.put("grades", grades());
         page.put("title", title);
         page.put("students", marks.size());
-        page.put("handedIn", latest.size());
+        page.put("handedIn", counted.size());
         page.put("mean", points.isEmpty() ? "–" : decimal(points.stream().mapToInt(i -> i).average().orElseThrow()));
         page.put("median", points.isEmpty() ? "–" : decimal(median(points)));
         int maxPoints = marks.isEmpty() ? LabManifest.MAX_POINTS : marks.getFirst().lab().maxPoints();
@@ -127,8 +125,8 @@ public final class ClassReport {
         page.put("isCorrected", !corrected().isEmpty());
         page.put("waiting", namesOf(marks.stream().filter(Mark::isWaiting).map(mark -> mark.student().id()).toList()));
         page.put("missing", marks.stream()
-                .filter(mark -> !latest.containsKey(mark.student().id()) && !mark.isExcused() && !mark.isWaiting())
-                .map(mark -> names.get(mark.student().id()))
+                .filter(mark -> !counted.containsKey(mark.student().id()) && !mark.isExcused() && !mark.isWaiting())
+                .map(mark -> names.get(mark.student().id()) + (mark.isTooLate() ? " (too late to count)" : ""))
                 .toList());
         page.put("has", Stream.of("unwritten", "copies", "ungradable", "missing", "dearest")
                 .collect(Collectors.toMap(list -> list, list -> !((List<?>) page.get(list)).isEmpty())));
@@ -178,7 +176,7 @@ public final class ClassReport {
     /** Every test with points: who passed it, what it has cost the class, and by which rules. */
     private List<Map<String, Object>> tests() {
         Map<String, List<StoredScore.Test>> byId = new LinkedHashMap<>();
-        latest.values().stream()
+        counted.values().stream()
                 .filter(attempt -> attempt.score().isGraded())
                 .flatMap(attempt -> attempt.score().tests().stream())
                 .filter(test -> test.max() > 0)
@@ -222,8 +220,8 @@ public final class ClassReport {
     /** Every broken rule: what it has cost the class, and the ways in which it was broken, with who did it so. */
     private List<Map<String, Object>> rules() {
         Map<String, List<Breach>> byRule = new TreeMap<>();
-        long graded = latest.values().stream().filter(attempt -> attempt.score().isGraded()).count();
-        for (Attempt attempt : latest.values()) {
+        long graded = counted.values().stream().filter(attempt -> attempt.score().isGraded()).count();
+        for (Attempt attempt : counted.values()) {
             attempt.score().tests().stream()
                     .filter(StoredScore.Test::showsBug)
                     .collect(Collectors.groupingBy(test -> test.rule().orElse("?")))
@@ -256,7 +254,7 @@ public final class ClassReport {
     /** Who has handed in the same sources as somebody else, to the byte: the largest groups first. */
     private List<Map<String, Object>> copies(Collection<Attempt> compared) {
         return compared.stream()
-                .filter(attempt -> attempt.stored().wasRead())
+                .filter(attempt -> attempt.stored().wasRead() && counted.containsKey(attempt.student().id()))
                 .collect(Collectors.groupingBy(Attempt::digest, TreeMap::new, Collectors.toList()))
                 .values().stream()
                 .filter(group -> group.size() > 1)
@@ -317,7 +315,7 @@ public final class ClassReport {
 
     /** The students who have not written some code yet, grouped by the tests that need it. */
     private List<Map<String, String>> unwritten() {
-        Map<String, List<Attempt>> groups = latest.values().stream().collect(Collectors.groupingBy(
+        Map<String, List<Attempt>> groups = counted.values().stream().collect(Collectors.groupingBy(
                 attempt -> attempt.score().tests().stream()
                         .filter(test -> test.max() > 0 && test.isNotStarted())
                         .map(StoredScore.Test::id)
@@ -332,7 +330,7 @@ public final class ClassReport {
     /** Submissions that fail the same tests by the same rules, the largest groups first. */
     private List<Map<String, Object>> clusters() {
         Map<Set<String>, List<Attempt>> groups = new HashMap<>();
-        for (Attempt attempt : latest.values()) {
+        for (Attempt attempt : counted.values()) {
             Set<String> shape = attempt.score().tests().stream()
                     .filter(StoredScore.Test::showsBug)
                     .map(test -> test.id() + test.rule().map(rule -> " (" + rule + ")").orElse(""))
@@ -369,7 +367,7 @@ public final class ClassReport {
     }
 
     private List<Map<String, Object>> dearest() {
-        return latest.values().stream()
+        return counted.values().stream()
                 .filter(attempt -> attempt.score().isMetered() && attempt.grade().cost().fuel() > 0)
                 .sorted(Comparator.comparingLong((Attempt attempt) -> -attempt.grade().cost().fuel())
                         .thenComparing(attempt -> attempt.student().id()))
@@ -382,7 +380,7 @@ public final class ClassReport {
     }
 
     private List<Map<String, Object>> ungradable() {
-        return latest.values().stream()
+        return counted.values().stream()
                 .filter(attempt -> !attempt.score().isGraded())
                 .map(attempt -> Map.<String, Object>of(
                         "student", names.getOrDefault(attempt.student().id(), "?"),

@@ -46,6 +46,31 @@ class ClassReportTest {
                 ids.contains("A1") ? Map.of("A1", "boot → RequestVote", "B1", "a longer way → RequestVote") : Map.of());
     }
 
+    /** The final grades of students for whom these attempts count. */
+    private static List<Mark> counting(List<Attempt> attempts) {
+        return attempts.stream()
+                .map(one -> new Mark(
+                        one.student(), "raft", Optional.of(one.points()), one.points(), Optional.empty(), 0, 0, false,
+                        Optional.of(one), Fixtures.NO_BASIS))
+                .toList();
+    }
+
+    @Test
+    @DisplayName("describes the attempts that count, and neither a later, worse one nor one that came too late")
+    void countedAttempts() {
+        Attempt best = attempt(Student.of("ann"));
+        Attempt tooLate = attempt(Student.of("bob"), "A1");
+        Mark bob = new Mark(
+                tooLate.student(), "raft", Optional.empty(), 0, Optional.empty(), 9, 0, false, Optional.empty(), Fixtures.NO_BASIS);
+        List<Mark> marks = List.of(counting(List.of(best)).getFirst(), bob);
+
+        String page = new ClassReport("Raft", marks, Optional.empty(), false).html(List.of(best, tooLate), Optional.empty());
+
+        assertTrue(page.contains("No graded submission violated a rule."), page);
+        assertTrue(page.contains("No two students submitted identical sources"), page);
+        assertTrue(page.contains("<li>bob (too late to count)</li>"), page);
+    }
+
     private static String page(boolean isAnonymous) {
         List<Attempt> attempts = List.of(
                 attempt(Student.of("ann"), "A1", "B1"), attempt(Student.of("bob"), "A1", "B1"), attempt(HOSTILE));
@@ -54,12 +79,13 @@ class ClassReportTest {
                         student, "raft",
                         attempts.stream().filter(one -> one.student().equals(student))
                                 .map(one -> one.score().score()).findFirst(),
-                        0, Optional.empty(), 0, 0, false, Optional.empty(), Fixtures.NO_BASIS))
+                        0, Optional.empty(), 0, 0, false,
+                        attempts.stream().filter(one -> one.student().equals(student)).findFirst(), Fixtures.NO_BASIS))
                 .toList();
         Similarity similarity = new Similarity(
                 List.of(new Similarity.Pair("ann", "bob", 87)), List.of(List.of("ann", "bob")), List.of("h"),
                 new Similarity.Known(0, 1, List.of(new Similarity.Match("bob", "2025/yuri", false, 93))));
-        return new ClassReport("Raft", attempts, marks, Optional.of(similarity), isAnonymous)
+        return new ClassReport("Raft", marks, Optional.of(similarity), isAnonymous)
                 .html(attempts, Optional.empty());
     }
 
@@ -83,7 +109,7 @@ class ClassReportTest {
                         Optional.empty(), List.of(), List.of(), true, Optional.empty(), Optional.empty(), Set.of(), Set.of()),
                         List.of(), Optional.empty(), false, false, List.of())));
         String page =
-                new ClassReport("Raft", List.of(), marks, Optional.empty(), false).html(List.of(), Optional.empty());
+                new ClassReport("Raft", marks, Optional.empty(), false).html(List.of(), Optional.empty());
         assertTrue(page.contains("<h2>Not graded yet</h2>\n<p>zoe</p>"), page);
         assertTrue(page.contains("No submission is missing."), page);
         assertTrue(!page(false).contains("Not graded yet"));
@@ -133,10 +159,10 @@ class ClassReportTest {
                         attempt.student(), "raft", Optional.of(attempt.points()), attempt.points(), Optional.empty(), 0,
                         0, false, Optional.of(attempt), Fixtures.NO_BASIS))
                 .toList();
-        String page = new ClassReport("Raft", attempts, marks, Optional.empty(), false).html(attempts, Optional.empty());
+        String page = new ClassReport("Raft", marks, Optional.empty(), false).html(attempts, Optional.empty());
         assertTrue(page.contains("<li>2 students, 60 points: Ann Lee (4711), bob</li>"), page);
         assertTrue(page.contains("<li>Ann Lee (4711): A1 corrected from 0 to 10 points: Bob&#39;s idea</li>"), page);
-        String anonymous = new ClassReport("Raft", attempts, marks, Optional.empty(), true).html(attempts, Optional.empty());
+        String anonymous = new ClassReport("Raft", marks, Optional.empty(), true).html(attempts, Optional.empty());
         assertFalse(anonymous.contains("4711") || anonymous.contains("Bob"), anonymous);
     }
 
@@ -162,21 +188,9 @@ class ClassReportTest {
         List<Attempt> attempts = List.of(
                 Fixtures.attempt(ann.student(), Optional.empty(), "f00d", ann.score(), ann.grade().cost(), Map.of()),
                 Fixtures.attempt(bob.student(), Optional.empty(), "beef", bob.score(), bob.grade().cost(), Map.of()));
-        List<Mark> marks = attempts.stream()
-                .map(one -> new Mark(
-                        one.student(),
-                        "raft",
-                        Optional.of(1),
-                        1,
-                        Optional.empty(),
-                        0,
-                        0,
-                        false,
-                        Optional.empty(),
-                        Fixtures.NO_BASIS))
-                .toList();
+        List<Mark> marks = counting(attempts);
         Similarity similarity = new Similarity(List.of(), List.of(), List.of());
-        String page = new ClassReport("Raft", attempts, marks, Optional.of(similarity), true).html(attempts, Optional.empty());
+        String page = new ClassReport("Raft", marks, Optional.of(similarity), true).html(attempts, Optional.empty());
         assertTrue(page.contains("<td class=\"number\" data-label=\"students\">1</td><td data-label=\"names\">student 2</td>"), page);
         assertFalse(page.contains("Not compared (too small"), page);
     }
@@ -188,20 +202,10 @@ class ClassReportTest {
                 "Raft", false, 0, 9_000, List.of(), Optional.of("ann-lee/A.java:3: cannot find symbol"), true);
         List<Attempt> attempts = List.of(Fixtures.attempt(
                 Student.of("ann"), Optional.empty(), "0", none, new StoredGrade.Cost(1, 0), Map.of()));
-        List<Mark> marks = List.of(new Mark(
-                Student.of("ann"),
-                "raft",
-                Optional.of(0),
-                0,
-                Optional.empty(),
-                0,
-                0,
-                false,
-                Optional.empty(),
-                Fixtures.NO_BASIS));
-        assertTrue(new ClassReport("Raft", attempts, marks, Optional.empty(), false)
+        List<Mark> marks = counting(attempts);
+        assertTrue(new ClassReport("Raft", marks, Optional.empty(), false)
                 .html(attempts, Optional.empty()).contains("<li>ann: ann-lee/A.java:3: cannot find symbol</li>"));
-        assertFalse(new ClassReport("Raft", attempts, marks, Optional.empty(), true)
+        assertFalse(new ClassReport("Raft", marks, Optional.empty(), true)
                 .html(attempts, Optional.empty()).contains("ann-lee"));
     }
 
@@ -211,7 +215,7 @@ class ClassReportTest {
         StoredScore score = new StoredScore("Raft", true, 0, 9_000, List.of(), Optional.empty(), false);
         List<Attempt> attempts = List.of(Fixtures.attempt(
                 Student.of("ann"), Optional.empty(), "0", score, new StoredGrade.Cost(2_000, 2_000_000_000), Map.of()));
-        assertFalse(new ClassReport("Raft", attempts, List.of(), Optional.empty(), false)
+        assertFalse(new ClassReport("Raft", counting(attempts), Optional.empty(), false)
                 .html(attempts, Optional.empty()).contains("million instructions"));
         assertTrue(page(false).contains("million instructions"));
     }
@@ -220,7 +224,7 @@ class ClassReportTest {
     @DisplayName("lists unwritten code apart from failures")
     void unwrittenCode() {
         List<Attempt> attempts = List.of(attempt(Student.of("ann"), "B1", "B1 unwritten"));
-        String page = new ClassReport("Raft", attempts, List.of(), Optional.empty(), false).html(attempts, Optional.empty());
+        String page = new ClassReport("Raft", counting(attempts), Optional.empty(), false).html(attempts, Optional.empty());
         assertTrue(page.contains("<h2>Not started</h2>"), page);
         assertFalse(page.contains("MB1"), page);
     }
