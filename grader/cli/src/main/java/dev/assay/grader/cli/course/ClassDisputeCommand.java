@@ -11,7 +11,6 @@ import dev.assay.grader.course.grading.Dispute;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
-import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import java.io.IOException;
@@ -97,8 +96,8 @@ final class ClassDisputeCommand extends LabCommand {
             terminal.out().println(dispute.isTheSame()
                     ? "The new result is identical, byte for byte."
                     : dispute.difference().isEmpty()
-                            ? "The new result differs, although nothing else has changed. " + (!lab.manifest().has(Capability.METERING)
-                                    ? "Results can vary in the standard runtime; the first one counts."
+                            ? "The new result differs, although nothing else has changed. " + (dispute.canVary()
+                                    ? "Results can vary in the standard runtime and at a limit of the machine; the first one counts."
                                     : "Please report this as a bug.")
                             : "The new result differs. This has also changed: %s.".formatted(dispute.difference()));
             terminal.say("wrote " + out);

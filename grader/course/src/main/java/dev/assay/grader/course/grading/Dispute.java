@@ -23,9 +23,10 @@ import java.util.List;
  *
  * @param isTheSame whether the grade came out as it is on file
  * @param difference what is another one than when it was graded: the lab, the grader, Java; empty if nothing is
+ * @param canVary whether the same inputs may give another result
  * @param evidence the sources, both grades, the recordings of all failures, and how to repeat one
  */
-public record Dispute(boolean isTheSame, String difference, Bundle evidence) {
+public record Dispute(boolean isTheSame, String difference, boolean canVary, Bundle evidence) {
     private static final String README = """
             # %s
             This folder contains everything that the score depends on. It does not identify the student.
@@ -79,12 +80,12 @@ public record Dispute(boolean isTheSame, String difference, Bundle evidence) {
                 GradeInputs now = grader.identity(lab);
                 GradeInputs then = filed.key().identity();
                 String difference = then.differenceTo(now);
+                boolean canVary = verdict.card().lab().canVary()
+                        || verdict.card().dependsOnMachine()
+                        || filed.score().dependsOnMachine();
                 String finding = isTheSame
                         ? "The two results are identical, byte for byte."
-                        : difference.isEmpty()
-                                ? "**The results differ although all inputs are the same. This should"
-                                        + " never happen; please report it as a bug in Assay.**"
-                                : "Changed since the original grading: " + difference + ".";
+                        : explanation(difference, canVary);
                 Bundle evidence = new Bundle()
                         .add("score.json", original)
                         .add("score-again.json", again)
@@ -97,9 +98,20 @@ public record Dispute(boolean isTheSame, String difference, Bundle evidence) {
                     evidence.add((submission.tests().contains(file) ? "submission/" : "submission/src/main/java/") + file.path(), file.text());
                 }
                 verdict.traces().forEach((id, trace) -> evidence.add("traces/" + id + ".json", TraceJson.bytes(trace)));
-                yield new Dispute(isTheSame, difference, evidence);
+                yield new Dispute(isTheSame, difference, canVary, evidence);
             }
         };
+    }
+
+    private static String explanation(String difference, boolean canVary) {
+        if (!difference.isEmpty()) {
+            return "Changed since the original grading: " + difference + ".";
+        }
+        return canVary
+                ? "The results differ although all inputs are the same. Results can vary in the standard runtime, and"
+                        + " in a test that reaches a limit of the machine. The original result counts."
+                : "**The results differ although all inputs are the same. This should never happen; please report it"
+                        + " as a bug in Assay.**";
     }
 
     private static String points(byte[] scoreJson) {
