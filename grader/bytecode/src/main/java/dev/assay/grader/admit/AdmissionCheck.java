@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -50,6 +49,9 @@ public final class AdmissionCheck {
     private final Replacements replacements;
     private final Rewriting rewriting;
 
+    /** What student code may use: a list for the JDK, and the library classes that it names, by internal name. */
+    record Access(AllowList jdk, Map<String, byte[]> library) {}
+
     /** What differs between the kinds of labs: how classes whose forbidden places are trapped become runnable. */
     interface Rewriting {
         /** The classes to check. Reports those that this kind of lab cannot take. */
@@ -60,6 +62,11 @@ public final class AdmissionCheck {
         /** The library classes that these classes may use, by internal name. */
         default Map<String, byte[]> library(Compiled.Classes compiled) {
             return Map.of();
+        }
+
+        /** What these classes could use if the lab allowed further top-level classes. Only the standard runtime can. */
+        default Access accessAllowing(Compiled.Classes compiled, Set<String> further) {
+            throw new UnsupportedOperationException("this kind of lab cannot allow further classes");
         }
 
         /** The factor by which the lab multiplies the limits on size. */
@@ -186,22 +193,29 @@ public final class AdmissionCheck {
      * It rewrites nothing and has no work limit, so use it only for a lab's own solution.
      */
     public Function<Set<String>, List<Refusal>> refusalsAllowing(Compiled.Classes compiled) {
+        Function<Set<String>, RefusalCollector> scan = scanAllowing(compiled);
+        return further -> scan.apply(further).all();
+    }
+
+    /** Scans the student's classes in the standard runtime, as if the lab allowed further top-level classes. */
+    private Function<Set<String>, RefusalCollector> scanAllowing(Compiled.Classes compiled) {
         Map<String, ClassModel> models = new TreeMap<>();
         Map<String, ClassOutline> shapes = new HashMap<>();
         compiled.bytes().forEach((name, bytes) -> models.put(name, ClassFile.of().parse(bytes)));
         models.forEach((name, model) -> shapes.put(name, ClassOutline.of(model)));
-        VisibleClasses here = world.withLibrary(rewriting.library(compiled)).with(shapes);
-        BiFunction<ClassModel, Set<String>, List<Refusal>> scan = (model, further) -> {
-            AllowList wider = allowed.andClasses(name -> further.contains(name.split("\\$", -1)[0]));
+        models.keySet().removeIf(compiled::isGiven);
+        ClassLimits limits = ClassLimits.STANDARD.times(rewriting.sizeFactor());
+        return further -> {
+            Access access = rewriting.accessAllowing(compiled, further);
+            VisibleClasses here = world.withLibrary(access.library()).with(shapes);
             RefusalCollector findings = new RefusalCollector(compiled.sources());
-            ForbiddenSupertypes supertypes = new ForbiddenSupertypes(here, wider, compiled::isGiven);
-            new ClassScan(model, here, wider, replacements, ClassLimits.STANDARD, supertypes, findings)
+            ForbiddenSupertypes supertypes = new ForbiddenSupertypes(here, access.jdk(), compiled::isGiven);
+            models.values().forEach(model -> new ClassScan(model, here, access.jdk(), replacements, limits, supertypes, findings)
+                    .keepingDeserializer(true)
                     .acceptingNestedLook(rewriting.removesImpostors())
-                    .run();
-            return findings.all();
+                    .run());
+            return findings;
         };
-        models.entrySet().removeIf(one -> compiled.isGiven(one.getKey()) || scan.apply(one.getValue(), Set.of()).isEmpty());
-        return further -> models.values().stream().flatMap(model -> scan.apply(model, further).stream()).toList();
     }
 
     private static Admission tooLarge(String message, String instead) {
@@ -257,7 +271,8 @@ public final class AdmissionCheck {
                 ClassScan scan = new ClassScan(model, here, allowed, replacements, limits, supertypes, findings)
                         .keepingDeserializer(rewriting.trustsGivenCode())
                         .acceptingNestedLook(rewriting.removesImpostors());
-                traps.put(name, rewriting.allowsAll() ? scan.checkSizesOnly() : scan.run());
+                Traps found = rewriting.allowsAll() ? scan.checkSizesOnly() : scan.run();
+                traps.put(name, rewriting.trustsGivenCode() ? found.keepingDeclarations() : found);
             }
         });
         if (findings.isFatal()) {
@@ -268,7 +283,13 @@ public final class AdmissionCheck {
         compiled.bytes().forEach((name, bytes) -> trapped.put(
                 ClassNameForms.internal(name),
                 traps.get(name).isEmpty() ? bytes : traps.get(name).write(writer, compiled.isGiven(name))));
-        return rewriting.rewrite(compiled, trapped, writer, findings);
+        Admission.Admitted admitted = rewriting.rewrite(compiled, trapped, writer, findings);
+        if (!rewriting.trustsGivenCode() || admitted.trapped().isEmpty()) {
+            return admitted;
+        }
+        List<Refusal> named =
+                RefusedClasses.addTo(admitted.trapped(), scanAllowing(compiled).andThen(RefusalCollector::refusedUses));
+        return new Admission.Admitted(admitted.classes(), admitted.unmetered(), named, admitted.excused(), admitted.given());
     }
 
     static SortedMap<String, byte[]> byBinaryName(Map<String, byte[]> classes) {

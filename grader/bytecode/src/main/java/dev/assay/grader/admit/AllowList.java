@@ -29,6 +29,7 @@ final class AllowList {
     private final List<Topic> topics = new ArrayList<>();
     private final List<Exclusion> exclusions = new ArrayList<>();
     private final Set<String> constants = new HashSet<>();
+    private final Set<String> expressions = new HashSet<>();
     private final Hierarchy jdk = new Hierarchy(_ -> null);
     private int version;
     /** The list that this one extends; null if there is none. */
@@ -148,6 +149,9 @@ final class AllowList {
             } else if (line.startsWith("static ")) {
                 Entry fields = entry(number, line.substring("static ".length()), group);
                 fields.members().forEach(field -> constants.add(fields.name() + "#" + field));
+            } else if (line.startsWith("expression ")) {
+                Entry calls = entry(number, line.substring("expression ".length()), group);
+                calls.members().forEach(chain -> expressions.add(calls.name() + "#" + chain));
             } else {
                 add(entry(number, line, group), number, line);
             }
@@ -235,6 +239,11 @@ final class AllowList {
     /** Whether a static field may be read even if its class may not be named. */
     boolean admitsConstant(String className, String field) {
         return constants.contains(className + "#" + field) || (base != null && base.admitsConstant(className, field));
+    }
+
+    /** Whether a chain of calls, such as {@link OwnClassLookup#EXPRESSION}, is allowed although its calls are not. */
+    boolean admitsExpression(String expression) {
+        return expressions.contains(expression) || (base != null && base.admitsExpression(expression));
     }
 
     private boolean lists(String className, String member, String overload) {

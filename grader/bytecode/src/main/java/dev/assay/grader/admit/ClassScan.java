@@ -159,10 +159,13 @@ final class ClassScan {
                     .filter(found -> !allowed.admits(found.className(), name, type)
                             || !typesOf(type).flatMap(one -> ClassNameForms.classOf(one).stream())
                                     .allMatch(this::isListed))
-                    .map(found -> new Refusal("", 0, Refusal.Rule.UNLISTED,
-                            "%s.%s may not be used, not even to implement an interface"
-                                    .formatted(ClassNameForms.shown(found.className()), name),
-                            "a different name for the method of your interface"));
+                    .map(found -> {
+                        findings.addRefusedUse(className, line, found.className(), name);
+                        return new Refusal("", 0, Refusal.Rule.UNLISTED,
+                                "%s.%s may not be used, not even to implement an interface"
+                                        .formatted(ClassNameForms.shown(found.className()), name),
+                                "a different name for the method of your interface");
+                    });
             if (refusal.isPresent()) {
                 return refusal;
             }
@@ -186,6 +189,7 @@ final class ClassScan {
 
     private Refusal inheriting(String name, String parent) {
         Replacements.Advice advice = replacements.insteadOf(parent);
+        findings.addRefusedUse(className, line, parent, "");
         return new Refusal("", 0, Refusal.Rule.UNLISTED,
                 "%s inherits from %s, which may not be used: %s"
                         .formatted(ClassNameForms.shown(name), ClassNameForms.shown(parent), advice.why()),
@@ -343,7 +347,7 @@ final class ClassScan {
             isForbidden = false;
             if (element instanceof ExceptionCatch handler) {
                 handler(handler, code);
-            } else if (!LogFormatSetting.isAt(elements, index) && !readsSerializedLambda(method, element)) {
+            } else if (!isAllowedExpression(elements, index) && !readsSerializedLambda(method, element)) {
                 element(element);
             }
             if (isForbidden) {
@@ -351,6 +355,11 @@ final class ClassScan {
             }
             index++;
         }
+    }
+
+    private boolean isAllowedExpression(List<CodeElement> code, int index) {
+        return LogFormatSetting.isAt(code, index)
+                || (allowed.admitsExpression(OwnClassLookup.EXPRESSION) && OwnClassLookup.isAt(code, index));
     }
 
     private void handler(ExceptionCatch handler, CodeAttribute code) {
@@ -486,6 +495,9 @@ final class ClassScan {
             Optional<VisibleClasses.Declared> declared = world.method(ownerName, name, type.descriptorString());
             member(ownerName, name, declared, Optional.of(type));
             signature(ownerName, name, declared, typesOf(type));
+            if (declared.filter(one -> BundleCalls.mustRedirect(one.className(), name, allowed)).isPresent()) {
+                traps.redirectBundleCalls(owner, type);
+            }
         }
     }
 
@@ -502,6 +514,7 @@ final class ClassScan {
         if (isListed(ownerName)) {
             return true;
         }
+        findings.addRefusedUse(className, line, ownerName, member);
         refuse(member.equals("<init>") ? ClassNameForms.shown(ownerName) : ClassNameForms.shown(ownerName) + "." + member,
                 replacements.insteadOf(ownerName, member));
         return false;
@@ -531,6 +544,7 @@ final class ClassScan {
         if (!isAdmitted) {
             String declaring = declared.map(VisibleClasses.Declared::className).orElse(ownerName);
             boolean isConstructor = name.equals("<init>");
+            findings.addRefusedUse(className, line, declaring, name);
             refuse(isConstructor ? "new " + ClassNameForms.shown(declaring) : ClassNameForms.shown(declaring) + "." + name,
                     isListed(declaring)
                             ? replacements.insteadOfMember(declaring, name)
@@ -547,16 +561,19 @@ final class ClassScan {
         types.flatMap(type -> ClassNameForms.classOf(type).stream())
                 .filter(type -> !isListed(type))
                 .findFirst()
-                .ifPresent(type -> refuse(
-                        "%s.%s with %s".formatted(
-                                ClassNameForms.shown(ownerName), name.equals("<init>") ? "new" : name, ClassNameForms.shown(type)),
-                        replacements.insteadOf(type)));
+                .ifPresent(type -> {
+                    findings.addRefusedUse(className, line, type, "");
+                    refuse("%s.%s with %s".formatted(
+                                    ClassNameForms.shown(ownerName), name.equals("<init>") ? "new" : name, ClassNameForms.shown(type)),
+                            replacements.insteadOf(type));
+                });
     }
 
     private void type(ClassDesc type) {
         Optional<String> name = ClassNameForms.classOf(type);
         if (name.isPresent() && !isListed(name.get())) {
             findings.addUnlistedType(name.get());
+            findings.addRefusedUse(className, line, name.get(), "");
             refuse(ClassNameForms.shown(name.get()), replacements.insteadOf(name.get()));
         }
     }

@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -45,6 +46,20 @@ final class CourseCode {
         this.givenSources = contract.sources();
         this.sizeFactor = contract.sizeFactor();
         this.bundled = bundled;
+    }
+
+    private CourseCode(CourseCode other, JUnitSetup setup) {
+        this.setup = setup;
+        this.library = other.library;
+        this.studentClasses = other.studentClasses;
+        this.givenSources = other.givenSources;
+        this.sizeFactor = other.sizeFactor;
+        this.bundled = other.bundled;
+    }
+
+    /** The same lab with further entries in {@code libraryClasses}. */
+    CourseCode allowing(Set<String> further) {
+        return new CourseCode(this, setup.allowing(further));
     }
 
     int sizeFactor() {

@@ -230,6 +230,13 @@ public final class JUnitLinker {
             }
 
             @Override
+            public AdmissionCheck.Access accessAllowing(Compiled.Classes compiled, Set<String> further) {
+                CourseCode wider = course.allowing(further);
+                return new AdmissionCheck.Access(
+                        wider.extend(allowed), wider.allowedFor(compiled.bytes().values()));
+            }
+
+            @Override
             public boolean allowsAll() {
                 return setup.allowsAll();
             }

@@ -1,5 +1,8 @@
 package dev.assay.grader.admit;
 
+import dev.assay.grader.lab.RefusedClass;
+import java.util.List;
+
 /**
  * Something in a submission that may not be there.
  *
@@ -8,8 +11,14 @@ package dev.assay.grader.admit;
  * @param rule which rule it breaks
  * @param message what it is, a sentence
  * @param instead what to do in its place, for people; never empty
+ * @param classes the classes that are refused at this place; known only in the standard runtime
  */
-public record Refusal(String file, int line, Rule rule, String message, String instead) {
+public record Refusal(String file, int line, Rule rule, String message, String instead, List<RefusedClass> classes) {
+    /** A refusal that names no classes. */
+    public Refusal(String file, int line, Rule rule, String message, String instead) {
+        this(file, line, rule, message, instead, List.of());
+    }
+
     /** What submissions are examined for. */
     public enum Rule {
         /** A class or member of the JDK that is not on the list. */

@@ -1,5 +1,6 @@
 package dev.assay.grader.admit;
 
+import dev.assay.grader.lab.RefusedClass;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ final class RefusalCollector {
     private final Map<Place, Refusal> refusals = new LinkedHashMap<>();
     private final Set<String> unlistedTypes = new HashSet<>();
     private final List<Refusal> excusedRefusals = new ArrayList<>();
+    private final Set<RefusedClasses.Use> refusedUses = new HashSet<>();
     private Set<String> excused = Set.of();
     private boolean isFatal;
 
@@ -44,6 +46,19 @@ final class RefusalCollector {
         } else {
             excusedRefusals.add(new Refusal(sources.get(className), line, rule, message, instead));
         }
+    }
+
+    /** Notes that a class of the submission uses a refused class. The member is empty if only the class is named. */
+    void addRefusedUse(String className, int line, String refusedClass, String member) {
+        refusedUses.add(new RefusedClasses.Use(sources.getOrDefault(className, ""), line, RefusedClass.of(refusedClass, member)));
+        if (refusedClass.equals("java.util.ListResourceBundle")) {
+            // Only the JDK's own getBundle finds a bundle that is a class.
+            addRefusedUse(className, line, "java.util.ResourceBundle", member);
+        }
+    }
+
+    Set<RefusedClasses.Use> refusedUses() {
+        return refusedUses;
     }
 
     List<Refusal> excused() {

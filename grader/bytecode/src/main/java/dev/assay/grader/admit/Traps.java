@@ -3,6 +3,7 @@ package dev.assay.grader.admit;
 import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
@@ -20,6 +21,7 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,10 +47,12 @@ final class Traps {
     /** The source line of each method that becomes a trap as a whole. */
     private final IdentityHashMap<MethodModel, Integer> replaced = new IdentityHashMap<>();
 
+    private final Set<BundleCalls.Target> bundleCalls = new HashSet<>();
+
     /** Whether the course wrote this class, so that a report does not list its forbidden places. */
     private boolean isGiven;
 
-    /** JUnit finds a student's tests by their annotations. */
+    /** JUnit finds a student's tests by their annotations, and so do libraries with a student's other methods. */
     private boolean keepsDeclarations;
 
     Traps(ClassModel model) {
@@ -70,6 +74,11 @@ final class Traps {
         replaced.put(method, line);
     }
 
+    /** Marks the calls of {@code ResourceBundle.getBundle} that have this owner and type. */
+    void redirectBundleCalls(ClassDesc owner, MethodTypeDesc type) {
+        bundleCalls.add(new BundleCalls.Target(owner, type));
+    }
+
     /** Keeps the annotations and the other attributes of the methods that get a trap. */
     Traps keepingDeclarations() {
         keepsDeclarations = true;
@@ -77,13 +86,13 @@ final class Traps {
     }
 
     boolean isEmpty() {
-        return places.isEmpty() && removed.isEmpty() && replaced.isEmpty();
+        return places.isEmpty() && removed.isEmpty() && replaced.isEmpty() && bundleCalls.isEmpty();
     }
 
     /** The class file with its traps. Those of a given class of a JUnit lab say that the student is not at fault. */
     byte[] write(ClassFile writer, boolean isGivenClass) {
         isGiven = isGivenClass;
-        return writer.transformClass(model, (builder, element) -> {
+        byte[] trapped = writer.transformClass(model, (builder, element) -> {
             if (element instanceof MethodModel method
                     && (places.containsKey(method) || replaced.containsKey(method))
                     && !removed.contains(method)) {
@@ -98,6 +107,10 @@ final class Traps {
                 builder.with(element);
             }
         });
+        return bundleCalls.isEmpty()
+                ? trapped
+                : writer.transformClass(
+                        writer.parse(trapped), ClassTransform.transformingMethodBodies(new BundleCalls(bundleCalls)));
     }
 
     private void write(CodeBuilder code, MethodModel method) {

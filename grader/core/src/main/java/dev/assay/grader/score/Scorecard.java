@@ -7,7 +7,9 @@ import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Overrides;
+import dev.assay.grader.lab.RefusedClass;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -63,6 +65,9 @@ public record Scorecard(
 
     /** The rule of a test whose failure may be the fault of the loopback network, so that staff should review it. */
     public static final String UNSUPPORTED_CALL = "UNSUPPORTED_CALL";
+
+    /** The rules of the tests that reached a forbidden call or an exit. */
+    public static final List<String> REFUSAL_RULES = List.of("FORBIDDEN", "EXIT");
 
     /** Copies the lists. */
     public Scorecard {
@@ -138,6 +143,15 @@ public record Scorecard(
 
     private static int rescaled(int score, int max, int newMax) {
         return max == 0 ? 0 : (int) Math.round((double) score * newMax / max);
+    }
+
+    /** The refused classes of the whole submission, sorted by name. They say nothing about what a test reached. */
+    public List<RefusedClass> refusedClasses() {
+        return refusals.stream()
+                .flatMap(one -> one.classes().stream())
+                .distinct()
+                .sorted(Comparator.comparing(RefusedClass::name))
+                .toList();
     }
 
     /** The step that a test belongs to, if any. */
@@ -448,6 +462,12 @@ public record Scorecard(
      * @param rule which rule of admission it breaks
      * @param message a sentence about it
      * @param instead what to do in its place
+     * @param classes the classes that are refused there; known only in the standard runtime, since version 0.11.0
      */
-    public record Refusal(String file, int line, String rule, String message, String instead) {}
+    public record Refusal(String file, int line, String rule, String message, String instead, List<RefusedClass> classes) {
+        /** A refusal that names no classes. */
+        public Refusal(String file, int line, String rule, String message, String instead) {
+            this(file, line, rule, message, instead, List.of());
+        }
+    }
 }

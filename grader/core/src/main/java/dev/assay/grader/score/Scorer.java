@@ -153,7 +153,7 @@ public final class Scorer {
                         .toList(),
                 refusals.stream()
                         .map(one -> new Scorecard.Refusal(
-                                one.file(), one.line(), one.rule().id(), one.message(), one.instead()))
+                                one.file(), one.line(), one.rule().id(), one.message(), one.instead(), one.classes()))
                         .toList(),
                 unwritten,
                 steps,

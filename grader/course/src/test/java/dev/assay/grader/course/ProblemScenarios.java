@@ -29,6 +29,7 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -226,6 +227,8 @@ record ProblemScenarios(FakeCourse course) {
             case CPU_TIME -> () -> rescore("lab", "graded", "spent", "ada");
             case UNSUPPORTED_CALL ->
                 () -> rescoreWithRule("lab", "graded", "failed", Scorecard.UNSUPPORTED_CALL, "ada");
+            case FORBIDDEN_CALL -> () -> regradeInStandardRuntime("ada", "FORBIDDEN", "-", "-");
+            case LOWERED_SCORE -> () -> regradeInStandardRuntime("ada", "-", "-", "assertion");
             case NO_RUBRIC_POINTS -> () -> rubric("ada,report,5,x");
             case ONLY_MANUAL_POINTS ->
                 () -> {
@@ -559,7 +562,7 @@ record ProblemScenarios(FakeCourse course) {
         course.update();
     }
 
-    private void roster(String rows) throws Exception {
+    void roster(String rows) throws Exception {
         course.write("roster.csv", "student,path,submitted_at\n" + rows);
         update();
     }
@@ -678,6 +681,35 @@ record ProblemScenarios(FakeCourse course) {
         course.project("final", 90);
         roster("ada,%s,2020-10-08 22:00\nada,final,%s\nbo,partial,2020-10-09 22:00".formatted(project, time));
         rescoreWithRule("lab", "graded", "failed", Scorecard.UNSUPPORTED_CALL, "ada");
+    }
+
+    /** Replaces the score of a student's last attempt. Its three tests are worth 20, 40 and 40, and pass with "-". */
+    void regradeInStandardRuntime(String student, String... rules) throws Exception {
+        update();
+        regradeInStandardRuntime(
+                course.book.ledger().counted("kv", student).getLast().stored(), rules);
+    }
+
+    void regradeInStandardRuntime(Submission stored, String... rules) {
+        List<String> tests = new ArrayList<>();
+        int total = 0;
+        for (int i = 0; i < rules.length; i++) {
+            int max = i == 0 ? 2000 : 4000;
+            boolean passes = rules[i].equals("-");
+            total += passes ? max : 0;
+            tests.add("""
+                    {"id": "A%d", "part": "A", "title": "", "visibility": "hidden", "status": "%s", "score": %d, "max": %d,
+                     "schedules": 1, "schedule": null, "line": null, "message": null, "needs": [], "rule": "%s"}""".formatted(i + 1, passes ? "passed" : "failed", passes ? max : 0, max, rules[i]));
+        }
+        String grader = "build " + course.store.writes();
+        byte[] json = """
+                {"lab": {"id": "kv", "title": "", "version": "1", "digest": "", "runtime": "standard"},
+                 "grader": {"version": "%s", "jdk": ""}, "submission": {"files": []}, "status": "graded", "score": %d,
+                 "max": 10000, "parts": [], "tests": [%s], "diagnostics": [], "refusals": []}""".formatted(grader, total, String.join(",", tests)).getBytes(StandardCharsets.UTF_8);
+        GradeKey key =
+                new GradeKey(stored.digest(), new GradeInputs("lab", grader, "25", Optional.empty(), Optional.empty()));
+        course.store.keep(key, json, new StoredGrade.Cost(1, 1), Map.of());
+        course.store.note("kv", stored, key, json);
     }
 
     private void rescoreWithRule(String labDigest, String status, String testStatus, String rule, String... students)

@@ -198,7 +198,7 @@ class UpdatePropertyTest {
             for (int fix = 0; fix < ROUNDS; fix++) {
                 int computed = 10 * random.nextInt(10);
                 regrade(fix, computed);
-                Map<Attempt, Integer> offered = new EarlierScores(course.book).offered("kv");
+                Map<Attempt, Integer> offered = new EarlierScores(course.book).offered("kv", course.term());
                 if (Math.max(floor, computed) < points) {
                     assertEquals(Map.of(attempt(), points * 100), offered);
                     course.book.keep("kv", attempt(), points * 100, "Kept.");

@@ -105,16 +105,16 @@ class UpdateReportTest {
         assertEquals(
                 List.of(
                         "kv: 6 grades rise by 20.",
-                        "kv: ada (Ada Quill)'s grade changes from 100 to 80, because the score is 80 instead of 100."),
+                        "kv: ada (Ada Quill)'s grade changes from 100 to 80, because the score is 80 instead of 100. In the regrade: the test weights changed."),
                 lines);
         report.offerEarlierScores(lines::add);
         assertTrue(lines.getLast().contains("assay class correct --lab kv --keep-scores"));
 
         EarlierScores earlier = new EarlierScores(course.book);
         Attempt ada = course.book.ledger().counted("kv", "ada").getFirst();
-        assertEquals(Map.of(ada, 100_00), earlier.offered("kv"));
+        assertEquals(Map.of(ada, 100_00), earlier.offered("kv", course.term()));
         course.book.correct("kv", ada, Optional.empty(), Optional.of(0), Optional.empty(), "Copied.");
-        assertEquals(Map.of(), earlier.offered("kv"));
+        assertEquals(Map.of(), earlier.offered("kv", course.term()));
     }
 
     @Test
@@ -126,7 +126,7 @@ class UpdateReportTest {
 
         earlier.offer(List.of(Map.of(new ReportedGrade.Key("kv", "bo"), before)), _ -> {});
 
-        assertEquals(Map.of(bo, 70_00), earlier.offered("kv"));
+        assertEquals(Map.of(bo, 70_00), earlier.offered("kv", course.term()));
     }
 
     @Test
@@ -138,7 +138,7 @@ class UpdateReportTest {
 
         earlier.offer(List.of(Map.of(new ReportedGrade.Key("kv", "bo"), before)), _ -> {});
 
-        assertEquals(Map.of(bo, 70_00), earlier.offered("kv"));
+        assertEquals(Map.of(bo, 70_00), earlier.offered("kv", course.term()));
     }
 
     @Test

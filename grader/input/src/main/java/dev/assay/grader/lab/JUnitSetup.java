@@ -1,7 +1,9 @@
 package dev.assay.grader.lab;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How a JUnit lab's code is compiled and run.
@@ -52,6 +54,20 @@ public record JUnitSetup(
 
     public JUnitSetup with(ProjectSettings other) {
         return new JUnitSetup(runtime, release, supplied, libraryClasses, threads, other);
+    }
+
+    /** The same setup with further entries in {@code libraryClasses}. */
+    public JUnitSetup allowing(Collection<String> further) {
+        List<String> all = Stream.concat(libraryClasses.stream(), further.stream())
+                .distinct()
+                .sorted()
+                .toList();
+        return new JUnitSetup(runtime, release, supplied, all, threads, project);
+    }
+
+    /** The line of lab.json that states {@code libraryClasses}. */
+    public String libraryClassesLine() {
+        return "\"libraryClasses\": [\"%s\"],".formatted(String.join("\", \"", libraryClasses));
     }
 
     /** Whether a lab with this setup has a capability. */

@@ -84,6 +84,10 @@ public final class FeedbackText {
         List<TestScore> failed = Failures.of(card);
         Advice.start(card).ifPresent(first -> first(first, failed));
         others();
+        ForbiddenUses.classesForStudent(card).ifPresent(classes -> {
+            line("");
+            paragraph(classes);
+        });
         NotStarted.of(card).ifPresent(work -> {
             line("");
             paragraph(NotStarted.TITLE + ". " + work.summary());

@@ -1,12 +1,14 @@
 package dev.assay.grader.report;
 
-import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.lab.RefusedClass;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.Refusal;
 import dev.assay.grader.score.Scorecard.TestScore;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Separates the forbidden uses that tests reached from the others. It reads only the reader's own scorecard, so it cannot
@@ -14,10 +16,6 @@ import java.util.regex.Pattern;
  */
 public final class ForbiddenUses {
     private static final String RULE = "FORBIDDEN";
-
-    /** A stored scorecard names the refused class only in the message. The group is its outermost class. */
-    private static final Pattern REFUSED_CLASS =
-            Pattern.compile("(?:^| )([a-z][a-z0-9.]*\\.[A-Z]\\w*)[\\w.]*(?:, which)? may not be used");
 
     private ForbiddenUses() {}
 
@@ -50,20 +48,42 @@ public final class ForbiddenUses {
         return count == 0 ? Optional.empty() : Optional.of(text.formatted(uses));
     }
 
-    /** Tells staff how to allow the JDK classes of these uses; empty if there are none, or the runtime cannot allow them. */
-    public static Optional<String> howToAllow(Scorecard card, List<Refusal> uses) {
-        List<String> classes = uses.stream()
-                .flatMap(use -> REFUSED_CLASS.matcher(use.message()).results())
-                .map(match -> match.group(1))
-                .filter(name ->
-                        ClassLoader.getPlatformClassLoader().getResource(name.replace('.', '/') + ".class") != null)
-                .distinct()
-                .toList();
-        return classes.isEmpty() || !card.lab().has(Capability.UNMODIFIED_LIBRARIES)
+    /** Lists the refused classes of the whole submission, if a test may have reached one. */
+    static Optional<String> classesForStudent(Scorecard card) {
+        List<String> names =
+                card.refusedClasses().stream().map(RefusedClass::name).toList();
+        return names.isEmpty() || reached(card).isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "to allow this, add to lab.json or extend its list: \"libraryClasses\": [\"%s\"] (whole classes, which may let students forge results)"
-                                .formatted(String.join("\", \"", classes)));
+                        "This lab does not allow the following, which your code uses: %s. A test fails if it reaches such a use."
+                                .formatted(Sentences.line(String.join(", ", names))));
+    }
+
+    /** Lines that tell staff how to allow classes in a lab with this setup; empty if allowing none of them would help. */
+    public static List<String> howToAllow(Collection<RefusedClass> classes, JUnitSetup setup) {
+        List<String> lines = new ArrayList<>();
+        List<String> allowable = missing(classes, RefusedClass.Kind.ALLOWABLE, setup);
+        if (!allowable.isEmpty()) {
+            lines.add("To allow %s, put this line into lab.json:".formatted(String.join(", ", allowable)));
+            lines.add(setup.allowing(allowable).libraryClassesLine());
+        }
+        List<String> risky = missing(classes, RefusedClass.Kind.RISKY, setup);
+        if (!risky.isEmpty()) {
+            lines.add(
+                    "These classes would let a student forge a result or read hidden tests. Add them to libraryClasses"
+                            + " in lab.json only if you accept that risk: \"%s\""
+                                    .formatted(String.join("\", \"", risky)));
+        }
+        return lines;
+    }
+
+    private static List<String> missing(Collection<RefusedClass> classes, RefusedClass.Kind kind, JUnitSetup setup) {
+        return classes.stream()
+                .filter(one -> one.kind() == kind && !setup.libraryClasses().contains(one.name()))
+                .map(RefusedClass::name)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private static boolean mayHaveReached(TestScore test, Refusal use, Scorecard card) {

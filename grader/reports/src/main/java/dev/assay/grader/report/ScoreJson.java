@@ -44,12 +44,7 @@ public final class ScoreJson {
                         .put("column", one.column())
                         .put("severity", one.severity())
                         .put("message", bounded(one.message())))
-                .put("refusals", card.refusals(), one -> new Json()
-                        .put("file", bounded(one.file()))
-                        .put("line", one.line())
-                        .put("rule", bounded(one.rule()))
-                        .put("message", bounded(one.message()))
-                        .put("instead", bounded(one.instead())));
+                .put("refusals", card.refusals(), ScoreJson::refusal);
         if (!card.unwritten().isEmpty()) {
             json.put("unwritten", card.unwritten(), ScoreJson::method);
         }
@@ -98,6 +93,18 @@ public final class ScoreJson {
         lab.runtime().ifPresent(runtime -> json.put("runtime", runtime));
         // Most courses take a lab as it is, and their files have no such field.
         return lab.overrides().isEmpty() ? json : json.put("overrides", lab.overrides().map(ScoreJson::bounded));
+    }
+
+    private static Json refusal(Scorecard.Refusal one) {
+        Json json = new Json()
+                .put("file", bounded(one.file()))
+                .put("line", one.line())
+                .put("rule", bounded(one.rule()))
+                .put("message", bounded(one.message()))
+                .put("instead", bounded(one.instead()));
+        return one.classes().isEmpty() ? json : json.put("classes", one.classes(), type -> new Json()
+                .put("name", bounded(type.name()))
+                .put("kind", type.kind().word()));
     }
 
     private static Json test(TestScore test) {

@@ -5,6 +5,7 @@ import dev.assay.exam.protocol.TestOutput;
 import dev.assay.grader.io.InvalidJson;
 import dev.assay.grader.io.JsonSyntax;
 import dev.assay.grader.io.JsonValue;
+import dev.assay.grader.lab.RefusedClass;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
@@ -52,12 +53,17 @@ final class ScoreReader {
                         text(one, "message"))),
                 json.get("refusals").list(one -> new Scorecard.Refusal(
                         text(one, "file"), number(one, "line"), text(one, "rule"), text(one, "message"),
-                        text(one, "instead"))),
+                        text(one, "instead"),
+                        one.get("classes").ifPresent().map(all -> all.list(ScoreReader::refusedClass)).orElse(List.of()))),
                 json.get("unwritten").ifPresent().map(all -> all.list(ScoreReader::method)).orElse(List.of()),
                 json.get("steps").ifPresent().map(all -> all.list(ScoreReader::step)).orElse(List.of()),
                 json.get("missedLines").ifPresent().map(all -> all.list(ScoreReader::missedLine)).orElse(List.of()),
                 json.get("sensitiveUses").ifPresent().map(all -> all.list(ScoreReader::sensitiveUse)).orElse(List.of()),
                 false);
+    }
+
+    private static RefusedClass refusedClass(JsonValue type) {
+        return new RefusedClass(text(type, "name"), type.get("kind").oneOf(RefusedClass.Kind.values(), RefusedClass.Kind::word));
     }
 
     private static SensitiveUse sensitiveUse(JsonValue use) {

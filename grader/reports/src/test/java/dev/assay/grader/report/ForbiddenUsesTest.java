@@ -3,13 +3,14 @@ package dev.assay.grader.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.lab.RefusedClass;
 import dev.assay.grader.report.TerminalCard.Detail;
 import dev.assay.grader.report.TerminalCard.Style;
 import dev.assay.grader.score.Scorecard;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Which forbidden uses a report explains, and which it only counts. */
@@ -62,13 +63,18 @@ class ForbiddenUsesTest {
     }
 
     @Test
-    void onlyJdkClassesInTheStandardRuntimeCanBeAllowed() {
-        Scorecard card = card("standard", AT_PROXY);
+    void theLineKeepsTheLabsEntriesAndAddsOnlyClassesThatHelp() {
+        List<RefusedClass> refused = List.of(
+                RefusedClass.of("java.lang.System", "exit"),
+                RefusedClass.of("java.lang.ProcessBuilder$Redirect", "PIPE"),
+                RefusedClass.of("java.lang.reflect.Proxy", "newProxyInstance"),
+                RefusedClass.of("web.Status", ""));
+        JUnitSetup setup = JUnitSetup.DEFAULT.allowing(List.of("web.Server"));
 
-        assertEquals(
-                Optional.of(
-                        "to allow this, add to lab.json or extend its list: \"libraryClasses\": [\"java.lang.reflect.Proxy\"] (whole classes, which may let students forge results)"),
-                ForbiddenUses.howToAllow(card, card.refusals()));
-        assertEquals(Optional.empty(), ForbiddenUses.howToAllow(card("threads", AT_PROXY), card.refusals()));
+        List<String> lines = ForbiddenUses.howToAllow(refused, setup);
+
+        assertEquals("\"libraryClasses\": [\"web.Server\", \"web.Status\"],", lines.get(1));
+        assertTrue(lines.get(2).endsWith("that risk: \"java.lang.reflect.Proxy\""), lines.get(2));
+        assertEquals(List.of(), ForbiddenUses.howToAllow(refused.subList(0, 2), setup));
     }
 }

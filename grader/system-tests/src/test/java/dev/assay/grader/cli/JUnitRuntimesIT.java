@@ -54,6 +54,9 @@ class JUnitRuntimesIT {
                 "waitsBesideTimer",
                 Map.of("deterministic", "FORBIDDEN", "threads", "assertion", "standard", "CPU_TIME")
                         .get(runtime));
+        if (runtime.equals("standard")) {
+            expected.put("logsToFile", "-");
+        }
         // On a real JVM, this copying takes about as long as the allowance that every timeout gets.
         if (runtime.equals("standard")) {
             submission.computeIfPresent("Work.java", (_, text) -> text.replace("n > 88_000; n--", "n > 0;"));

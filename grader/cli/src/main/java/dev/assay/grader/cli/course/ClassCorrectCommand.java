@@ -2,6 +2,7 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.CourseFile;
@@ -91,7 +92,7 @@ final class ClassCorrectCommand extends LabCommand {
         @Option(
                 names = "--keep-scores",
                 required = true,
-                description = "Keep each test score that a regrade has just lowered as a minimum for those sources.")
+                description = "Keep each test score that a regrade has lowered as a minimum for those sources.")
         private boolean keepsScores;
     }
 
@@ -160,8 +161,9 @@ final class ClassCorrectCommand extends LabCommand {
             throw usage("--keep-scores applies to every lowered grade; remove STUDENT, --test, --submission and --group");
         }
         try (Gradebook grades = store.openExisting()) {
-            MarksOption.requireLab(store, MarksOption.termAsLastUsed(store, grades), labId);
-            Map<Attempt, Integer> earlier = new EarlierScores(grades).offered(labId);
+            Term term = MarksOption.termAsLastUsed(store, grades);
+            MarksOption.requireLab(store, term, labId);
+            Map<Attempt, Integer> earlier = new EarlierScores(grades).offered(labId, term);
             if (earlier.isEmpty()) {
                 throw usage("%s has no scores to keep: no regrade has lowered a score, or those scores have changed since"
                         .formatted(labId));

@@ -7,6 +7,7 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.grading.ClassGrading;
@@ -174,7 +175,9 @@ final class ClassGradeCommand extends LabCommand {
                 new RunWarnings(labId, grades.ledger())
                         .of(before, results, added.changes())
                         .forEach(store::say);
-                ForbiddenCalls.of(grades, MarksOption.termAsLastUsed(store, grades), labId).forEach(store::say);
+                Term term = MarksOption.termAsLastUsed(store, grades);
+                ForbiddenCalls.of(grades, term, labId).forEach(store::say);
+                ForbiddenCalls.remedy(term, labId, lab.manifest()).forEach(store::say);
                 return summary(results, added.changes().number());
             }
         } catch (UnusableDataException unfit) {

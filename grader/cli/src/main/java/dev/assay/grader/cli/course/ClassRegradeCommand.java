@@ -22,7 +22,6 @@ import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -140,27 +139,11 @@ final class ClassRegradeCommand extends LabCommand {
     }
 
     private static String words(Change change) {
-        return "%s: %s -> %s, because of %s%s".formatted(
+        return "%s: %s -> %s, because of %s: %s".formatted(
                 PrintableText.line(change.student().id(), MOST_CHARS),
                 StoredScore.points(change.before().score()),
                 StoredScore.points(change.after().score()),
                 change.cause(),
-                tests(change));
-    }
-
-    private static String tests(Change change) {
-        List<String> changed = new ArrayList<>();
-        for (StoredScore.Test old : change.before().tests()) {
-            String now = change.after().test(old.id()).map(StoredScore.Test::status).orElse("removed");
-            if (!now.equals(old.status())) {
-                changed.add("%s %s -> %s".formatted(old.id(), old.status(), now));
-            }
-        }
-        for (StoredScore.Test now : change.after().tests()) {
-            if (change.before().test(now.id()).isEmpty()) {
-                changed.add("%s new, %s".formatted(now.id(), now.status()));
-            }
-        }
-        return changed.isEmpty() ? ": the test weights changed" : ": " + String.join(", ", changed);
+                change.after().changesSince(change.before()));
     }
 }

@@ -353,16 +353,15 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
                     + " If it was published with fewer steps or tests, grade it with the same --course or --overrides");
         }
         if (!publicTests && card.status() == Scorecard.Status.GRADED) {
-            sayHowToAllow(card);
+            sayHowToAllow(card, edition);
         }
         ContractEdits.warning(path).ifPresent(terminal::say);
     }
 
-    private void sayHowToAllow(Scorecard card) {
-        boolean isPlaceWithheld = reader == Reader.STUDENT && card.tests().stream().anyMatch(test -> test.isHidden() && test.hasFailed());
-        String caution = isPlaceWithheld ? " (`--audience instructor` leaves out classes that no test reached)" : "";
-        ForbiddenUses.howToAllow(card, ForbiddenUses.reached(card))
-                .ifPresent(advice -> terminal.say("for staff: the submission uses a forbidden JDK class; " + advice + caution));
+    private void sayHowToAllow(Scorecard card, Lab lab) {
+        if (!ForbiddenUses.reached(card).isEmpty() && !card.refusedClasses().isEmpty()) {
+            ForbiddenUses.howToAllow(card.refusedClasses(), lab.manifest().setup()).forEach(line -> terminal.say("for staff: " + line));
+        }
     }
 
     @Override

@@ -51,7 +51,7 @@ final class GradeEffect {
         } else {
             lines.summarized(changes.values()).forEach(options::say);
         }
-        new EarlierScores(store).offer(List.of(before), options::say);
+        new EarlierScores(store).offer(List.of(before), labId -> options.say(EarlierScores.advice(labId)));
         return changes.keySet();
     }
 

@@ -92,6 +92,7 @@ record Evidence(String text) {
         all.put(ProblemType.NO_TIME, of(digest));
         all.put(ProblemType.LATE_IN_CANVAS, of(digest));
         all.put(ProblemType.UNSUPPORTED_CALL, of(digest, attempt.score().testsWithUnsupportedCalls()));
+        all.put(ProblemType.FORBIDDEN_CALL, of(attempt.graded().digest()));
         all.put(ProblemType.WORKSHEET_MISMATCH, of(digest, attempt.storedAt()));
         all.put(ProblemType.LEFTOVER_ATTEMPT, attempt(labId, attempt));
         all.put(ProblemType.OVERWRITTEN_ATTEMPT, Released.VALUE_AND_FACT.of(file, digest));

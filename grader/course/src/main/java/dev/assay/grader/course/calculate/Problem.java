@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  */
 public record Problem(ProblemType type, String labId, List<Case> cases, Set<String> students) {
     private static final int ID_DIGITS = 6;
+    private static final Set<ProblemType> LISTED_BY_LINE = Set.of(
+            ProblemType.NOT_TESTED, ProblemType.DOUBTFUL_COPY, ProblemType.FORBIDDEN_CALL, ProblemType.LOWERED_SCORE);
 
     /**
      * One occurrence.
@@ -54,9 +56,9 @@ public record Problem(ProblemType type, String labId, List<Case> cases, Set<Stri
         return describe(_ -> true);
     }
 
-    /** The same for a terminal. Untested work takes a line for each student, because each has another reason. */
+    /** The same for a terminal. Some types take a line for each student, because each has another reason. */
     public List<String> lines() {
-        return type != ProblemType.NOT_TESTED && type != ProblemType.DOUBTFUL_COPY
+        return !LISTED_BY_LINE.contains(type)
                 ? List.of(describe())
                 : Stream.concat(
                                 Stream.of(describe(_ -> false)),

@@ -152,6 +152,16 @@ public enum ProblemType {
             Reach.ATTEMPTS,
             "a test failed after a network call that Assay does not support, so the code may be correct; run the test with"
                     + " plain JUnit, and then use `assay class correct`, or accept the problem"),
+    FORBIDDEN_CALL(
+            Kind.INCOMPLETE,
+            Reach.ATTEMPTS,
+            "a forbidden call or an exit has cost points, and the code may be correct; allow the classes as `assay class"
+                    + " update` explains, repair the code, or accept the problem to release the grades as they are"),
+    LOWERED_SCORE(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "a regrade has lowered a score, possibly by chance; keep the earlier scores with `assay class correct --lab LAB"
+                    + " --keep-scores --reason TEXT`, or accept the problem to release the lower ones"),
     NO_RUBRIC_POINTS(
             Kind.INCOMPLETE,
             Reach.POINTS,

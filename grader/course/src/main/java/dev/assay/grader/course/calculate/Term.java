@@ -43,6 +43,7 @@ public final class Term {
     private final Sections sections;
     private final List<Problem> problems;
     private final List<UntestedWork> untested = new ArrayList<>();
+    private final Map<String, StandardRuntimeChecks> standardRuntime = new HashMap<>();
     private final Map<String, List<Mark>> byLab = new LinkedHashMap<>();
     private final Map<String, List<Mark>> byStudent = new LinkedHashMap<>();
 
@@ -118,10 +119,12 @@ public final class Term {
                     .toList();
             LabChecks checks = new LabChecks(ledger, policy, lab, found);
             checks.checkGrades(calculated);
+            standardRuntime.put(lab, new StandardRuntimeChecks(ledger, lab, found));
             for (Mark mark : calculated) {
                 BiPredicate<Attempt, Attempt> wouldRise =
                         (attempt, other) -> Calculation.wouldRise(policy, mark, attempt, other, freeDaysBefore(mark));
                 checks.checkUnsupportedCalls(mark, wouldRise);
+                standardRuntime.get(lab).check(mark, wouldRise);
                 untested.addAll(UntestedWork.check(mark, wouldRise, found));
             }
             marks.forEach(checks::checkMaximum);
@@ -194,6 +197,16 @@ public final class Term {
     /** The attempts in a lab that withhold a grade because they were not tested. */
     public List<UntestedWork> untested(String labId) {
         return untested.stream().filter(one -> one.mark().labId().equals(labId)).toList();
+    }
+
+    /** What is behind a lab's open problems with forbidden calls and lowered scores; empty if it has no grades. */
+    public Optional<StandardRuntimeChecks> standardRuntimeChecks(String labId) {
+        return Optional.ofNullable(standardRuntime.get(labId));
+    }
+
+    /** The scores of an attempt's graded sources that regrades have lowered, oldest first. */
+    public List<StoredScore> loweredScores(String labId, Attempt attempt) {
+        return ledger.loweredScores(labId, attempt);
     }
 
     private Set<String> labsWithPoints() {
@@ -427,6 +440,7 @@ public final class Term {
         long named = problem.namedStudents();
         List<Mark> all = problem.labId().isEmpty() ? marks() : marks(problem.labId());
         return named > MAX_LISTED
+                && problem.type() != ProblemType.FORBIDDEN_CALL
                 && 2 * named > all.stream().map(Mark::student).distinct().count();
     }
 

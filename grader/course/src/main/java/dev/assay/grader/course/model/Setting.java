@@ -30,6 +30,12 @@ public record Setting(String labId, String name) {
     /** The number of the last run before the upgrade to schema 10; absent if there was none. */
     public static final String LAST_RUN_OF_SCHEMA_9 = "last run of schema 9";
 
+    /** The number of the last run before the upgrade to schema 11; absent if there was none. */
+    public static final String LAST_RUN_OF_SCHEMA_10 = "last run of schema 10";
+
+    /** The number of the last action before the upgrade to schema 11; absent if there was none. */
+    public static final String LAST_ACTION_OF_SCHEMA_10 = "last action of schema 10";
+
     /** The classes that students have to write, as {@link #words}. Uploads are read again when they change. */
     public static final String ASSIGNED_CLASSES = "assigned classes";
 

@@ -53,11 +53,13 @@ public record Snapshot(
      *
      * @param grades the one that counts for each graded submission
      * @param markedLatest how databases before schema 5 marked the last of a student's submissions without a time
+     * @param loweredScores the scores that regrades have lowered, oldest first; the keys have no time
      */
     public record Lab(
             List<Delivery> deliveries,
             Map<Submission.Key, StoredGrade> grades,
             Set<Submission.Key> markedLatest,
             List<Push.Repository> repositories,
-            List<Push> pushes) {}
+            List<Push> pushes,
+            Map<Submission.Key, List<StoredScore>> loweredScores) {}
 }

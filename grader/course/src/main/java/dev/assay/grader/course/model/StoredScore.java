@@ -1,10 +1,12 @@
 package dev.assay.grader.course.model;
 
 import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.RefusedClass;
 import dev.assay.grader.report.NotStarted;
 import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.Scorecard;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,13 +20,56 @@ import java.util.stream.Stream;
  * @param tests all tests of the lab, public ones too
  * @param problem the first thing that kept it from being graded; empty if nothing did
  * @param isMetered whether its lab counts instructions
+ * @param refusedClasses see {@link Scorecard#refusedClasses}
  */
 public record StoredScore(
         String labTitle, boolean isGraded, int score, int max, List<Test> tests, Optional<String> problem,
-        boolean isMetered) {
-    /** Copies the list. */
+        boolean isMetered, List<RefusedClass> refusedClasses) {
+    /** Copies the lists. */
     public StoredScore {
         tests = List.copyOf(tests);
+        refusedClasses = List.copyOf(refusedClasses);
+    }
+
+    /** A score without refused classes. */
+    public StoredScore(
+            String labTitle, boolean isGraded, int score, int max, List<Test> tests, Optional<String> problem,
+            boolean isMetered) {
+        this(labTitle, isGraded, score, max, tests, problem, isMetered, List.of());
+    }
+
+    /** Whether it is lower than an earlier score, in total or in one test. */
+    public boolean hasLostPointsOf(StoredScore earlier) {
+        return score < earlier.score
+                || earlier.tests.stream().anyMatch(old -> test(old.id()).map(Test::score).orElse(0) < old.score());
+    }
+
+    /** The tests whose status differs from that in an earlier score, as in "A1 passed -> failed, A2 new, failed". */
+    public String changesSince(StoredScore earlier) {
+        List<String> changed = new ArrayList<>();
+        for (Test old : earlier.tests) {
+            String now = test(old.id()).map(Test::status).orElse("removed");
+            if (!now.equals(old.status())) {
+                changed.add("%s %s -> %s".formatted(old.id(), old.status(), now));
+            }
+        }
+        tests.stream()
+                .filter(now -> earlier.test(now.id()).isEmpty())
+                .forEach(now -> changed.add("%s new, %s".formatted(now.id(), now.status())));
+        return changed.isEmpty() ? "the test weights changed" : String.join(", ", changed);
+    }
+
+    /** The score if the tests that reached a forbidden call or an exit had passed, and so had those that waited for another. */
+    public StoredScore withoutRefusals() {
+        if (tests.stream().noneMatch(Test::wasRefused)) {
+            return this;
+        }
+        List<Test> best = tests.stream()
+                .map(test -> test.wasRefused() || (test.status().equals("skipped") && test.rule().isEmpty())
+                        ? new Test(test.id(), test.title(), "passed", test.max(), test.max(), Optional.empty(), Optional.empty(), false)
+                        : test)
+                .toList();
+        return new StoredScore(labTitle, isGraded, best.stream().mapToInt(Test::score).sum(), max, best, problem, isMetered);
     }
 
     /** What came of a test; empty if there was no such test. */
@@ -69,6 +114,11 @@ public record StoredScore(
             return status.equals("failed") || status.equals("spent");
         }
 
+        /** Whether it reached a forbidden call or an exit. */
+        public boolean wasRefused() {
+            return rule.filter(Scorecard.REFUSAL_RULES::contains).isPresent();
+        }
+
         /** Whether it is worth points, and failed in code that the student has written. */
         public boolean showsBug() {
             return max > 0 && hasFailed() && !isNotStarted;
@@ -95,7 +145,8 @@ public record StoredScore(
                 card.max(),
                 tests,
                 problem(card),
-                card.lab().has(Capability.METERING));
+                card.lab().has(Capability.METERING),
+                card.refusedClasses());
     }
 
     /** Hundredths of a point as people read them: 94, 93.5. */

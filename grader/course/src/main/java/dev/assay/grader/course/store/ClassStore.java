@@ -15,6 +15,7 @@ import dev.assay.grader.score.GradeInputs;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -181,12 +182,16 @@ public final class ClassStore implements AutoCloseable {
                 history.record(labId, Setting.REPLACED_LAB + old.labKey(), Long.toString(System.currentTimeMillis()));
             }
         }
-        database.update(
+        // In one transaction, so that no interruption leaves a lower score without the record of its fall.
+        List<StoreDatabase.Batch> writes =
+                new ArrayList<>(new LoweredScores(database).recording(labId, studentId, key.submission(), scoreJson));
+        writes.add(StoreDatabase.Batch.of(
                 """
                 update handin set lab_digest = ?, grader = ?, jdk = ?, score_digest = ?
                 where lab = ? and student = ? and submission = ? and score_digest <> ?""",
                 identity.labKey(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson),
-                labId, studentId, key.submission(), Sha256.hex(scoreJson));
+                labId, studentId, key.submission(), Sha256.hex(scoreJson)));
+        database.transaction(writes);
     }
 
     /** The versions of a lab that have scored any attempt, including attempts that no longer count. */

@@ -10,17 +10,18 @@ import java.util.stream.Stream;
 /** Moves everything that is recorded under an assignment's former name to its new one. */
 public final class Renaming {
     /** The tables whose key starts with the assignment's name, each with the rest of its key. */
-    private static final Map<String, String> KEYS = Map.of(
-            "handin", "student, submission, submitted_at",
-            "latest", "student",
-            "correction", "student, corrected_at",
-            "similarity", "1",
-            "setting", "name",
-            "reported_grade", "student",
-            "github_repository", "id",
-            "github_push", "repository, commit_id, pushed_at",
-            "github_pusher", "repository, commit_id, pushed_at",
-            "github_branch", "repository, name");
+    private static final Map<String, String> KEYS = Map.ofEntries(
+            Map.entry("handin", "student, submission, submitted_at"),
+            Map.entry("latest", "student"),
+            Map.entry("correction", "student, corrected_at"),
+            Map.entry("similarity", "1"),
+            Map.entry("setting", "name"),
+            Map.entry("reported_grade", "student"),
+            Map.entry("github_repository", "id"),
+            Map.entry("github_push", "repository, commit_id, pushed_at"),
+            Map.entry("github_pusher", "repository, commit_id, pushed_at"),
+            Map.entry("github_branch", "repository, name"),
+            Map.entry("lowered_score", "student, submission, number"));
 
     private static final List<String> TABLES = Stream.concat(
                     Stream.of("run", "action", "revision"),

@@ -32,6 +32,7 @@ final class SnapshotLoader {
     private final History history;
     private final Readings readings;
     private final Map<GradeId, StoredGrade> grades = new HashMap<>();
+    private final Map<String, StoredScore> loweredScores = new HashMap<>();
 
     private List<Revision> revisionsOfOrigins;
     private Snapshot.Origins origins;
@@ -134,6 +135,12 @@ final class SnapshotLoader {
                 },
                 labId);
         Pushes pushes = new Pushes(database);
-        return new Snapshot.Lab(deliveries, counting, markedLatest, pushes.repositories(labId), pushes.all(labId));
+        return new Snapshot.Lab(
+                deliveries,
+                counting,
+                markedLatest,
+                pushes.repositories(labId),
+                pushes.all(labId),
+                new LoweredScores(database).of(labId, loweredScores));
     }
 }

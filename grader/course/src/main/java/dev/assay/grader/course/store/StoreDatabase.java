@@ -37,7 +37,7 @@ import org.sqlite.SQLiteJDBCLoader;
  */
 final class StoreDatabase implements AutoCloseable {
     /** Rises whenever store.sql or the meaning of a stored value changes, so that earlier programs refuse the database. */
-    static final int VERSION = 10;
+    static final int VERSION = 11;
     private static final String SQLITE = "jdbc:sqlite:";
     private static final String POSTGRES = "jdbc:postgresql:";
     private static final int PATIENCE_MILLIS = 30_000;

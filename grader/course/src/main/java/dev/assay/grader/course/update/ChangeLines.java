@@ -3,6 +3,7 @@ package dev.assay.grader.course.update;
 import dev.assay.grader.course.calculate.GradeChanges.Change;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.intake.Wording;
@@ -11,6 +12,7 @@ import java.util.Collection;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -57,14 +59,33 @@ public final class ChangeLines {
     /** One change with its reasons. Unless the grade rises, the student's name follows the id. */
     public String sentence(Change change) {
         Mark mark = marks.get(change.key());
-        return change.sentence(
-                mark == null || change.gain() > 0
-                        ? change.key().studentId()
-                        : mark.student().label());
+        String student = mark == null || change.gain() > 0
+                ? change.key().studentId()
+                : mark.student().label();
+        return change.sentence(student)
+                + changedTests(change).map(" In the regrade: %s."::formatted).orElse("");
     }
 
     String details(Change change) {
-        return change.details() + (isWithheld(change) ? "; withheld" : "");
+        return change.details()
+                + changedTests(change).map("; in the regrade: "::concat).orElse("")
+                + (isWithheld(change) ? "; withheld" : "");
+    }
+
+    /** The tests whose results have changed, if a regrade has lowered the attempt that used to count. */
+    private Optional<String> changedTests(Change change) {
+        Mark mark = marks.get(change.key());
+        for (Attempt attempt :
+                mark == null ? List.<Attempt>of() : mark.basis().standing().attempts()) {
+            Integer before = change.old().testScore().get(attempt.fingerprint());
+            if (before != null && before > attempt.points()) {
+                return term.loweredScores(mark.labId(), attempt).reversed().stream()
+                        .filter(earlier -> attempt.withScore(earlier).points() >= before)
+                        .findFirst()
+                        .map(earlier -> Wording.oneLine(attempt.score().changesSince(earlier)));
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean isWithheld(Change change) {

@@ -1,11 +1,15 @@
 package dev.assay.grader.course.update;
 
+import dev.assay.grader.course.calculate.StandardRuntimeChecks;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.RefusedClass;
 import dev.assay.grader.report.ForbiddenUses;
 import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.Scorecard;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -15,20 +19,36 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Summarizes the forbidden calls that failed a test, so that the instructor sees points lost to the allow-list. */
+/** Tells staff about the points that were lost to the allow-list, and how to allow more. */
 public final class ForbiddenCalls {
     private static final Optional<String> RULE = Optional.of("FORBIDDEN");
     private static final int MAX_NAMED_STUDENTS = 5;
 
     private final Map<String, Set<String>> studentsByCall = new TreeMap<>();
 
-    /** One line for each forbidden call that tests reached in the attempts that count for a lab. */
+    /** How to allow the classes behind a lab's open problem with forbidden calls; empty if that would not help. */
+    public static List<String> remedy(Term term, String labId, LabManifest lab) {
+        List<RefusedClass> classes = term.standardRuntimeChecks(labId)
+                .map(StandardRuntimeChecks::refusedClasses)
+                .orElse(List.of());
+        List<String> lines =
+                new ArrayList<>(classes.isEmpty() ? List.of() : ForbiddenUses.howToAllow(classes, lab.setup()));
+        if (!lines.isEmpty()) {
+            lines.add("After editing labs/%s/lab.json in the lab's pack, regrade: assay class update --regrade"
+                    .formatted(lab.id()));
+        }
+        return lines.stream().map(Wording::oneLine).toList();
+    }
+
+    /** One line for each forbidden call that tests reached in a lab's counted attempts, where that is never a problem. */
     public static List<String> of(Gradebook book, Term term, String labId) {
         ForbiddenCalls calls = new ForbiddenCalls();
         term.marks().stream()
                 .filter(mark -> mark.labId().equals(labId))
                 .flatMap(mark -> mark.attempt().stream())
                 .filter(attempt -> areIn(attempt.score()))
+                .filter(attempt -> attempt.score().isMetered()
+                        || StandardRuntimeChecks.predatesChecks(book.ledger(), labId, attempt))
                 .forEach(attempt -> calls.add(
                         attempt.student().id(), ScoreJson.read(book.store().scoreJson(attempt.grade()))));
         return calls.lines();
@@ -54,10 +74,7 @@ public final class ForbiddenCalls {
         List<String> calls = card.refusals().stream()
                 .filter(one -> one.line() == test.line().orElse(-1))
                 .filter(one -> ("/" + one.file()).endsWith("/" + test.file().orElse("")))
-                .map(one -> one.message()
-                        + ForbiddenUses.howToAllow(card, List.of(one))
-                                .map("; "::concat)
-                                .orElse(""))
+                .map(Scorecard.Refusal::message)
                 .toList();
         return calls.isEmpty() ? List.of(test.statement().or(test::message).orElse("see the student's report")) : calls;
     }

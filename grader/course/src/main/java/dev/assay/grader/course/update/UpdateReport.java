@@ -84,7 +84,14 @@ public final class UpdateReport {
 
     /** Offers to keep the test scores that a regrade has lowered. Call it after {@link #printChanges}. */
     public void offerEarlierScores(Consumer<String> print) {
-        new EarlierScores(book).offer(earlierGrades, print);
+        new EarlierScores(book).offer(earlierGrades, labId -> {
+            boolean isPrintedWithProblem = term().problems().stream()
+                    .anyMatch(one -> one.type() == ProblemType.LOWERED_SCORE
+                            && one.labId().equals(labId));
+            if (!isPrintedWithProblem) {
+                print.accept(EarlierScores.advice(labId));
+            }
+        });
     }
 
     /** Lists the students whose counted attempt has changed since they were marked. Call it after {@link #printChanges}. */

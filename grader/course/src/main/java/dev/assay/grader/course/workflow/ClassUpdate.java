@@ -22,7 +22,9 @@ import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.store.StoreCopy;
 import dev.assay.grader.course.store.StoreLock;
 import dev.assay.grader.course.update.CourseFolder;
+import dev.assay.grader.course.update.EarlierScores;
 import dev.assay.grader.course.update.EndedDecisions;
+import dev.assay.grader.course.update.ForbiddenCalls;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
@@ -43,6 +45,7 @@ import dev.assay.grader.score.GradeInputs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -453,6 +456,7 @@ public record ClassUpdate(
                     !isVerbose && term.isWidespread(problem) ? List.of(problem.counted()) : problem.lines();
             print.accept("problem: " + lines.getFirst());
             lines.stream().skip(1).forEach(print);
+            remedies(problem, term).forEach(line -> print.accept("  " + line));
         }
         if (!blocking.isEmpty()) {
             print.accept("%s withheld from exports and feedback. Fix each problem and run `assay class update` again."
@@ -473,12 +477,33 @@ public record ClassUpdate(
                                 : Wording.count(indirect.size(), "grade")));
             }
             blocking.stream()
-                    .filter(problem -> problem.type().isAcceptable())
+                    .filter(problem -> problem.type().isAcceptable()
+                            && remedies(problem, term).isEmpty())
                     .findFirst()
-                    .ifPresent(problem -> print.accept(
-                            "If the grades are right as they are, accept the problem: assay class update --accept %s --reason \"...\""
-                                    .formatted(problem.id())));
+                    .ifPresent(problem -> print.accept(acceptance(problem)));
         }
         return !blocking.isEmpty();
+    }
+
+    /** The commands that settle a problem for the whole lab, if it has such. */
+    private List<String> remedies(Problem problem, Term term) {
+        List<String> lines = new ArrayList<>();
+        if (problem.type() == ProblemType.FORBIDDEN_CALL) {
+            request.assignments().stream()
+                    .filter(one -> one.name().equals(problem.labId()))
+                    .forEach(one -> lines.addAll(
+                            ForbiddenCalls.remedy(term, one.name(), one.lab().manifest())));
+        } else if (problem.type() == ProblemType.LOWERED_SCORE) {
+            lines.add(EarlierScores.advice(problem.labId()));
+        } else {
+            return List.of();
+        }
+        lines.add(acceptance(problem));
+        return lines;
+    }
+
+    private static String acceptance(Problem problem) {
+        return "If the grades are right as they are, accept the problem: assay class update --accept %s --reason \"...\""
+                .formatted(problem.id());
     }
 }

@@ -250,6 +250,26 @@ select '', 'last run of schema 9', cast(id as text) from run
 where id = (select max(id) from run) and (select max(version) from assay_store) < 10
 on conflict do nothing;
 
+-- Version 11: the scores that a regrade has replaced with one that has lost points, numbered from 1 for each submission.
+create table if not exists lowered_score (
+    lab text not null,
+    student text not null,
+    submission text not null,
+    number integer not null,
+    score_digest text not null,
+    primary key (lab, student, submission, number));
+
+-- In version 11, a forbidden call is a problem, except in the attempts and repairs that earlier versions have stored.
+insert into setting
+select '', 'last run of schema 10', cast(id as text) from run
+where id = (select max(id) from run) and (select max(version) from assay_store) < 11
+on conflict do nothing;
+
+insert into setting
+select '', 'last action of schema 10', cast(id as text) from action
+where id = (select max(id) from action) and (select max(version) from assay_store) < 11
+on conflict do nothing;
+
 -- One row for each committed append, so that a retry adds nothing twice.
 create table if not exists append_token (
     token text primary key,

@@ -26,18 +26,6 @@ class ForbiddenCallsTest {
     }
 
     @Test
-    void showsHowToAllowAJdkClass() {
-        ForbiddenCalls calls = new ForbiddenCalls();
-        calls.add("bo", stoppedAt(3, "FORBIDDEN"));
-
-        assertEquals(
-                List.of(
-                        "1 student reached a forbidden call (bo): java.net.URL may not be used; to allow this, add to"
-                                + " lab.json or extend its list: \"libraryClasses\": [\"java.net.URL\"] (whole classes, which may let students forge results)"),
-                calls.lines());
-    }
-
-    @Test
     void countsEachStudentOnceForEachCallThatATestReached() {
         ForbiddenCalls calls = new ForbiddenCalls();
         Stream.of("bo", "ada", "bo").forEach(student -> calls.add(student, stoppedAt(2, "FORBIDDEN")));

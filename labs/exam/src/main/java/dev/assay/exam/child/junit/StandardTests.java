@@ -74,6 +74,7 @@ public final class StandardTests {
             hasRunHidden = test.isHidden();
             StandardDescriptors.collect();
             PrintLog.beginTest();
+            LogFileLocks.clear();
             loopback.beginTest();
             channel.send(new Started(test.id()));
             Finished finished = run(junit, test).printing(TestOutputs.current());

@@ -16,6 +16,7 @@ import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Snapshot;
 import dev.assay.grader.course.model.Source;
+import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.ClassList;
@@ -44,7 +45,7 @@ import java.util.stream.Stream;
  */
 public final class Ledger {
     private static final Snapshot.Lab NO_SUBMISSIONS =
-            new Snapshot.Lab(List.of(), Map.of(), Set.of(), List.of(), List.of());
+            new Snapshot.Lab(List.of(), Map.of(), Set.of(), List.of(), List.of(), Map.of());
 
     private final Snapshot snapshot;
     private final Set<Long> withdrawn;
@@ -419,9 +420,21 @@ public final class Ledger {
 
     /** Whether a run is from before schema 10, whose rules for equal attempts and withdrawals then do not apply. */
     public boolean predatesSchema10(Run run) {
-        return setting("", Setting.LAST_RUN_OF_SCHEMA_9)
-                .filter(last -> run.number() <= Long.parseLong(last))
+        return isAtMost(run.number(), Setting.LAST_RUN_OF_SCHEMA_9);
+    }
+
+    /** Whether a number is at most that of a setting such as {@link Setting#LAST_RUN_OF_SCHEMA_10}. */
+    public boolean isAtMost(long number, String setting) {
+        return setting("", setting)
+                .filter(last -> number <= Long.parseLong(last))
                 .isPresent();
+    }
+
+    /** The scores of an attempt's graded sources that regrades have lowered since schema 11, oldest first. */
+    public List<StoredScore> loweredScores(String labId, Attempt attempt) {
+        Submission.Key key =
+                new Submission.Key(attempt.graded().account(), attempt.graded().digest(), Optional.empty());
+        return lab(labId).stored().loweredScores().getOrDefault(key, List.of());
     }
 
     /** The ids of students with a submission that is not graded yet. */

@@ -1,0 +1,136 @@
+package dev.assay.grader.course;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.update.EarlierScores;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows forbidden calls and lowered scores through regrades and decisions. Ada starts with 100 points. */
+class StandardRuntimeProblemsTest {
+    private static final String PASSES = "-";
+    private static final String FAILS = "assertion";
+
+    private FakeCourse course;
+    private ProblemScenarios scenarios;
+
+    @BeforeEach
+    void prepare(@TempDir Path folder) throws Exception {
+        course = new FakeCourse(folder);
+        scenarios = new ProblemScenarios(course);
+        scenarios.prepare();
+        regrade(PASSES, PASSES, PASSES);
+    }
+
+    @AfterEach
+    void close() {
+        course.close();
+    }
+
+    @Test
+    void aFallStaysOpenThroughFurtherRegradesAndEndsWhenTheScoreRecovers() throws Exception {
+        regrade(PASSES, FAILS, PASSES);
+        regrade(PASSES, FAILS, PASSES);
+        regrade(FAILS, PASSES, PASSES);
+        assertEquals(List.of("ada (Ada Quill) [100 -> 80: A1 passed -> failed]"), cases(ProblemType.LOWERED_SCORE));
+        assertEquals(List.of(10_000), pointsToKeep());
+
+        regrade(PASSES, PASSES, PASSES);
+        assertEquals(List.of(), cases(ProblemType.LOWERED_SCORE));
+    }
+
+    @Test
+    void aFallAfterAnAcceptedOneIsMeasuredFromTheAcceptedScore() throws Exception {
+        regrade(FAILS, PASSES, PASSES);
+        course.accept(ProblemType.LOWERED_SCORE);
+        regrade(FAILS, PASSES, PASSES);
+        assertEquals(List.of(), cases(ProblemType.LOWERED_SCORE));
+
+        regrade(FAILS, PASSES, FAILS);
+        assertEquals(List.of(8_000), pointsToKeep());
+    }
+
+    @Test
+    void theSameFallIsNewAfterTheScoreHasRecovered() throws Exception {
+        regrade(FAILS, PASSES, PASSES);
+        course.accept(ProblemType.LOWERED_SCORE);
+        regrade(PASSES, PASSES, PASSES);
+        regrade(FAILS, PASSES, PASSES);
+
+        assertEquals(List.of(10_000), pointsToKeep());
+    }
+
+    @Test
+    void keepingTheEarlierScoreEndsTheFallUntilThatIsUndone() throws Exception {
+        regrade(PASSES, FAILS, PASSES);
+        long kept =
+                course.book.keep("kv", course.book.ledger().counted("kv", "ada").getLast(), 10_000, "Kept.");
+        assertEquals(List.of(), cases(ProblemType.LOWERED_SCORE));
+
+        course.decide(new Decision.Undo(kept));
+        assertEquals(1, cases(ProblemType.LOWERED_SCORE).size());
+    }
+
+    @Test
+    void theUpdateNamesTheTestsBehindAFall() throws Exception {
+        scenarios.update();
+        scenarios.regradeInStandardRuntime(last(), PASSES, FAILS, PASSES);
+
+        String printed = String.join("\n", course.update(false));
+
+        assertTrue(printed.contains("In the regrade: A2 passed -> failed."), printed);
+    }
+
+    @Test
+    void anAcceptedForbiddenCallStaysAcceptedWhenOtherTestsReachIt() throws Exception {
+        regrade("FORBIDDEN", PASSES, PASSES);
+        course.accept(ProblemType.FORBIDDEN_CALL);
+
+        regrade(PASSES, "EXIT", PASSES);
+
+        assertEquals(List.of(), cases(ProblemType.FORBIDDEN_CALL));
+    }
+
+    @Test
+    void anUncountedAttemptMattersOnlyIfItsRefusedTestsWouldRaiseTheGrade() throws Exception {
+        scenarios.roster("ada,full,2020-10-08 22:00\nada,partial,2020-10-09 22:00");
+        scenarios.regradeInStandardRuntime(
+                course.book.ledger().counted("kv", "ada").getFirst().stored(), FAILS, PASSES, PASSES);
+
+        scenarios.regradeInStandardRuntime(last(), "FORBIDDEN", PASSES, FAILS);
+        assertEquals(List.of(), cases(ProblemType.FORBIDDEN_CALL));
+
+        scenarios.regradeInStandardRuntime(last(), "FORBIDDEN", PASSES, "EXIT");
+        assertTrue(cases(ProblemType.FORBIDDEN_CALL).getFirst().contains("in the uncounted submission"));
+    }
+
+    private void regrade(String... rules) throws Exception {
+        scenarios.regradeInStandardRuntime("ada", rules);
+    }
+
+    private Submission last() {
+        return course.book.ledger().counted("kv", "ada").getLast().stored();
+    }
+
+    private List<Integer> pointsToKeep() {
+        return List.copyOf(
+                new EarlierScores(course.book).offered("kv", course.term()).values());
+    }
+
+    private List<String> cases(ProblemType type) {
+        return course.term().problems().stream()
+                .filter(problem -> problem.type() == type)
+                .flatMap(problem -> problem.cases().stream())
+                .map(Problem.Case::description)
+                .toList();
+    }
+}
