@@ -84,7 +84,7 @@ public final class ProjectImport {
     /** The project's own sources in their roles, the selection of its tests, and its cases. */
     private record Found(JUnitSources sources, Surefire surefire, Optional<CaseTests> cases) {}
 
-    private record Built(JUnitSources sources, JUnitBuild build) {}
+    private record Built(JUnitSources sources, JUnitBuild build, ProjectLibraries.MainClassPath main) {}
 
     /** The selected tests with their files, their run in plain JUnit, and the methods that are left out. */
     private record Observed(JUnitSources sources, Optional<PlainResults> plain, List<String> leftOut) {}
@@ -94,9 +94,10 @@ public final class ProjectImport {
      *
      * @param written for each place in the pack, a line that says what is in it
      * @param notes what the instructor should know or review
+     * @param warnings what the instructor must not overlook, to be printed last
      * @param run what the reference solution did
      */
-    public record Result(List<String> written, List<String> notes, ReferenceRun run) {}
+    public record Result(List<String> written, List<String> notes, List<String> warnings, ReferenceRun run) {}
 
     /** Prepares one import, which tells {@code progress} what it is doing, and {@code failures} which tests stop it. */
     public ProjectImport(
@@ -157,7 +158,7 @@ public final class ProjectImport {
         Built built = compile(found, project, start, scratch);
         ImportRecord.AddedData data = record.data().and(description.all(Field.DATA), description.all(Field.HIDDEN));
         Observed observed = observe(found, built, project, earlier, data);
-        RuntimeChoice.Choice choice = tryRuntimes(found.cases(), built.build(), observed, start, scratch);
+        RuntimeChoice.Choice choice = tryRuntimes(found.cases(), built, observed, start, scratch);
         RuntimeChoice.Tried tried = choice.best();
         LabManifest listed = listed(choice, project, start);
         Candidate lab = tried.candidate();
@@ -179,7 +180,8 @@ public final class ProjectImport {
         String handout = "handouts/%s.md".formatted(manifest.id());
         new ImportReview(tried, notes).write(Map.of(handout, JUnitSources.text(pack.resolve(handout), handout)));
         BareAssertions.note(manifest, lab.build).ifPresent(notes::add);
-        return new Result(written, notes.ofSuccess(), tried.run().orElseThrow());
+        return new Result(
+                written, notes.ofSuccess(), notes.warnings(), tried.run().orElseThrow());
     }
 
     /**
@@ -270,7 +272,9 @@ public final class ProjectImport {
                                 ? start.setup().project().heapMegabytes()
                                 : ProjectSettings.DEFAULT_HEAP_MEGABYTES);
         return new Built(
-                lab.with(lab.libraries(), lab.setup().with(lab.setup().project().withHeap(heap))), build);
+                lab.with(lab.libraries(), lab.setup().with(lab.setup().project().withHeap(heap))),
+                build,
+                libraries.mainClassPath());
     }
 
     private Observed observe(
@@ -309,7 +313,7 @@ public final class ProjectImport {
     }
 
     private RuntimeChoice.Choice tryRuntimes(
-            Optional<CaseTests> cases, JUnitBuild build, Observed observed, LabManifest start, Path scratch)
+            Optional<CaseTests> cases, Built built, Observed observed, LabManifest start, Path scratch)
             throws IOException {
         JUnitSources sources = observed.sources();
         RuntimeChoice choice = new RuntimeChoice(program, compiler, examiner, description, progress, failures, notes);
@@ -319,7 +323,7 @@ public final class ProjectImport {
                 || !start.tests().isEmpty();
         List<JUnitRuntime> runtimes = description.one(Field.RUNTIME).isPresent() || keepsRuntime
                 ? List.of(description.one(Field.RUNTIME).orElse(start.setup().runtime()))
-                : choice.worthTrying(sources, build, observed.plain());
+                : choice.worthTrying(sources, built.build(), observed.plain());
         runtimes = choice.withHeap(runtimes, sources.setup().project().heapMegabytes(), start);
         if (cases.isPresent()) {
             sources = cases.get().addTo(sources);
@@ -341,7 +345,8 @@ public final class ProjectImport {
         List<String> skipped = Stream.concat(observed.leftOut().stream(), old.skipped().stream())
                 .distinct()
                 .toList();
-        return choice.choose(runtimes, sources, observed.plain(), start.with(old.skipping(skipped)), scratch);
+        return choice.choose(
+                runtimes, sources, built.main(), observed.plain(), start.with(old.skipping(skipped)), scratch);
     }
 
     /** The manifest with the tests that the solution passes. */

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What the code of a JUnit lab expects of the project that it was imported from.
@@ -59,6 +60,14 @@ public record ProjectSettings(
     public ProjectSettings computingLong() {
         return new ProjectSettings(
                 properties, sourceFolders, usesTestLibraries, mainLibraries, allowsExit, true, heapMegabytes);
+    }
+
+    /** The same settings with further jars that submissions are compiled with. */
+    public ProjectSettings withMainLibraries(List<String> further) {
+        List<String> all =
+                Stream.concat(mainLibraries.stream(), further.stream()).toList();
+        return new ProjectSettings(
+                properties, sourceFolders, usesTestLibraries, all, allowsExit, computesLong, heapMegabytes);
     }
 
     /** The same settings with another heap. */

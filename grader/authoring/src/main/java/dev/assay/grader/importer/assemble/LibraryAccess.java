@@ -1,12 +1,17 @@
 package dev.assay.grader.importer.assemble;
 
+import dev.assay.grader.importer.assemble.ProjectLibraries.MainClassPath;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.junit.ClassReferences;
+import dev.assay.grader.junit.JdkNames;
 import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.lab.ProjectSettings;
 import dev.assay.grader.pack.JUnitBuild;
+import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -33,11 +38,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What student code may use of a lab's libraries. A library acts for its caller, so students get each package of a declared library in which
- * nothing leads to reflection. Of the other packages, they get the classes that the solution uses. If one of these lets its
- * caller choose what to reflect on, that limit would protect nothing, and they get the whole library.
+ * What student code may use of a lab's libraries. In the standard runtime, students get all libraries of the main code.
+ *
+ * <p>The other runtimes promise more, and a library acts for its caller. There, students get each package of a declared
+ * library in which nothing leads to reflection. Of the other packages, they get the classes that the solution uses. If one
+ * of these lets its caller choose what to reflect on, that limit would protect nothing, and they get the whole library.
  */
 public final class LibraryAccess {
+    /** The value of {@code --allow} that stands for all libraries of the main code. */
+    public static final String LIBRARIES = "libraries";
+
+    static final String BUILDS_ON_FRAMEWORK = "it builds on a test framework";
+
     private static final Pattern REFLECTION = Pattern.compile(
             "java/lang/reflect/(Field|Method|Constructor|AccessibleObject|Proxy)"
                     + "|java/io/Object(In|Out)putStream|java/net/URLClassLoader|java/beans/(XML|Expr|Statement).*|sun/.*|javax/script/.*");
@@ -65,28 +77,45 @@ public final class LibraryAccess {
     private final Set<String> allowed = new TreeSet<>();
     private final Set<String> reflective = new TreeSet<>();
     private final Set<String> missing = new TreeSet<>();
+    private final Map<String, String> excluded = new TreeMap<>();
+    private final List<String> notGiven = new ArrayList<>();
+    private final boolean isStandard;
 
     /**
      * What an import asks for.
      *
-     * @param jdkClasses those that the instructor has allowed
+     * @param allowed the values of {@code --allow}
      * @param isNeeded tells whether the tests may load a class
      */
-    public record Demand(JUnitRuntime runtime, List<String> jdkClasses, Predicate<String> isNeeded) {}
+    public record Demand(JUnitRuntime runtime, List<String> allowed, Predicate<String> isNeeded, MainClassPath main) {
+        /** A project with the undeclared jars that students get. An update adds none unless it is asked to. */
+        public JUnitSources withUndeclaredJars(JUnitSources project, Optional<JUnitSetup> earlier) {
+            ProjectSettings settings = project.setup().project();
+            List<String> given = main.undeclared().stream()
+                    .filter(_ -> Capability.UNMODIFIED_LIBRARIES.isOf(Optional.of(runtime)))
+                    .filter(jar -> earlier.isEmpty()
+                            || allowed.contains(LIBRARIES)
+                            || earlier.get().project().mainLibraries().contains(jar))
+                    .toList();
+            return project.with(project.libraries(), project.setup().with(settings.withMainLibraries(given)));
+        }
+    }
 
     /**
      * Decides what a lab allows.
      *
      * @param mainLibraries the jars of the main code that the solution does not use
-     * @param earlier the setup of a lab that is updated, whose access stays as it is
+     * @param earlier the setup of a lab that is updated, whose access widens only as far as the demand allows
+     * @throws InvalidLab if the demand allows something that neither the JDK nor a library has
      */
     public LibraryAccess(JUnitBuild build, List<String> mainLibraries, Optional<JUnitSetup> earlier, Demand demand)
             throws IOException {
         library = name -> build.libraries().get(name + ".class");
-        if (demand.jdkClasses().contains(JUnitSetup.ALL)
-                || earlier.filter(JUnitSetup::allowsAll).isPresent()) {
-            earlier.ifPresent(old -> allowed.addAll(old.libraryClasses()));
-            allowed.addAll(demand.jdkClasses());
+        isStandard = Capability.UNMODIFIED_LIBRARIES.isOf(Optional.of(demand.runtime()));
+        requireKnown(demand.allowed(), libraryClasses(build).toList());
+        demand.allowed().stream().filter(entry -> !entry.equals(LIBRARIES)).forEach(allowed::add);
+        earlier.ifPresent(old -> allowed.addAll(old.libraryClasses()));
+        if (allowed.contains(JUnitSetup.ALL)) {
             return;
         }
         findReflection(build);
@@ -105,12 +134,23 @@ public final class LibraryAccess {
             if (classes.stream().noneMatch(demand.isNeeded())) {
                 idle.addAll(classes);
             }
-            if ((mainLibraries.contains(file) || !Collections.disjoint(reached, classes))
-                    && named(classes.stream().map(library).toList())
-                            .noneMatch(TestLibraries.FRAMEWORK_CLASS.asMatchPredicate())) {
-                jars.put(file, new TreeSet<>(classes));
+            boolean isOnMainClassPath = demand.main().jars().contains(file)
+                    && !demand.main().excluded().containsKey(file);
+            if (mainLibraries.contains(file)
+                    || !Collections.disjoint(reached, classes)
+                    || (isStandard && isOnMainClassPath)) {
+                if (buildsOnFramework(classes.stream().map(library).toList())) {
+                    excluded.put(file, BUILDS_ON_FRAMEWORK);
+                } else {
+                    jars.put(file, new TreeSet<>(classes));
+                }
             }
         }
+        excluded.putAll(demand.main().excluded());
+        excluded.keySet().removeAll(jars.keySet());
+        demand.main().undeclared().stream()
+                .filter(jar -> !jars.containsKey(jar))
+                .forEach(notGiven::add);
         declared.addAll(mainLibraries);
         jarsWith(ofSolution).forEach(declared::add);
         // A library that no test runs is not worth the risk of its reflection.
@@ -119,22 +159,24 @@ public final class LibraryAccess {
                         || earlier.filter(old -> old.allows(name)).isPresent()
                         || !leadingToReflection.contains(name))
                 .toList();
-        allowed.addAll(demand.jdkClasses());
-        List<String> ofTests = Capability.UNMODIFIED_LIBRARIES.isOf(Optional.of(demand.runtime()))
-                ? testLibrariesOf(build)
-                : List.of();
+        List<String> ofTests = isStandard ? testLibrariesOf(build) : List.of();
         Stream.concat(
                         ofTests.stream().filter(ASSERTIONS.asMatchPredicate().negate()),
                         used.stream().filter(leadingToReflection::contains))
                 .forEach(name -> reflective.add(shown(name)));
-        if (earlier.isPresent()) {
-            allowed.addAll(earlier.get().libraryClasses());
+        if (isStandard && (earlier.isEmpty() || demand.allowed().contains(LIBRARIES))) {
+            allowWholeJars(build);
             Stream.concat(ofTests.stream(), used.stream())
-                    .filter(name -> !earlier.get().allows(name))
+                    .filter(name -> !isAllowed(name) || ofTests.contains(name))
+                    .forEach(name -> allowed.add(shown(name)));
+            return;
+        }
+        if (earlier.isPresent()) {
+            Stream.concat(ofTests.stream(), used.stream())
+                    .filter(name -> !isAllowed(name))
                     .forEach(name -> missing.add(shown(name)));
             return;
         }
-        ofTests.forEach(name -> allowed.add(shown(name)));
         findWholeLibraries(used);
         packages(whole).forEach(allowed::add);
         Set<String> closed =
@@ -147,6 +189,50 @@ public final class LibraryAccess {
                 .filter(all -> !closed.contains(all))
                 .forEach(allowed::add);
         used.forEach(name -> allowed.add(allowed.contains(packageOf(name)) ? packageOf(name) : shown(name)));
+    }
+
+    /**
+     * Checks the values of {@code --allow}.
+     *
+     * @param classes the internal names of the libraries' classes
+     * @throws InvalidLab if a value names nothing of the JDK or of these libraries
+     */
+    static void requireKnown(List<String> entries, Collection<String> classes) {
+        for (String entry : entries) {
+            boolean isKnown = List.of(JUnitSetup.ALL, LIBRARIES).contains(entry)
+                    || JdkNames.has(entry)
+                    || classes.stream().anyMatch(name -> entry.equals(shown(name)) || entry.equals(packageOf(name)));
+            if (!isKnown) {
+                throw new InvalidLab(List.of(
+                        ("--allow %s: neither the JDK nor a library that students get has this. Give the full name of a top-level"
+                                        + " class, such as java.lang.reflect.Proxy, a package followed by .*, or the word libraries or all")
+                                .formatted(entry)));
+            }
+        }
+    }
+
+    /** A package that a jar shares with one that students may not use is listed class by class. */
+    private void allowWholeJars(JUnitBuild build) {
+        Set<String> offered = jars.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+        Set<String> shared = libraryClasses(build)
+                .filter(name -> !offered.contains(name))
+                .map(LibraryAccess::packageOf)
+                .collect(Collectors.toSet());
+        offered.forEach(name -> allowed.add(shared.contains(packageOf(name)) ? shown(name) : packageOf(name)));
+    }
+
+    private static Stream<String> libraryClasses(JUnitBuild build) {
+        return build.libraries().keySet().stream()
+                .filter(path -> path.endsWith(".class") && !path.startsWith("META-INF/"))
+                .map(path -> path.substring(0, path.lastIndexOf('.')));
+    }
+
+    static boolean buildsOnFramework(Collection<byte[]> classes) {
+        return named(classes).anyMatch(TestLibraries.FRAMEWORK_CLASS.asMatchPredicate());
+    }
+
+    private boolean isAllowed(String name) {
+        return allowed.contains(shown(name)) || allowed.contains(packageOf(name));
     }
 
     private void findReflection(JUnitBuild build) {
@@ -210,12 +296,20 @@ public final class LibraryAccess {
 
     /** Says what is allowed, what that risks, and how to allow more. */
     public void report(Notes notes) {
-        if (!missing.isEmpty()) {
+        if (!missing.isEmpty() && isStandard) {
+            notes.addCause(
+                    "An update never widens access to libraries unasked. The solution needs %s. To allow that, update again with --allow %s"
+                            .formatted(Notes.list(List.copyOf(missing)), LIBRARIES));
+        } else if (!missing.isEmpty()) {
             notes.addCause(
                     "An update never widens access to libraries. If student code needs %s, as the solution does, put this line into lab.json and update again:\n%s"
                             .formatted(Notes.list(List.copyOf(missing)), lineWith(missing.stream())));
         }
-        if (!allowed.isEmpty() && !allowed.contains(JUnitSetup.ALL)) {
+        if (isStandard) {
+            reportJars(notes);
+            return;
+        }
+        if (!allowed.isEmpty()) {
             notes.add("Student code may use these parts of the libraries; see `libraryClasses` in lab.json: "
                     + Notes.list(allowed()));
         }
@@ -245,6 +339,41 @@ public final class LibraryAccess {
                                                             .distinct()
                                                             .sorted()
                                                             .toList())));
+        }
+    }
+
+    private void reportJars(Notes notes) {
+        Map<Boolean, List<String>> isWhole = jars.keySet().stream()
+                .collect(Collectors.partitioningBy(jar -> jars.get(jar).stream().allMatch(this::isAllowed)));
+        if (!isWhole.get(true).isEmpty()) {
+            notes.add("Student code may use all of these libraries: " + Notes.list(isWhole.get(true)));
+        }
+        if (!excluded.isEmpty()) {
+            notes.add(excluded.entrySet().stream()
+                    .map(jar -> "%s (%s)".formatted(jar.getKey(), jar.getValue()))
+                    .collect(Collectors.joining(
+                            ", ",
+                            "Student code may not use these libraries, except for classes that the solution uses: ",
+                            "")));
+        }
+        List<String> limited =
+                Stream.concat(isWhole.get(false).stream(), notGiven.stream()).toList();
+        if (!limited.isEmpty()) {
+            notes.addWarning(
+                    "Student code may not use all of %s, which can cost students points. To allow all libraries of the main code, update again with --allow %s"
+                            .formatted(Notes.list(limited), LIBRARIES));
+        }
+        Stream<String> reflectiveJars = jars.keySet().stream()
+                .filter(jar ->
+                        jars.get(jar).stream().anyMatch(name -> isAllowed(name) && leadingToReflection.contains(name)));
+        Stream<String> otherClasses = reflective.stream()
+                .filter(name ->
+                        jarsWith(List.of(name.replace('.', '/'))).findAny().isEmpty());
+        List<String> risky = Stream.concat(reflectiveJars, otherClasses).toList();
+        if (!risky.isEmpty()) {
+            notes.addWarning(
+                    "Warning: these libraries use reflection, so a student might forge a result or read hidden tests through them: %s\nTo narrow what students may use, remove entries from `libraryClasses` in lab.json (docs/reference/security.md)."
+                            .formatted(Notes.list(risky)));
         }
     }
 

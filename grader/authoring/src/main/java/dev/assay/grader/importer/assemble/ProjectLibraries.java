@@ -7,6 +7,7 @@ import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.files.FileTree;
 import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.ProjectSettings;
@@ -18,17 +19,27 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.zip.ZipFile;
 
 /** Gives a lab the libraries and system properties that its project's build declares. */
 public final class ProjectLibraries {
+    private static final String TEST_FRAMEWORK = "a test framework";
+
     private final Installation program;
     private final ProjectDescription description;
 
     /** The file names of the jars that the main code is compiled against. */
     private final Set<Path> forMain = new HashSet<>();
+
+    /** The file names of the jars that no build file assigns to the main code or to the tests, and that students may get. */
+    private final List<String> undeclared = new ArrayList<>();
+
+    /** The jars of both kinds that students do not get, each with the reason. */
+    private final Map<String, String> excluded = new TreeMap<>();
 
     public ProjectLibraries(Installation program, ProjectDescription description) {
         this.program = program;
@@ -42,11 +53,7 @@ public final class ProjectLibraries {
         }
         List<Path> jars = new ArrayList<>(sources.libraries());
         List<Coordinates> dependencies = new ArrayList<>(description.all(Field.DEPENDENCIES));
-        FileTree.jars(description.all(Field.JARS).stream()
-                        .filter(Jar::isForMain)
-                        .map(Jar::path)
-                        .toList())
-                .forEach(jar -> forMain.add(jar.getFileName()));
+        forMain.addAll(jarsOf(Jar.Scope.MAIN));
         // JUnit 6's suite engine fails on JUnit 5.
         if (jars.removeIf(jar -> jar.getFileName().toString().matches("junit-platform-(suite|console)[a-z-]*6\\..*"))) {
             dependencies.add(new Coordinates("org.junit.platform", "junit-platform-suite", "6.0"));
@@ -57,6 +64,14 @@ public final class ProjectLibraries {
                     jars.add(jar);
                     forMain.addAll(isMain ? List.of(jar.getFileName()) : List.of());
                 });
+        if (!description.all(Field.ALLOW).isEmpty()) {
+            // A typo is reported before the tests run. Which jars students get is known only afterwards.
+            List<String> classes = new ArrayList<>();
+            for (Path jar : jars) {
+                classes.addAll(classes(jar));
+            }
+            LibraryAccess.requireKnown(description.all(Field.ALLOW), classes);
+        }
         List<String> solution = JavaFile.of(sources.reference()).stream()
                 .flatMap(file -> file.types().stream())
                 .toList();
@@ -73,10 +88,15 @@ public final class ProjectLibraries {
     /** Lets submissions compile against the libraries of the main code that the solution does not use. */
     public JUnitSources withMainLibraries(JUnitSources sources, JUnitBuild built) throws IOException {
         List<String> unused = new ArrayList<>();
-        boolean declaresTestLibrary = description.all(Field.DEPENDENCIES).stream()
-                .anyMatch(one -> one.isForMain() && MavenDependencies.isBundled(one));
+        description.all(Field.DEPENDENCIES).stream()
+                .filter(one -> one.isForMain() && MavenDependencies.isBundled(one))
+                .forEach(one -> excluded.put(one.artifact(), TEST_FRAMEWORK));
+        Set<Path> forAny = jarsOf(Jar.Scope.ANY);
+        forAny.removeAll(jarsOf(Jar.Scope.TEST));
+        boolean declaresTestLibrary = !excluded.isEmpty();
         for (Path jar : sources.libraries()) {
-            if (!forMain.contains(jar.getFileName())) {
+            boolean isDeclared = forMain.contains(jar.getFileName());
+            if (!isDeclared && !forAny.contains(jar.getFileName())) {
                 continue;
             }
             List<String> classes = classes(jar);
@@ -85,9 +105,17 @@ public final class ProjectLibraries {
                     && !Collections.disjoint(built.hiddenTests().classes().keySet(), classes)
                     && Collections.disjoint(built.publicTests().classes().keySet(), classes);
             if (classes.stream().anyMatch(TestLibraries.FRAMEWORK_CLASS.asMatchPredicate())) {
-                declaresTestLibrary = true;
-            } else if (!isSecret
-                    && !classes.stream().allMatch(name -> built.libraries().containsKey(name + ".class"))) {
+                excluded.put(jar.getFileName().toString(), TEST_FRAMEWORK);
+                declaresTestLibrary |= isDeclared;
+            } else if (isSecret) {
+                excluded.put(jar.getFileName().toString(), "only hidden tests use it");
+            } else if (!isDeclared
+                    && LibraryAccess.buildsOnFramework(
+                            TestJar.read(jar).classes().values())) {
+                excluded.put(jar.getFileName().toString(), LibraryAccess.BUILDS_ON_FRAMEWORK);
+            } else if (!isDeclared) {
+                undeclared.add(jar.getFileName().toString());
+            } else if (!classes.stream().allMatch(name -> built.libraries().containsKey(name + ".class"))) {
                 unused.add(jar.getFileName().toString());
             }
         }
@@ -101,6 +129,31 @@ public final class ProjectLibraries {
                                 List.of(),
                                 usesTestLibraries,
                                 unused)));
+    }
+
+    private Set<Path> jarsOf(Jar.Scope scope) throws IOException {
+        List<Path> places = description.all(Field.JARS).stream()
+                .filter(jar -> jar.scope() == scope)
+                .map(Jar::path)
+                .toList();
+        return FileTree.jars(places).stream().map(Path::getFileName).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** What the main code is compiled against. Call it after {@link #withMainLibraries}. */
+    public MainClassPath mainClassPath() {
+        return new MainClassPath(
+                forMain.stream().map(Path::toString).collect(Collectors.toSet()), undeclared, excluded);
+    }
+
+    /**
+     * The libraries of the main code.
+     *
+     * @param jars the file names of those that the build declares
+     * @param undeclared those of further jars, which students get only in the standard runtime
+     * @param excluded those that students do not get, by file or artifact name, each with the reason
+     */
+    public record MainClassPath(Set<String> jars, List<String> undeclared, Map<String, String> excluded) {
+        public static final MainClassPath NONE = new MainClassPath(Set.of(), List.of(), Map.of());
     }
 
     /** The internal names of the classes in a jar. */

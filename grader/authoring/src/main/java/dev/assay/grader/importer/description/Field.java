@@ -79,8 +79,12 @@ public record Field<T>(String name, Class<T> type, Function<T, ?> key, Merge mer
     public static final Field<Coordinates> PLATFORMS =
             new Field<>("platforms", Coordinates.class, Coordinates::key, Merge.FIRST);
 
-    public static final Field<Jar> JARS =
-            new Field<>("jars", Jar.class, Jar::path, Merge.FIRST, (jar, other) -> jar.isForMain() ? jar : other);
+    public static final Field<Jar> JARS = new Field<>(
+            "jars",
+            Jar.class,
+            Jar::path,
+            Merge.FIRST,
+            (jar, other) -> jar.scope().compareTo(other.scope()) < 0 ? jar : other);
 
     /** The jars to leave out of the folders in {@link #JARS}. */
     public static final Field<Path> EXCLUDED_JARS = list("excludedJars", Path.class);

@@ -13,6 +13,7 @@ public final class Notes {
     private enum Kind {
         DECISION,
         CAUSE,
+        WARNING,
         LIMIT
     }
 
@@ -40,6 +41,15 @@ public final class Notes {
     /** Adds something that may also explain a failure. */
     public void addCause(String text) {
         notes.put(text, Kind.CAUSE);
+    }
+
+    /** Adds something that ends the output of an import that succeeds. */
+    public void addWarning(String text) {
+        notes.put(text, Kind.WARNING);
+    }
+
+    public List<String> warnings() {
+        return of(Kind.WARNING).toList();
     }
 
     /** Adds a limit of Assay that is shown only on failure, before the error that it explains. */

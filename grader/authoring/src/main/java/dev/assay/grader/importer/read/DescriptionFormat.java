@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -89,7 +90,7 @@ record DescriptionFormat(Path root) {
                 list(
                         Field.JARS,
                         this::jar,
-                        jar -> new TreeMap<>(Map.of("path", relative(jar.path()), "scope", scope(jar.isForMain())))),
+                        jar -> new TreeMap<>(Map.of("path", relative(jar.path()), "scope", word(jar.scope())))),
                 list(Field.EXCLUDED_JARS, json -> path(json, Files::isRegularFile, "a jar"), this::relative),
                 settings(Field.REPOSITORIES, _ -> true),
                 settings(Field.PROPERTIES, Setting.PROPERTY_NAME.asMatchPredicate()),
@@ -181,7 +182,15 @@ record DescriptionFormat(Path root) {
                 one -> Files.isDirectory(one)
                         || (Files.exists(one) && one.toString().matches("(?i).*\\.(jar|zip)")),
                 "a jar or a folder of jars");
-        return new Jar(path, isForMain(json));
+        Optional<JsonValue> scope = json.isObject() ? json.get("scope").optional() : Optional.empty();
+        return new Jar(
+                path,
+                scope.map(value -> value.oneOf(Jar.Scope.values(), DescriptionFormat::word))
+                        .orElse(Jar.Scope.MAIN));
+    }
+
+    private static String word(Jar.Scope scope) {
+        return scope.name().toLowerCase(Locale.ROOT);
     }
 
     private static boolean isForMain(JsonValue json) {

@@ -63,7 +63,7 @@ public record ImportOptions(
         found.addAll(Field.SUPPLIED, supplied);
         found.addAll(Field.PUBLIC, published);
         found.addAll(Field.ALLOW, allowed);
-        libraries.forEach(path -> found.add(Field.JARS, new Jar(path, false)));
+        libraries.forEach(path -> found.add(Field.JARS, new Jar(path, Jar.Scope.ANY)));
         dependencies.stream()
                 .map(text -> text.split(":", 3))
                 .forEach(parts -> found.add(Field.DEPENDENCIES, new Coordinates(parts[0], parts[1], parts[2])));

@@ -27,7 +27,8 @@ final class PlainFolder {
     /** The jars and resources that count in every project. */
     static ProjectDescription read(Path root) {
         var found = new ProjectDescription.Builder(root, ProjectDescription.CONVENTION);
-        existing(root, List.of("lib", "libs")).forEach(folder -> found.add(Field.JARS, new Jar(folder, false)));
+        Jar.Scope scope = FileTree.hasBuildFile(root) ? Jar.Scope.TEST : Jar.Scope.ANY;
+        existing(root, List.of("lib", "libs")).forEach(folder -> found.add(Field.JARS, new Jar(folder, scope)));
         existing(root, ProjectFiles.RESOURCE_FOLDERS).stream()
                 .filter(folder -> !FileTree.hasBuildFile(root) || folder.startsWith(root.resolve("src")))
                 .forEach(folder -> found.add(Field.RESOURCES, folder));

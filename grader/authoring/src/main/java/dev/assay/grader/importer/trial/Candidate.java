@@ -73,7 +73,7 @@ public final class Candidate {
 
     /** Builds the lab. Throws {@link InvalidLab} if it does not compile or has no tests. */
     Candidate(
-            JUnitSources project,
+            JUnitSources found,
             LibraryAccess.Demand demand,
             LabManifest start,
             Path scratch,
@@ -81,8 +81,9 @@ public final class Candidate {
             Compiler compiler)
             throws IOException {
         JUnitRuntime runtime = demand.runtime();
-        build = JUnitBuild.of(project.in(runtime), program, compiler);
         Optional<JUnitSetup> earlier = start.tests().isEmpty() ? Optional.empty() : Optional.of(start.setup());
+        JUnitSources project = demand.withUndeclaredJars(found, earlier);
+        build = JUnitBuild.of(project.in(runtime), program, compiler);
         access = new LibraryAccess(build, project.setup().project().mainLibraries(), earlier, demand);
         JUnitSetup setup = new JUnitSetup(
                 runtime,

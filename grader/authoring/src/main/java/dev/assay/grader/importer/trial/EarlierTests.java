@@ -3,6 +3,7 @@ package dev.assay.grader.importer.trial;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.importer.assemble.LibraryAccess;
+import dev.assay.grader.importer.assemble.ProjectLibraries.MainClassPath;
 import dev.assay.grader.importer.files.ImportRecord;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
@@ -28,7 +29,7 @@ public record EarlierTests(Installation program, Compiler compiler, Examiner exa
             throws IOException {
         Candidate earlier = new Candidate(
                 JUnitSources.read(pack, lab.id()),
-                new LibraryAccess.Demand(lab.setup().runtime(), List.of(), _ -> true),
+                new LibraryAccess.Demand(lab.setup().runtime(), List.of(), _ -> true, MainClassPath.NONE),
                 lab,
                 Files.createDirectory(scratch.resolve("earlier")),
                 program,

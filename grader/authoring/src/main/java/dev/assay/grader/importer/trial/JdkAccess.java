@@ -13,6 +13,7 @@ import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.junit.ClassReferences;
+import dev.assay.grader.junit.JdkNames;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
@@ -36,23 +37,18 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
             "a student could then forge a result or read hidden tests, as under `mvn test`";
     private static final String RISK = "a student might forge a result or read hidden tests through them";
 
-    /** Throws {@link InvalidLab} if the description allows what is no JDK class, or the runtime does not permit that. */
+    /** Throws {@link InvalidLab} if the description allows classes in a runtime that does not permit that. */
     public static void check(ProjectDescription description, LabManifest start) {
         Optional<JUnitRuntime> fixed = description
                 .one(Field.RUNTIME)
                 .or(() -> Optional.of(start.setup().runtime())
                         .filter(_ -> !start.tests().isEmpty()));
-        for (String name : description.all(Field.ALLOW)) {
-            if (!name.equals(JUnitSetup.ALL) && !isOfJdk(name)) {
-                throw new InvalidLab(List.of(
-                        "--allow %s: give the full name of a top-level class of the JDK, such as java.lang.reflect.Proxy, or the word all"
-                                .formatted(name)));
-            }
-            if (fixed.isPresent() && !Capability.UNMODIFIED_LIBRARIES.isOf(fixed)) {
-                throw new InvalidLab(
-                        List.of(
-                                "--allow needs --runtime standard, because Assay cannot count the instructions of further JDK classes"));
-            }
+        if (!description.all(Field.ALLOW).isEmpty()
+                && fixed.isPresent()
+                && !Capability.UNMODIFIED_LIBRARIES.isOf(fixed)) {
+            throw new InvalidLab(
+                    List.of(
+                            "--allow needs --runtime standard, because Assay cannot count the instructions of further classes"));
         }
     }
 
@@ -62,7 +58,7 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
             return Optional.of("`libraryClasses` in lab.json allows all classes, and " + RISK_OF_ALL);
         }
         return setup.libraryClasses().stream()
-                .filter(JdkAccess::isOfJdk)
+                .filter(JdkNames::has)
                 .reduce((first, second) -> first + ", " + second)
                 .map(names -> !setup.has(Capability.UNMODIFIED_LIBRARIES)
                         ? "`libraryClasses` in lab.json names JDK classes, which only the standard runtime can allow: "
@@ -116,7 +112,7 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
         List<String> named = solution.bytes().values().stream()
                 .flatMap(bytes -> ClassReferences.of(bytes).stream())
                 .distinct()
-                .flatMap(name -> jdkClass(name.replace('/', '.')).stream())
+                .flatMap(name -> JdkNames.classNamed(name.replace('/', '.')).stream())
                 .flatMap(JdkAccess::withSupertypes)
                 .map(type -> type.getNestHost().getName())
                 .distinct()
@@ -130,7 +126,7 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
         }
         dropNeedless(named, needed, suffices);
         needed.addAll(RelatedClasses.of(needed));
-        tried.candidate().access.allowed().stream().filter(JdkAccess::isOfJdk).forEach(needed::add);
+        tried.candidate().access.allowed().stream().filter(JdkNames::has).forEach(needed::add);
         return needed;
     }
 
@@ -170,22 +166,5 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
         Stream<Class<?>> parents =
                 Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
         return Stream.concat(Stream.of(type), parents.flatMap(JdkAccess::withSupertypes));
-    }
-
-    /** Whether an entry of {@code libraryClasses} is a package or a top-level class of the JDK. */
-    private static boolean isOfJdk(String entry) {
-        return entry.endsWith(".*")
-                ? moduleOf(entry).isPresent()
-                : !entry.contains("$") && jdkClass(entry).isPresent();
-    }
-
-    private static Optional<Class<?>> jdkClass(String name) {
-        return moduleOf(name).map(module -> Class.forName(module, name));
-    }
-
-    private static Optional<Module> moduleOf(String name) {
-        return ModuleLayer.boot().modules().stream()
-                .filter(module -> module.isExported(name.replaceFirst("\\.[^.]*$", "")))
-                .findFirst();
     }
 }

@@ -8,6 +8,7 @@ import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.importer.assemble.LibraryAccess;
+import dev.assay.grader.importer.assemble.ProjectLibraries.MainClassPath;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.files.JavaFile;
@@ -255,6 +256,7 @@ public final class RuntimeChoice {
     public Choice choose(
             List<JUnitRuntime> runtimes,
             JUnitSources sources,
+            MainClassPath main,
             Optional<PlainResults> plain,
             LabManifest start,
             Path scratch)
@@ -265,7 +267,7 @@ public final class RuntimeChoice {
                 progress.accept("building the lab for the %s runtime".formatted(runtime.word()));
                 Candidate candidate = new Candidate(
                         sources,
-                        new LibraryAccess.Demand(runtime, description.all(Field.ALLOW), needed(plain)),
+                        new LibraryAccess.Demand(runtime, description.all(Field.ALLOW), needed(plain), main),
                         start,
                         scratch,
                         program,

@@ -1,10 +1,13 @@
 package dev.assay.grader.importer.assemble;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.importer.assemble.ProjectLibraries.MainClassPath;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.pack.JUnitBuild;
@@ -28,6 +31,38 @@ class LibraryAccessTest {
 
     private final Notes notes = new Notes();
     private Predicate<String> isNeeded = _ -> true;
+    private JUnitRuntime runtime = JUnitRuntime.DETERMINISTIC;
+    private List<String> options = List.of();
+
+    @Test
+    void theStandardRuntimeAllowsAReflectiveLibraryWholeAndWarnsOnce() throws Exception {
+        runtime = JUnitRuntime.STANDARD;
+
+        assertTrue(allowed(Optional.empty(), STRINGS).contains("org.apache.commons.lang3.reflect.*"));
+        assertEquals(1, notes.warnings().size());
+        assertTrue(
+                notes.warnings().getFirst().contains("commons-lang3"),
+                notes.warnings().toString());
+    }
+
+    @Test
+    void anUpdateInTheStandardRuntimeWidensOnlyAsAsked() throws Exception {
+        runtime = JUnitRuntime.STANDARD;
+        Optional<JUnitSetup> earlier = Optional.of(JUnitSetup.DEFAULT.allowing(List.of(STRINGS)));
+        assertEquals(List.of(STRINGS), allowed(earlier, STRINGS));
+        assertTrue(
+                notes.warnings().getFirst().endsWith("--allow libraries"),
+                notes.warnings().toString());
+
+        options = List.of(ARRAYS, "org.apache.commons.lang3.time.*");
+        assertEquals(List.of(ARRAYS, STRINGS, "org.apache.commons.lang3.time.*"), allowed(earlier, STRINGS));
+
+        options = List.of("libraries");
+        assertTrue(allowed(earlier, STRINGS).contains("org.apache.commons.lang3.reflect.*"));
+
+        options = List.of("org.apache.commons.lang3.Typo");
+        assertThrows(InvalidLab.class, () -> allowed(earlier, STRINGS));
+    }
 
     @Test
     void aReflectiveLibraryThatNoTestRunsStaysClosed() throws Exception {
@@ -89,7 +124,7 @@ class LibraryAccessTest {
         var none = new TestJar(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         var build = new JUnitBuild(none, none, none, jars, entries, Map.of("Solution", solution));
         var access = new LibraryAccess(
-                build, List.of(), earlier, new LibraryAccess.Demand(JUnitRuntime.STANDARD, List.of(), isNeeded));
+                build, List.of(), earlier, new LibraryAccess.Demand(runtime, options, isNeeded, MainClassPath.NONE));
         access.report(notes);
         return access.allowed();
     }

@@ -86,7 +86,10 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
             terminal.out().println();
             terminal.out().flush();
             progress.accept("verifying " + start.id());
-            return verify(result.run(), compiler, examiner, caches, line);
+            int exitCode = verify(result.run(), compiler, examiner, caches, line);
+            line.clear();
+            result.warnings().forEach(warning -> terminal.out().println("\n" + warning.replace("\n", "\n  ")));
+            return exitCode;
         } finally {
             line.clear();
             examiner.endIdleChildren();

@@ -118,7 +118,7 @@ final class ProjectOptions {
             paramLabel = "CLASS",
             split = ",",
             description =
-                    "Further JDK classes that student code may use, such as java.lang.reflect.Proxy, or the word all to rely on the sandbox alone. Needs the standard runtime, and may let students forge results.")
+                    "Further classes or packages of the JDK or of a library that student code may use, such as java.lang.reflect.Proxy or io.javalin.http.*. With --update, the word libraries allows all libraries of the main code. The word all relies on the sandbox alone. Needs the standard runtime, and may let students forge results.")
     private List<String> allowed = List.of();
 
     @Option(
