@@ -84,7 +84,7 @@ public final class ProjectImport {
     /** The project's own sources in their roles, the selection of its tests, and its cases. */
     private record Found(JUnitSources sources, Surefire surefire, Optional<CaseTests> cases) {}
 
-    private record Built(JUnitSources sources, JUnitBuild build, ProjectLibraries.MainClassPath main) {}
+    private record Built(JUnitSources sources, JUnitBuild build, ProjectLibraries libraries) {}
 
     /** The selected tests with their files, their run in plain JUnit, and the methods that are left out. */
     private record Observed(JUnitSources sources, Optional<PlainResults> plain, List<String> leftOut) {}
@@ -272,9 +272,7 @@ public final class ProjectImport {
                                 ? start.setup().project().heapMegabytes()
                                 : ProjectSettings.DEFAULT_HEAP_MEGABYTES);
         return new Built(
-                lab.with(lab.libraries(), lab.setup().with(lab.setup().project().withHeap(heap))),
-                build,
-                libraries.mainClassPath());
+                lab.with(lab.libraries(), lab.setup().with(lab.setup().project().withHeap(heap))), build, libraries);
     }
 
     private Observed observe(
@@ -345,8 +343,8 @@ public final class ProjectImport {
         List<String> skipped = Stream.concat(observed.leftOut().stream(), old.skipped().stream())
                 .distinct()
                 .toList();
-        return choice.choose(
-                runtimes, sources, built.main(), observed.plain(), start.with(old.skipping(skipped)), scratch);
+        var main = built.libraries().mainClassPath(observed.plain().orElseGet(PlainResults::new)::mayNeed);
+        return choice.choose(runtimes, sources, main, observed.plain(), start.with(old.skipping(skipped)), scratch);
     }
 
     /** The manifest with the tests that the solution passes. */

@@ -14,18 +14,26 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Follows forbidden calls and lowered scores through regrades and decisions. Ada starts with 100 points. */
+@ParameterizedClass
+@MethodSource("dev.assay.grader.course.store.ClassStoreTest#places")
 class StandardRuntimeProblemsTest {
     private static final String PASSES = "-";
     private static final String FAILS = "assertion";
+
+    @Parameter
+    String place;
 
     private FakeCourse course;
     private ProblemScenarios scenarios;
 
     @BeforeEach
     void prepare(@TempDir Path folder) throws Exception {
-        course = new FakeCourse(folder);
+        course = FakeCourse.in(folder, place);
         scenarios = new ProblemScenarios(course);
         scenarios.prepare();
         regrade(PASSES, PASSES, PASSES);
@@ -78,6 +86,26 @@ class StandardRuntimeProblemsTest {
 
         course.decide(new Decision.Undo(kept));
         assertEquals(1, cases(ProblemType.LOWERED_SCORE).size());
+    }
+
+    @Test
+    void keepingAScoreDoesNotAcceptTheExitThatLoweredIt() throws Exception {
+        regrade("EXIT", PASSES, PASSES);
+        regrade("EXIT", FAILS, PASSES);
+
+        course.book.keep("kv", course.book.ledger().counted("kv", "ada").getLast(), 8_000, "Kept.");
+
+        assertEquals(1, cases(ProblemType.FORBIDDEN_CALL).size());
+    }
+
+    @Test
+    void aFallAlsoConcernsATeammateWhoGetsTheSameSourcesLater() throws Exception {
+        regrade(FAILS, PASSES, PASSES);
+        scenarios.roster("ada,full,2020-10-09 22:00\nbo,full,2020-10-09 22:00");
+
+        scenarios.regradeInStandardRuntime("bo", FAILS, PASSES, PASSES);
+
+        assertEquals(List.of(10_000, 10_000), pointsToKeep());
     }
 
     @Test

@@ -9,14 +9,17 @@ import java.util.regex.Pattern;
  * @param name the binary name of a top-level class; followed by a dot and a member if only that member is unavailable
  */
 public record RefusedClass(String name, Kind kind) {
-    /** What ends the process, or what the sandbox denies whatever the lab allows. */
+    /**
+     * What ends the process, or needs something that the sandbox denies. All refused members of {@code Files} count,
+     * because allowing that class for one of them would turn the others into failures that staff do not hear of.
+     */
     private static final Pattern UNAVAILABLE = Pattern.compile(String.join(
             "|",
             "java\\.lang\\.(System\\.(exit|load.*)|Runtime\\.(exit|halt|exec|load.*)|Process(Builder|Handle)?)",
-            "java\\.nio\\.file\\.Files\\.(create(Symbolic)?Link|setPosixFilePermissions)",
-            "java\\.net\\.UnixDomainSocketAddress",
-            "java\\.awt\\.(Window|Frame|Dialog|FileDialog|Robot|Desktop|SystemTray|TrayIcon)",
-            "javax\\.swing\\.J(Frame|Dialog|Window|OptionPane)"));
+            "java\\.nio\\.file\\.((Files|FileSystems?)\\..*|attribute\\..*)",
+            "java\\.net\\.(UnixDomainSocketAddress|(Socket|Proxy)\\.<init>)",
+            "java\\.awt\\.(Window|Frame|Dialog|FileDialog|Robot|Desktop|SystemTray|TrayIcon|Toolkit|Font.*|font\\..*)",
+            "javax\\.(swing\\.J.*|sound\\..*|print\\..*)"));
 
     /** What reflects, deserializes or loads code for its caller, or reaches into the JVM or the running tests. */
     private static final Pattern RISKY = Pattern.compile(String.join(
@@ -24,10 +27,10 @@ public record RefusedClass(String name, Kind kind) {
             "java\\.lang\\.(Class|Module|ModuleLayer|(reflect|invoke|foreign|instrument|management|runtime)\\..*)",
             "java\\..*(ClassLoader|FieldUpdater)",
             "java\\.io\\.(Object.*|FileDescriptor)",
-            "java\\.util\\.(ServiceLoader|spi\\..*|logging\\.LogManager)",
+            "java\\.util\\.(ServiceLoader|ResourceBundle|spi\\..*|logging\\.LogManager)",
             "java\\.security\\.(Provider|Security|KeyStore|SignedObject)|javax\\.crypto\\.SealedObject",
             "java\\.(beans|rmi)\\..*|javax\\.(management|naming|rmi|script|sql\\.rowset|tools|xml)\\..*",
-            "javax\\.swing\\.(UIDefaults|UIManager|JEditorPane|TransferHandler|plaf\\..*)",
+            "javax\\.swing\\.(UIDefaults|UIManager|TransferHandler|plaf\\..*)",
             "(sun|jdk(?!\\.net\\.)|com\\.sun\\.(jdi|management|source|tools))\\..*",
             "org\\.junit\\.(runners?|platform|jupiter\\.api\\.extension)\\..*",
             "(org\\.(mockito|objenesis|assertj|hamcrest)|net\\.(bytebuddy|jqwik))\\..*"));

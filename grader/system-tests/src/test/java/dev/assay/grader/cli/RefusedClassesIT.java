@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,19 +76,45 @@ class RefusedClassesIT {
     @TempDir
     Path folder;
 
-    @Test
-    void oneRoundAllowsWhatHelpsAndOneCommandAcceptsTheRest() throws Exception {
+    @BeforeAll
+    static void requireSandbox() {
         Assumptions.assumeTrue(
                 Examiner.on(Installation.fromSystemProperties(), _ -> {}).confinesStandardRuntime(),
                 "there is no sandbox");
+    }
+
+    @Test
+    void aJarThatOnlyAHiddenTestLoadsByNameIsNotGivenToStudents() throws Exception {
+        JUnitProject.write(folder, JUnitProject.files(COURSE + """
+                //// project/src/test/java/GradingTest.java
+                class GradingTest {
+                    @org.junit.jupiter.api.Test void loads() throws Exception { Class.forName("steps.".concat("Steps")); }
+                }
+                """));
+        buildLibrary();
+
+        String imported = run(
+                0,
+                "new-lab",
+                "counter",
+                "--from",
+                "project",
+                "--dir",
+                "pack",
+                "--runtime",
+                "standard",
+                "--hidden",
+                "Grading*",
+                "--skip-failing");
+
+        assertTrue(imported.contains("(only hidden tests may use it): steps.jar"), imported);
+        assertFalse(Files.exists(folder.resolve("pack/target/labs/counter/libraries.jar")));
+    }
+
+    @Test
+    void oneRoundAllowsWhatHelpsAndOneCommandAcceptsTheRest() throws Exception {
         JUnitProject.write(folder, JUnitProject.files(COURSE));
-        String classes = folder.resolve("classes").toString();
-        String jar = Files.createDirectory(folder.resolve("project/lib"))
-                .resolve("steps.jar")
-                .toString();
-        JUnitProject.run(
-                "javac", "-d", classes, folder.resolve("library/Steps.java").toString());
-        JUnitProject.run("jar", "--create", "--file", jar, "-C", classes, ".");
+        buildLibrary();
 
         String imported = run(0, "new-lab", "counter", "--from", "project", "--dir", "pack", "--runtime", "standard");
         assertTrue(imported.indexOf("use reflection") > imported.indexOf("all checks passed"), imported);
@@ -96,7 +123,10 @@ class RefusedClassesIT {
         assertTrue(update.contains("4 grades withheld"), update);
         assertTrue(
                 update.contains("exits [java.lang.Process, java.lang.ProcessBuilder, java.lang.System.exit]"), update);
-        assertTrue(update.contains("accept that risk: \"java.lang.Class\", \"java.lang.reflect.Method\""), update);
+        assertTrue(
+                update.contains(
+                        "risk: \"java.lang.Class\", \"java.lang.reflect.Method\", \"java.util.ResourceBundle\""),
+                update);
         String summary = Files.readString(folder.resolve("feedback/counter/students/reflects/feedback.txt"));
         assertTrue(summary.replace('\n', ' ').contains("java.lang.Class, java.lang.reflect.Method."), summary);
         String line = find("\"libraryClasses\": .*", update);
@@ -105,15 +135,25 @@ class RefusedClassesIT {
         Path manifest = folder.resolve("pack/labs/counter/lab.json");
         Files.writeString(manifest, Files.readString(manifest).replaceFirst("(?s)\"libraryClasses\": .*?],", line));
         String regrade = run(1, "class", "update", "--regrade");
-        assertTrue(regrade.contains("2 grades withheld"), regrade);
+        assertTrue(regrade.contains("3 grades withheld"), regrade);
         assertFalse(regrade.contains("put this line"), regrade);
 
         run(0, "class", "update", "--accept", find("(?<=--accept )\\w+", regrade), "--reason", "Not allowed.");
         String grades = run(0, "class", "export", "--lab", "counter");
-        for (String student : new String[] {"library", "bundle", "several", "classbundle"}) {
+        for (String student : new String[] {"library", "bundle", "several"}) {
             assertTrue(grades.contains(student + ",,counter,100,"), grades);
         }
         assertTrue(grades.contains("exits,,counter,0,"), grades);
+    }
+
+    private void buildLibrary() throws Exception {
+        String classes = folder.resolve("classes").toString();
+        String jar = Files.createDirectory(folder.resolve("project/lib"))
+                .resolve("steps.jar")
+                .toString();
+        JUnitProject.run(
+                "javac", "-d", classes, folder.resolve("library/Steps.java").toString());
+        JUnitProject.run("jar", "--create", "--file", jar, "-C", classes, ".");
     }
 
     private static String find(String pattern, String text) {

@@ -79,6 +79,7 @@ public final class LibraryAccess {
     private final Set<String> missing = new TreeSet<>();
     private final Map<String, String> excluded = new TreeMap<>();
     private final List<String> notGiven = new ArrayList<>();
+    private final List<String> undeclaredUnused = new ArrayList<>();
     private final boolean isStandard;
 
     /**
@@ -151,6 +152,9 @@ public final class LibraryAccess {
         demand.main().undeclared().stream()
                 .filter(jar -> !jars.containsKey(jar))
                 .forEach(notGiven::add);
+        demand.main().undeclared().stream()
+                .filter(jar -> jars.containsKey(jar) && Collections.disjoint(reached, jars.get(jar)))
+                .forEach(undeclaredUnused::add);
         declared.addAll(mainLibraries);
         jarsWith(ofSolution).forEach(declared::add);
         // A library that no test runs is not worth the risk of its reflection.
@@ -348,13 +352,14 @@ public final class LibraryAccess {
         if (!isWhole.get(true).isEmpty()) {
             notes.add("Student code may use all of these libraries: " + Notes.list(isWhole.get(true)));
         }
-        if (!excluded.isEmpty()) {
-            notes.add(excluded.entrySet().stream()
-                    .map(jar -> "%s (%s)".formatted(jar.getKey(), jar.getValue()))
-                    .collect(Collectors.joining(
-                            ", ",
-                            "Student code may not use these libraries, except for classes that the solution uses: ",
-                            "")));
+        excluded.keySet().stream()
+                .collect(Collectors.groupingBy(excluded::get, TreeMap::new, Collectors.toList()))
+                .forEach((reason, names) -> notes.add(
+                        "Student code may not use these libraries (%s): %s".formatted(reason, Notes.list(names))));
+        if (!undeclaredUnused.isEmpty()) {
+            notes.addWarning(
+                    "Students get these jars, although the solution does not use them. Remove any that they must not have, and import again: "
+                            + String.join(", ", undeclaredUnused));
         }
         List<String> limited =
                 Stream.concat(isWhole.get(false).stream(), notGiven.stream()).toList();

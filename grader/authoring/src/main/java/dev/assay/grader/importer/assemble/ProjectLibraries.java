@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.zip.ZipFile;
 
 /** Gives a lab the libraries and system properties that its project's build declares. */
 public final class ProjectLibraries {
     private static final String TEST_FRAMEWORK = "a test framework";
+    private static final String ONLY_FOR_HIDDEN_TESTS = "only hidden tests may use it";
 
     private final Installation program;
     private final ProjectDescription description;
@@ -35,10 +37,10 @@ public final class ProjectLibraries {
     /** The file names of the jars that the main code is compiled against. */
     private final Set<Path> forMain = new HashSet<>();
 
-    /** The file names of the jars that no build file assigns to the main code or to the tests, and that students may get. */
-    private final List<String> undeclared = new ArrayList<>();
+    /** The jars that no build file assigns to the main code or to the tests, each with the classes that may be secret. */
+    private final Map<String, List<String>> undeclared = new TreeMap<>();
 
-    /** The jars of both kinds that students do not get, each with the reason. */
+    /** The jars that students may not use, each with the reason. */
     private final Map<String, String> excluded = new TreeMap<>();
 
     public ProjectLibraries(Installation program, ProjectDescription description) {
@@ -97,6 +99,7 @@ public final class ProjectLibraries {
         for (Path jar : sources.libraries()) {
             boolean isDeclared = forMain.contains(jar.getFileName());
             if (!isDeclared && !forAny.contains(jar.getFileName())) {
+                excluded.put(jar.getFileName().toString(), "not on the class path of the main code");
                 continue;
             }
             List<String> classes = classes(jar);
@@ -107,14 +110,16 @@ public final class ProjectLibraries {
             if (classes.stream().anyMatch(TestLibraries.FRAMEWORK_CLASS.asMatchPredicate())) {
                 excluded.put(jar.getFileName().toString(), TEST_FRAMEWORK);
                 declaresTestLibrary |= isDeclared;
-            } else if (isSecret) {
-                excluded.put(jar.getFileName().toString(), "only hidden tests use it");
+            } else if (isSecret || (!isDeclared && mayServeHiddenTests(jar, classes, built))) {
+                excluded.put(jar.getFileName().toString(), ONLY_FOR_HIDDEN_TESTS);
             } else if (!isDeclared
                     && LibraryAccess.buildsOnFramework(
                             TestJar.read(jar).classes().values())) {
                 excluded.put(jar.getFileName().toString(), LibraryAccess.BUILDS_ON_FRAMEWORK);
             } else if (!isDeclared) {
-                undeclared.add(jar.getFileName().toString());
+                boolean isPublic = built.hiddenTests().classes().isEmpty()
+                        || !Collections.disjoint(built.publicTests().classes().keySet(), classes);
+                undeclared.put(jar.getFileName().toString(), isPublic ? List.of() : classes);
             } else if (!classes.stream().allMatch(name -> built.libraries().containsKey(name + ".class"))) {
                 unused.add(jar.getFileName().toString());
             }
@@ -131,6 +136,24 @@ public final class ProjectLibraries {
                                 unused)));
     }
 
+    /** Whether a jar has only data, or a string in a hidden test names one of its classes or files. */
+    private static boolean mayServeHiddenTests(Path jar, List<String> classes, JUnitBuild built) throws IOException {
+        if (built.hiddenTests().classes().isEmpty()) {
+            return false;
+        }
+        Set<String> named = built.hiddenTests()
+                .literals()
+                .map(text -> text.replaceFirst(".*/", ""))
+                .collect(Collectors.toSet());
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            return classes.isEmpty()
+                    || classes.stream().anyMatch(name -> named.contains(name.replace('/', '.')))
+                    || zip.stream()
+                            .anyMatch(entry -> !entry.isDirectory()
+                                    && named.contains(entry.getName().replaceFirst(".*/", "")));
+        }
+    }
+
     private Set<Path> jarsOf(Jar.Scope scope) throws IOException {
         List<Path> places = description.all(Field.JARS).stream()
                 .filter(jar -> jar.scope() == scope)
@@ -139,10 +162,21 @@ public final class ProjectLibraries {
         return FileTree.jars(places).stream().map(Path::getFileName).collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** What the main code is compiled against. Call it after {@link #withMainLibraries}. */
-    public MainClassPath mainClassPath() {
-        return new MainClassPath(
-                forMain.stream().map(Path::toString).collect(Collectors.toSet()), undeclared, excluded);
+    /**
+     * What the main code is compiled against. Call it after {@link #withMainLibraries}.
+     *
+     * @param mayBeLoaded tells whether the tests may load a class, which they can do by a computed name
+     */
+    public MainClassPath mainClassPath(Predicate<String> mayBeLoaded) {
+        List<String> given = new ArrayList<>();
+        undeclared.forEach((jar, classes) -> {
+            if (classes.stream().anyMatch(mayBeLoaded)) {
+                excluded.put(jar, ONLY_FOR_HIDDEN_TESTS);
+            } else {
+                given.add(jar);
+            }
+        });
+        return new MainClassPath(forMain.stream().map(Path::toString).collect(Collectors.toSet()), given, excluded);
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the points that correct code can lose in the standard runtime: to the allow-list, and to chance in a regrade.
@@ -60,13 +61,23 @@ public final class StandardRuntimeChecks {
         for (Attempt attempt : mark.basis().standing().attempts()) {
             if (!attempt.score().isMetered()) {
                 checkRefusals(mark, attempt, wouldRise);
-                checkFall(mark, attempt, wouldRise);
+                // A repair leaves the fall of the student's own sources open.
+                Stream.of(attempt.digest(), attempt.graded().digest())
+                        .distinct()
+                        .forEach(sources -> checkFall(mark, attempt, sources, wouldRise));
             }
         }
     }
 
     private void checkRefusals(Mark mark, Attempt attempt, BiPredicate<Attempt, Attempt> wouldRise) {
-        StoredScore score = attempt.score();
+        // A kept score may itself have lost points to a refusal.
+        List<StoredScore> kept = attempt.isAtFloor()
+                ? ledger.loweredScores(labId, attempt.graded().digest())
+                : List.of();
+        StoredScore score = Stream.concat(Stream.of(attempt.score()), kept.stream())
+                .filter(one -> one.tests().stream().anyMatch(StoredScore.Test::wasRefused))
+                .max(Comparator.comparingInt(one -> one.withoutRefusals().score()))
+                .orElse(attempt.score());
         Attempt unhindered = attempt.withScore(score.withoutRefusals());
         if (unhindered.points() <= attempt.points()
                 || predatesChecks(ledger, labId, attempt)
@@ -88,12 +99,12 @@ public final class StandardRuntimeChecks {
      * An acceptance names the number of a fall, and settles it with all earlier ones. Suppose that staff accept a fall
      * from 100 to 80. If a later regrade gives 70, that is a second fall, and the score to keep is 80.
      */
-    private void checkFall(Mark mark, Attempt attempt, BiPredicate<Attempt, Attempt> wouldRise) {
-        List<StoredScore> lowered = ledger.loweredScores(labId, attempt);
+    private void checkFall(Mark mark, Attempt attempt, String sources, BiPredicate<Attempt, Attempt> wouldRise) {
+        List<StoredScore> lowered = ledger.loweredScores(labId, sources);
         int settled = lowered.size();
         while (settled > 0
                 && !problems.isAccepted(
-                        ProblemType.LOWERED_SCORE, labId, mark.student().id(), fall(attempt, settled))) {
+                        ProblemType.LOWERED_SCORE, labId, mark.student().id(), Evidence.of(sources, settled))) {
             settled--;
         }
         Optional<Attempt> best = lowered.subList(settled, lowered.size()).stream()
@@ -106,14 +117,10 @@ public final class StandardRuntimeChecks {
                             StoredScore.points(earlier.points()),
                             StoredScore.points(attempt.points()),
                             attempt.score().changesSince(earlier.score()));
-            if (isOpen(ProblemType.LOWERED_SCORE, mark, attempt, detail, fall(attempt, lowered.size()))) {
-                earlierPoints.put(attempt, earlier.points());
+            if (isOpen(ProblemType.LOWERED_SCORE, mark, attempt, detail, Evidence.of(sources, lowered.size()))) {
+                earlierPoints.merge(attempt, earlier.points(), Math::max);
             }
         });
-    }
-
-    private static Evidence fall(Attempt attempt, int number) {
-        return Evidence.of(attempt.graded().digest(), number);
     }
 
     /** Adds a case, and returns whether staff have yet to accept it. */

@@ -206,7 +206,7 @@ public final class Term {
 
     /** The scores of an attempt's graded sources that regrades have lowered, oldest first. */
     public List<StoredScore> loweredScores(String labId, Attempt attempt) {
-        return ledger.loweredScores(labId, attempt);
+        return ledger.loweredScores(labId, attempt.graded().digest());
     }
 
     private Set<String> labsWithPoints() {

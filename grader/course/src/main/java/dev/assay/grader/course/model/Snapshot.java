@@ -53,7 +53,7 @@ public record Snapshot(
      *
      * @param grades the one that counts for each graded submission
      * @param markedLatest how databases before schema 5 marked the last of a student's submissions without a time
-     * @param loweredScores the scores that regrades have lowered, oldest first; the keys have no time
+     * @param loweredScores the scores that regrades have lowered, oldest first, by the digest of their sources
      */
     public record Lab(
             List<Delivery> deliveries,
@@ -61,5 +61,5 @@ public record Snapshot(
             Set<Submission.Key> markedLatest,
             List<Push.Repository> repositories,
             List<Push> pushes,
-            Map<Submission.Key, List<StoredScore>> loweredScores) {}
+            Map<String, List<StoredScore>> loweredScores) {}
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** Deletes everything that a store has about one person. */
 public final class Erasure {
-    private static final List<String> BY_STUDENT = List.of("handin", "latest", "correction", "lowered_score");
+    private static final List<String> BY_STUDENT = List.of("handin", "latest", "correction");
     private static final List<String> BY_ACCOUNT = List.of(
             "fact",
             "delivery",
@@ -32,7 +32,7 @@ public final class Erasure {
             "github_pusher",
             "github_branch",
             "left_out");
-    private static final List<String> BY_SUBMISSION = List.of("grade", "failure", "recordings");
+    private static final List<String> BY_SUBMISSION = List.of("grade", "failure", "recordings", "lowered_score");
     private static final List<String> OTHER_TABLES =
             List.of("student", "similarity", "run", "action", "submission", "revision", "setting", "reported_grade");
 
@@ -84,7 +84,6 @@ public final class Erasure {
                 request.handovers().stream().map(Erasure::handOver).toList());
         request.handovers().forEach(one -> batches.addAll(handOverRepairs(one)));
         request.handovers().forEach(one -> batches.add(handOverLeftOutFiles(one)));
-        request.handovers().forEach(one -> batches.add(handOverLoweredScores(one)));
         batches.add(new StoreDatabase.Batch("delete from student where id = ?", keys));
         BY_STUDENT.forEach(
                 table -> batches.add(new StoreDatabase.Batch("delete from " + table + " where student = ?", keys)));
@@ -189,15 +188,6 @@ public final class Erasure {
                 one.submission().account(),
                 one.submission().digest(),
                 StoreDatabase.millis(one.submission().submittedAt()));
-    }
-
-    private static StoreDatabase.Batch handOverLoweredScores(Handover one) {
-        return StoreDatabase.Batch.of(
-                """
-                insert into lowered_score
-                select lab, ?, submission, number, score_digest from lowered_score
-                where lab = ? and student = ? and submission in (select submission from handin where student = ?)
-                on conflict do nothing""", one.teammate(), one.labId(), one.submission().account(), one.teammate());
     }
 
     private static StoreDatabase.Batch handOverLeftOutFiles(Handover one) {

@@ -1,13 +1,10 @@
 package dev.assay.grader.course.store;
 
 import dev.assay.grader.course.model.StoredScore;
-import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.io.Sha256;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -25,37 +22,38 @@ record LoweredScores(StoreDatabase database) {
                 .stream()
                 .filter(current -> StoredScore.read(replacement).hasLostPointsOf(StoredScore.read(current)))
                 .limit(1)
-                .map(current -> StoreDatabase.Batch.of("""
+                // Students with the same sources share a score, and so its fall.
+                .map(current -> StoreDatabase.Batch.of(
+                        """
                         insert into lowered_score
-                        select distinct lab, student, submission, 1 + (select count(*) from lowered_score l
-                            where l.lab = h.lab and l.student = h.student and l.submission = h.submission), score_digest
-                        from handin h where lab = ? and student = ? and submission = ? and score_digest = ?
-                        on conflict do nothing""", labId, account, submission, Sha256.hex(current)))
+                        select ?, ?, count(*) + 1, ? from lowered_score where lab = ? and submission = ?
+                        having count(*) <> coalesce(max(case when score_digest = ? then number end), -1)
+                        on conflict do nothing""", labId, submission, Sha256.hex(current), labId, submission, Sha256.hex(current)))
                 .toList();
     }
 
-    /** A lab's lowered scores, oldest first, by a submission's key without its time. */
-    Map<Submission.Key, List<StoredScore>> of(String labId, Map<String, StoredScore> parsedByDigest) {
+    /** A lab's lowered scores, oldest first, by the digest of their sources. */
+    Map<String, List<StoredScore>> of(String labId, Map<String, StoredScore> parsedByDigest) {
         if (database.version() < FIRST_VERSION) {
             // A backup is checked without being upgraded.
             return Map.of();
         }
-        Map<Submission.Key, SortedMap<Integer, StoredScore>> numbered = new HashMap<>();
+        Map<String, SortedMap<Integer, StoredScore>> numbered = new HashMap<>();
         database.forEach(
                 """
-                select l.score_digest, g.score_json, l.student, l.submission, l.number
+                select l.score_digest, g.score_json, l.submission, l.number
                 from lowered_score l left join grade g using (submission, score_digest) where l.lab = ?""",
                 row -> {
                     String digest = row.getString(1);
                     if (!parsedByDigest.containsKey(digest)) {
                         parsedByDigest.put(digest, StoredScore.read(StoreCheck.score(database, row)));
                     }
-                    Submission.Key key = new Submission.Key(row.getString(3), row.getString(4), Optional.empty());
-                    numbered.computeIfAbsent(key, _ -> new TreeMap<>()).put(row.getInt(5), parsedByDigest.get(digest));
+                    numbered.computeIfAbsent(row.getString(3), _ -> new TreeMap<>())
+                            .put(row.getInt(4), parsedByDigest.get(digest));
                 },
                 labId);
-        Map<Submission.Key, List<StoredScore>> lowered = new HashMap<>();
-        numbered.forEach((key, scores) -> lowered.put(key, new ArrayList<>(scores.values())));
+        Map<String, List<StoredScore>> lowered = new HashMap<>();
+        numbered.forEach((sources, scores) -> lowered.put(sources, List.copyOf(scores.values())));
         return lowered;
     }
 }

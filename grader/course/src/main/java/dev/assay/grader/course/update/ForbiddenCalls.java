@@ -74,7 +74,8 @@ public final class ForbiddenCalls {
         List<String> calls = card.refusals().stream()
                 .filter(one -> one.line() == test.line().orElse(-1))
                 .filter(one -> ("/" + one.file()).endsWith("/" + test.file().orElse("")))
-                .map(Scorecard.Refusal::message)
+                .map(one -> one.message()
+                        + (card.lab().canVary() ? "; `assay grade` on that submission prints how to allow it" : ""))
                 .toList();
         return calls.isEmpty() ? List.of(test.statement().or(test::message).orElse("see the student's report")) : calls;
     }

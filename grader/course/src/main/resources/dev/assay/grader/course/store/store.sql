@@ -253,11 +253,10 @@ on conflict do nothing;
 -- Version 11: the scores that a regrade has replaced with one that has lost points, numbered from 1 for each submission.
 create table if not exists lowered_score (
     lab text not null,
-    student text not null,
     submission text not null,
     number integer not null,
     score_digest text not null,
-    primary key (lab, student, submission, number));
+    primary key (lab, submission, number));
 
 -- In version 11, a forbidden call is a problem, except in the attempts and repairs that earlier versions have stored.
 insert into setting

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ForbiddenCallsTest {
     private static Scorecard stoppedAt(int line, String rule) {
         return ScoreJson.read("""
-                {"lab": {"id": "a", "title": "A", "version": "1", "digest": "", "runtime": "standard"}, "grader": {"version": "", "jdk": ""},
+                {"lab": {"id": "a", "title": "A", "version": "1", "digest": "", "runtime": "threads"}, "grader": {"version": "", "jdk": ""},
                  "submission": {"files": []}, "status": "graded", "score": 0, "max": 100, "parts": [], "diagnostics": [],
                  "tests": [{"id": "A1", "part": "A", "title": "Sum", "visibility": "hidden", "status": "failed", "score": 0,
                             "max": 100, "schedules": 1, "schedule": null, "file": "Main.java", "line": %d, "needs": [],

@@ -430,11 +430,9 @@ public final class Ledger {
                 .isPresent();
     }
 
-    /** The scores of an attempt's graded sources that regrades have lowered since schema 11, oldest first. */
-    public List<StoredScore> loweredScores(String labId, Attempt attempt) {
-        Submission.Key key =
-                new Submission.Key(attempt.graded().account(), attempt.graded().digest(), Optional.empty());
-        return lab(labId).stored().loweredScores().getOrDefault(key, List.of());
+    /** The scores of the sources with this digest that regrades have lowered since schema 11, oldest first. */
+    public List<StoredScore> loweredScores(String labId, String digest) {
+        return lab(labId).stored().loweredScores().getOrDefault(digest, List.of());
     }
 
     /** The ids of students with a submission that is not graded yet. */
