@@ -38,6 +38,9 @@ final class ChildFactory implements ChildProcess.Source {
     private static final String FLAGS_PROPERTY = "assay.child.flags";
     private static final String FLAGS_ALIAS = "assay.box.flags";
 
+    /** The standard runtime's young generation. A smaller one slows down tests that allocate much. */
+    private static final int YOUNG_MEGABYTES = 128;
+
     /** AssertJ's messages quote stack traces, and those of the JVM name fields and variables. A test can read both. */
     private static final List<String> ON_SOLUTION =
             List.of("-Dassay.onSolution=true", "-XX:-StackTraceInThrowable", "-XX:-ShowCodeDetailsInExceptionMessages",
@@ -128,6 +131,9 @@ final class ChildFactory implements ChildProcess.Source {
         List<String> flags = new ArrayList<>(usual);
         flags.removeIf(flag -> flag.matches("-XX:hashCode=.*|-Xss.*|-Xmn.*"));
         flags.replaceAll(flag -> flag.startsWith("-Xmx") ? "-Xmx" + heapMegabytes + "m" : flag);
+        // The serial collector does not grow its young generation, so any room that it reserves for that is lost.
+        flags.add("-Xmn" + Math.min(YOUNG_MEGABYTES, heapMegabytes / 3) + "m");
+        flags.add("-Xms" + Math.min(3 * YOUNG_MEGABYTES, heapMegabytes * 3 / 4) + "m");
         flags.addAll(List.of("-Dassay.runtime=standard", "-Djava.awt.headless=true", "-Dstdout.encoding=UTF-8", "-Xss2m",
                 "-XX:+ExitOnOutOfMemoryError", "-XX:ActiveProcessorCount=4", "-XX:MaxJavaStackTraceDepth=256",
                 "-XX:MaxMetaspaceSize=512m", "-XX:MaxDirectMemorySize=256m"));
