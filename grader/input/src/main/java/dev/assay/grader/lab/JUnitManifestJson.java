@@ -73,6 +73,7 @@ final class JUnitManifestJson {
         Map<String, Long> fuel = new HashMap<>();
         Set<String> runWithClass = new HashSet<>();
         Map<String, Integer> timeoutFactors = new HashMap<>();
+        Map<String, Integer> waitSeconds = new HashMap<>();
         Map<String, List<String>> unsupportedCalls = new HashMap<>();
         Function<JsonValue, Test> reader = json -> {
             Test test = test(json);
@@ -83,6 +84,10 @@ final class JUnitManifestJson {
             json.get("timeoutFactor")
                     .ifPresent()
                     .ifPresent(value -> timeoutFactors.put(test.id(), value.intValue(1, MAX_TIMEOUT_FACTOR)));
+            json.get("waitSeconds")
+                    .ifPresent()
+                    .ifPresent(value -> waitSeconds.put(
+                            test.id(), value.intValue(JUnitSettings.MIN_WAIT_SECONDS, JUnitSettings.MAX_WAIT_SECONDS)));
             json.get("unsupportedCalls")
                     .ifPresent()
                     .ifPresent(calls -> unsupportedCalls.put(test.id(), strings(calls)));
@@ -106,6 +111,7 @@ final class JUnitManifestJson {
                         fuel,
                         runWithClass,
                         timeoutFactors,
+                        waitSeconds,
                         unsupportedCalls,
                         strings(lab.get("skipped")),
                         setup(lab)));
@@ -193,6 +199,7 @@ final class JUnitManifestJson {
                 "fuel",
                 "runsWithClass",
                 "timeoutFactor",
+                "waitSeconds",
                 "unsupportedCalls",
                 "method");
         return new Test(
@@ -350,6 +357,9 @@ final class JUnitManifestJson {
         }
         if (settings.timeoutFactors().containsKey(test.id())) {
             json.addProperty("timeoutFactor", settings.timeoutFactors().get(test.id()));
+        }
+        if (settings.waitSeconds().containsKey(test.id())) {
+            json.addProperty("waitSeconds", settings.waitSeconds().get(test.id()));
         }
         addUnlessEmpty(json, "unsupportedCalls", settings.unsupportedCalls().getOrDefault(test.id(), List.of()));
         json.addProperty("method", test.method());

@@ -138,6 +138,7 @@ public record ExaminationRequest(
                 junit.map(settings -> settings.fuel().get(test.id())).orElse(0L),
                 junit.filter(settings -> settings.runWithClass().contains(test.id())).isPresent(),
                 junit.map(settings -> settings.timeoutFactors().get(test.id())).orElse(0),
+                junit.map(settings -> settings.waitSeconds().get(test.id())).orElse(0),
                 junit.map(JUnitSettings::setup).filter(setup -> setup.has(Capability.SIMULATED_THREADS))
                         .map(setup -> threadsOf(test, setup.threads())));
     }

@@ -41,7 +41,7 @@ class ExaminationRequestTest {
     @Test
     void an_empty_program_gets_less_time_only_in_the_standard_runtime() {
         for (JUnitRuntime runtime : JUnitRuntime.values()) {
-            var settings = new JUnitSettings(List.of("Till"), Map.of(), Set.of(), Map.of(), Map.of(), List.of(), JUnitSetup.DEFAULT.in(runtime));
+            var settings = new JUnitSettings(List.of("Till"), Map.of(), Set.of(), Map.of(), Map.of(), Map.of(), List.of(), JUnitSetup.DEFAULT.in(runtime));
             Lab lab = new Lab(SampleLab.MANIFEST.with(settings).withFuelPerTest(900), Path.of(""));
             assertEquals(runtime == JUnitRuntime.STANDARD ? 300 : 900,
                     ExaminationRequest.of(lab, new TreeMap<>()).forEmptyProgram().order().fuelPerTest());

@@ -130,7 +130,7 @@ final class FileFormatsTest {
                         List.of("A"))),
                 List.of("A"),
                 new JUnitSettings(List.of("Stack"), Map.of("A2", 5_000L), Set.of("A2"), List.of("StackTest#slow"))
-                        .timing(Map.of("A2", 3))
+                        .timing(Map.of("A2", 3), Map.of("A2", 30))
                         .expecting(Map.of("A2", List.of("InetAddress.isReachable"))));
 
         assertEquals(

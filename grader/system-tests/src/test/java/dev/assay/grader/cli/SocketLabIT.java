@@ -65,6 +65,7 @@ class SocketLabIT {
             //// src/test/java/NetworkTest.java
             import static org.junit.jupiter.api.Assertions.*;
             import java.net.*;
+            import java.nio.channels.*;
             import java.rmi.registry.*;
             import org.junit.jupiter.api.*;
             class NetworkTest {
@@ -78,6 +79,14 @@ class SocketLabIT {
                         var packet = new DatagramPacket(new byte[1], 1);
                         socket.receive(packet);
                         assertEquals("127.0.0.1", packet.getAddress().getHostAddress());
+                    }
+                }
+                @Test void channelStreams() throws Exception {
+                    try (var server = ServerSocketChannel.open().bind(null); var client = SocketChannel.open(server.getLocalAddress()); var end = server.accept()) {
+                        Channels.newOutputStream(end).write(new byte[5]);
+                        java.util.function.Function<SocketChannel, java.io.InputStream> open = Channels::newInputStream;
+                        assertEquals(5, Channels.newInputStream(client).available());
+                        assertEquals(5, open.apply(client).available());
                     }
                 }
                 @Test void registry() throws Exception {
@@ -110,6 +119,7 @@ class SocketLabIT {
                 .run("new-lab echo --from project --dir pack --hidden Grading* --runtime standard --allow all"
                         .split(" ", -1));
         assertEquals(0, result.exitCode(), result.out() + result.err());
+        assertTrue(result.out().contains("The lab agrees with an unrewritten JUnit run"), result.out());
         Map<String, String> together = JUnitProject.files(TESTS + NETWORK_TESTS);
         try (var files = Files.walk(folder.resolve("pack/labs/echo/src"))) {
             for (Path file :
@@ -142,16 +152,40 @@ class SocketLabIT {
 
     @Test
     void aHangNamesEachBlockedCallUnlessTheTestIsHidden() throws Exception {
-        grade("hangs", ECHO.replace("getInputStream().read()", "getInputStream().readNBytes(2)[0]"));
+        // An older thread waits in accept, as it should.
+        String serve = """
+                Socket client = server.accept(); new Thread(() -> { try {
+                    client.getInputStream().readNBytes(2); } catch (IOException e) {} }).start();
+                server.accept();
+                """;
+        grade("hangs", ECHO.replaceFirst("(?s)Socket client.*read\\(\\)\\);\n", serve));
 
         String message = failures("hangs").get("echoes").message().orElseThrow();
         assertTrue(message.endsWith("""
                 These socket calls were waiting:
-                  at Echo.java:6: read on the server's end of a connection to port 80
-                  at test line EchoTest.java:10, called from EchoTest.java:12: read on the client's end of a connection to port 80\
+                  at Echo.java:6: read on the server's end of connection 1 to port 80
+                  at Echo.java:7: accept on port 80
+                  at test line EchoTest.java:10, called from EchoTest.java:12: read on the client's end of connection 1 to port 80\
                 """), message);
+        assertEquals(6, failures("hangs").get("echoes").line().orElseThrow());
+        assertTrue(message.contains("Both ends of connection 1 are reading") && !message.contains("slow"), message);
         String hidden = failures("hangs").get("echoesOverIpv6").message().orElseThrow();
-        assertTrue(hidden.contains("timeout") && !hidden.contains("port"), hidden);
+        assertTrue(hidden.contains("timeout") && !hidden.contains("port") && !hidden.contains("connection"), hidden);
+    }
+
+    @Test
+    void theTimeoutOfAReadIsExplainedEvenIfItIsCaught() throws Exception {
+        grade("caught", ECHO.replace("return 42;", """
+                try (var server = new ServerSocket(81); var client = new Socket("localhost", 81)) {
+                    try { new Socket("localhost", 82); } catch (ConnectException e) {}
+                    client.setSoTimeout(1);
+                    return client.getInputStream().read();
+                } catch (SocketTimeoutException e) { return -1; }
+                """));
+
+        String message = failures("caught").get("answers").message().orElseThrow();
+        assertTrue(message.contains("port 82 was refused. Listening ports at that time: 81."), message);
+        assertTrue(message.contains("The server has not accepted connection 1 to port 81."), message);
     }
 
     @Test

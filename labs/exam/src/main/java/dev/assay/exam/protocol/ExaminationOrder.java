@@ -237,15 +237,16 @@ public record ExaminationOrder(
      * @param minFuel in a JUnit lab, the instructions that this test may spend whatever earlier tests have spent
      * @param runsWithClass in a JUnit lab, whether it relies on the tests that JUnit runs before it in its class
      * @param timeoutFactor in a JUnit lab, by what the test's declared timeouts are multiplied; 0 if they do not apply
+     * @param waitSeconds in the standard runtime, how long the test may be idle; 0 if that follows from {@code minFuel}
      * @param threads present in a lab with simulated threads
      */
     public record Test(
             String id, String part, String title, String method, boolean isHidden, List<String> needs, long minFuel,
-            boolean runsWithClass, int timeoutFactor,
+            boolean runsWithClass, int timeoutFactor, int waitSeconds,
             Optional<Threads> threads) {
         /** A test without a part that is not one of a JUnit lab. */
         public Test(String id, String title, String method, boolean isHidden, List<String> needs) {
-            this(id, "", title, method, isHidden, needs, 0, false, 0, Optional.empty());
+            this(id, "", title, method, isHidden, needs, 0, false, 0, 0, Optional.empty());
         }
 
         /** Copies the list. */

@@ -117,6 +117,7 @@ public final class FrameCodec {
                         .number(test.minFuel())
                         .flag(test.runsWithClass())
                         .count(test.timeoutFactor())
+                        .count(test.waitSeconds())
                         .list(test.threads().stream().toList(), 1, "thread options",
                                 (inner, threads) -> inner.count(threads.schedules()).type(threads.failingRaces().ordinal())))
                 .text(order.publicJar(), MOST_PATH_CHARS)
@@ -143,6 +144,7 @@ public final class FrameCodec {
                 .text(finished.statement(), MOST_MESSAGE_CHARS)
                 .text(finished.hint(), MOST_MESSAGE_CHARS)
                 .number(finished.observations().elapsedNanos())
+                .number(finished.observations().waitedNanos())
                 .text(finished.observations().origin().workload(), MOST_NAME_CHARS)
                 .text(finished.observations().origin().part(), MOST_NAME_CHARS)
                 .texts(finished.observations().origin().writers(), MAX_WRITERS, MOST_NAME_CHARS)
@@ -287,6 +289,7 @@ public final class FrameCodec {
                         source.number(),
                         source.flag(),
                         source.count(),
+                        source.count(),
                         source.list(1, () -> new ExaminationOrder.Threads(source.count(), source.word(ExaminationOrder.Races.values())))
                                 .stream().findFirst())),
                 source.text(MOST_PATH_CHARS),
@@ -316,6 +319,7 @@ public final class FrameCodec {
                 source.text(MOST_MESSAGE_CHARS),
                 source.text(MOST_MESSAGE_CHARS),
                 new Observations(
+                        source.number(),
                         source.number(),
                         new Observations.Origin(source.text(MOST_NAME_CHARS), source.text(MOST_NAME_CHARS),
                                 source.texts(MAX_WRITERS, MOST_NAME_CHARS)),

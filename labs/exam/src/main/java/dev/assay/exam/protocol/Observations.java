@@ -10,6 +10,7 @@ import java.util.function.Consumer;
  * What was noticed while a test ran, apart from its verdict.
  *
  * @param elapsedNanos how long the test took on this machine; 0 where instructions are counted instead
+ * @param waitedNanos for how much of that time none of its threads could run
  * @param origin where a failure belongs
  * @param toleratedRace the description of a data race that does not fail the test
  * @param stubs the {@linkplain Finished#stubId stubs} that a failed test has reached, in that order; never to be shown
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
  */
 public record Observations(
         long elapsedNanos,
+        long waitedNanos,
         Origin origin,
         Optional<String> toleratedRace,
         List<String> stubs,
@@ -39,6 +41,7 @@ public record Observations(
         Borrowed borrowed) {
     /** Nothing was noticed. */
     public static final Observations NONE = new Observations(
+            0,
             0,
             new Origin("", ""),
             Optional.empty(),
@@ -90,6 +93,10 @@ public record Observations(
 
     public Observations lasting(long nanos) {
         return with(copy -> copy.elapsedNanos = nanos);
+    }
+
+    public Observations waiting(long nanos) {
+        return with(copy -> copy.waitedNanos = nanos);
     }
 
     public Observations from(Origin other) {
@@ -147,6 +154,7 @@ public record Observations(
 
     private final class Copy {
         private long elapsedNanos = Observations.this.elapsedNanos;
+        private long waitedNanos = Observations.this.waitedNanos;
         private Origin origin = Observations.this.origin;
         private Optional<String> toleratedRace = Observations.this.toleratedRace;
         private List<String> stubs = Observations.this.stubs;
@@ -166,6 +174,7 @@ public record Observations(
         change.accept(copy);
         return new Observations(
                 copy.elapsedNanos,
+                copy.waitedNanos,
                 copy.origin,
                 copy.toleratedRace,
                 copy.stubs,

@@ -84,7 +84,7 @@ class FrameCodecTest {
             new Ready("25.0.3+9"),
             new Started("A1"),
             new Finished("A1", Finished.Status.SPENT, "FUEL", "too much – 💥", "raft/X.java", 3, 7, 8, 1L << 40)
-                    .observing(_ -> new Observations(5, new Observations.Origin("X1", "B"), Optional.of("a race"), List.of("A#b:3"), 7, OptionalInt.of(40),
+                    .observing(_ -> new Observations(5, 3, new Observations.Origin("X1", "B"), Optional.of("a race"), List.of("A#b:3"), 7, OptionalInt.of(40),
                             Optional.of(new Measurement(Measurement.Quantity.MEMORY, Measurement.Bound.LINEAR,
                                     List.of(new Measurement.Point(8, 3), new Measurement.Point(16, 1L << 40)), true)),
                             new TestOutput("the end\n", 1L << 33), BitSet.valueOf(new long[] {5, 1}),

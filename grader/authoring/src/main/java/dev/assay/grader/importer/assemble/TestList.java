@@ -140,6 +140,7 @@ public final class TestList {
                         settings.fuel(),
                         settings.runWithClass(),
                         settings.timeoutFactors(),
+                        settings.waitSeconds(),
                         settings.unsupportedCalls(),
                         skipped,
                         settings.setup()));

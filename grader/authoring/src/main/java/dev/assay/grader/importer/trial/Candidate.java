@@ -15,7 +15,6 @@ import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitRuntime;
-import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -115,15 +114,7 @@ public final class Candidate {
     }
 
     private static LabManifest withSetup(LabManifest lab, JUnitSetup setup) {
-        JUnitSettings old = lab.junit().orElseThrow();
-        return lab.with(new JUnitSettings(
-                old.classes(),
-                old.fuel(),
-                old.runWithClass(),
-                old.timeoutFactors(),
-                old.unsupportedCalls(),
-                old.skipped(),
-                setup));
+        return lab.with(lab.junit().orElseThrow().with(setup));
     }
 
     /** This lab without the allow-list. */

@@ -92,7 +92,7 @@ public record JdkAccess(RuntimeChoice.Tried tried, Installation program, Compile
                     helped,
                     _ -> false,
                     Candidate.asReference(admitted),
-                    new Repeats(examine, tried.plain().get(), _ -> true));
+                    new Repeats(examine, tried.plain().get(), _ -> true).afterRefusal());
             List<String> concealed = run.failures().entrySet().stream()
                     .map(failure -> failure.getKey().method() + ": " + tried.explanation(failure.getValue()))
                     .toList();

@@ -1,5 +1,9 @@
 package dev.assay.grader.importer.trial;
 
+import static dev.assay.grader.lab.JUnitSettings.MAX_WAIT_SECONDS;
+import static dev.assay.grader.lab.JUnitSettings.MIN_WAIT_SECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.UserFacingException;
@@ -60,6 +64,9 @@ public record ReferenceRun(
     /** For the most expensive tests the slack shrinks to this, so that an endless loop still ends within seconds. */
     private static final int MIN_SLACK = 3;
 
+    /** Beyond the minimum, a submission may wait this many times as long as the reference solution. */
+    private static final int WAIT_SLACK = 5;
+
     /** What the reference solution may spend in one test. */
     static final long MAX_FUEL = 10_000_000_000L;
 
@@ -81,9 +88,11 @@ public record ReferenceRun(
             Function<ExaminationRequest, ExaminationResult> examine) {
         LabManifest lab = built.manifest();
         boolean isMetered = lab.has(Capability.METERING);
-        Map<String, Integer> factors = lab.junit().orElseThrow().timeoutFactors();
-        JUnitSettings settings =
-                lab.junit().orElseThrow().timing(TimeoutMargins.trialFactors(factors, tests, keepsTimeout));
+        JUnitSettings earlier = lab.junit().orElseThrow();
+        Map<String, Integer> factors = earlier.timeoutFactors();
+        Map<String, Integer> waits = new HashMap<>(earlier.waitSeconds());
+        tests.forEach(test -> waits.remove(test.id()));
+        JUnitSettings settings = earlier.timing(TimeoutMargins.trialFactors(factors, tests, keepsTimeout), waits);
         ToLongFunction<Outcome> cost = isMetered
                 ? Outcome::fuelSpent
                 : outcome -> outcome.observations().elapsedNanos();
@@ -149,8 +158,9 @@ public record ReferenceRun(
                 unsupported.put(test.id(), outcome.observations().unsupportedCalls()));
         unsupported.values().removeIf(List::isEmpty);
         return new ReferenceRun(
-                lab.with(
-                        settings.with(fuel, withClass).timing(margins.factors()).expecting(unsupported)),
+                lab.with(settings.with(fuel, withClass)
+                        .timing(margins.factors(), isMetered ? Map.of() : waitSeconds(earlier, fuel.keySet(), outcomes))
+                        .expecting(unsupported)),
                 failures,
                 expensive,
                 margins.warnings(),
@@ -158,6 +168,24 @@ public record ReferenceRun(
                         .filter(test -> !failures.containsKey(test))
                         .collect(Collectors.toMap(test -> test, outcomes::get)),
                 reference);
+    }
+
+    /**
+     * Keeps a large budget from extending a test's waiting. No limit is ever lowered, so a test that already had a budget
+     * without such a limit stays without one.
+     */
+    private static Map<String, Integer> waitSeconds(
+            JUnitSettings earlier, Set<String> budgeted, Map<Test, Outcome> outcomes) {
+        Map<String, Integer> limits = new HashMap<>(earlier.waitSeconds());
+        outcomes.forEach((test, outcome) -> {
+            boolean staysUnlimited = earlier.fuel().containsKey(test.id()) && !limits.containsKey(test.id());
+            long seconds = MIN_WAIT_SECONDS
+                    + NANOSECONDS.toSeconds(WAIT_SLACK * outcome.observations().waitedNanos());
+            if (budgeted.contains(test.id()) && !staysUnlimited) {
+                limits.merge(test.id(), (int) Math.min(seconds, MAX_WAIT_SECONDS), Math::max);
+            }
+        });
+        return limits;
     }
 
     private static Outcome varying(Outcome failure) {

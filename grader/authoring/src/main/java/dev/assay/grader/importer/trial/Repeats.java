@@ -32,6 +32,9 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
     private final Map<String, History> histories = new HashMap<>();
     private ExaminationResult.Facts facts;
 
+    /** Whether the import is certain to be refused. Tests that sleep are then not repeated. */
+    private boolean isRefused;
+
     private record History(Outcome last, int passes, long elapsedNanos) {}
 
     /** A test that fails in plain JUnit has had the earlier tests of its class there, so a retry with them cannot help. */
@@ -41,10 +44,18 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
         this.plain = plain;
     }
 
+    /** For runs that only explain a failure. */
+    Repeats afterRefusal() {
+        isRefused = true;
+        return this;
+    }
+
     @Override
     public ExaminationResult apply(ExaminationRequest request) {
-        List<Test> open =
-                request.tests().stream().filter(test -> !isSettled(test)).toList();
+        Set<String> withClass = request.lab().manifest().junit().orElseThrow().runWithClass();
+        List<Test> open = request.tests().stream()
+                .filter(test -> !isSettled(test, withClass.contains(test.id())))
+                .toList();
         if (!open.isEmpty()) {
             ExaminationResult result = examine.apply(request.withTests(open));
             if (!(result instanceof ExaminationResult.Outcomes run)) {
@@ -64,6 +75,9 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
         }
         for (Test test : open) {
             Outcome last = histories.get(test.id()).last();
+            boolean varies = last.hasPassed() && blocking.contains(test.id()) && !withClass.contains(test.id());
+            boolean isFinal = !last.hasPassed() && (ReferenceRun.isConclusive(last) || plain.fails(test));
+            isRefused |= varies || (isFinal && isRequired.test(test));
             if (!last.hasPassed() || (plain.fails(test) && !plain.timesOut(test))) {
                 failedOnce.add(test.id());
             }
@@ -83,8 +97,13 @@ final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
                 facts);
     }
 
-    private boolean isSettled(Test test) {
+    /** A test that has failed alone always gets its run with its class, because the refusal must not blame it in error. */
+    private boolean isSettled(Test test, boolean isWithClass) {
         History history = histories.get(test.id());
+        boolean sleeps = history != null && history.last().observations().waitedNanos() > 0;
+        if (isRefused && sleeps && (history.last().hasPassed() || !isWithClass)) {
+            return true;
+        }
         Duration enough = failedOnce.contains(test.id()) ? ENOUGH_AFTER_FAILURE : ENOUGH;
         return history != null
                 && (history.last().hasPassed()

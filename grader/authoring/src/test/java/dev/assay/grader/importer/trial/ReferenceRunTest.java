@@ -64,7 +64,14 @@ class ReferenceRunTest {
     /** The predicate is told whether the test runs with its class. */
     private ReferenceRun run(JUnitRuntime runtime, Predicate<Boolean> passes) {
         var settings = new JUnitSettings(
-                List.of("Till"), Map.of(), Set.of(), Map.of(), Map.of(), List.of(), JUnitSetup.DEFAULT.in(runtime));
+                List.of("Till"),
+                Map.of(),
+                Set.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                List.of(),
+                JUnitSetup.DEFAULT.in(runtime));
         List<LabManifest.Part> parts = List.of(new LabManifest.Part("A", "Till", 0));
         LabManifest lab = LabManifest.ofJUnit(
                 "till", "Till", "1", ReferenceRun.DEFAULT_FUEL, parts, List.of(TEST), List.of(), List.of(), settings);

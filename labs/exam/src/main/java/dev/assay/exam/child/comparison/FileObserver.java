@@ -6,6 +6,7 @@ import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
 
+import dev.assay.exam.child.loopback.ChannelStreams;
 import dev.assay.exam.protocol.PlainEvent;
 import dev.assay.exam.protocol.PlainEvent.Kind;
 import dev.assay.exam.protocol.PlainOrder;
@@ -30,7 +31,7 @@ import java.util.function.Consumer;
 
 /**
  * The agent with which a {@link PlainRun} sees which files are used. It adds a call to the few methods of the JDK through
- * which all file access passes on Linux, so neither the project nor its libraries change.
+ * which all file access passes on Linux, so the project and its libraries change only in the streams of channels.
  */
 public final class FileObserver implements ClassFileTransformer {
     /** Receives a class and method name, and the method's first two arguments. The JDK's classes find it by reflection. */
@@ -133,6 +134,9 @@ public final class FileObserver implements ClassFileTransformer {
     public byte[] transform(ClassLoader loader, String name, Class<?> loaded, ProtectionDomain domain, byte[] bytes) {
         if (loader != null && !loader.getClass().getModule().isNamed()) {
             events.accept(new PlainEvent(Kind.DEFINED, ""));
+        }
+        if (ClassLoader.getSystemClassLoader().equals(loader) && !name.startsWith("dev/assay/exam/")) {
+            return ChannelStreams.redirected(bytes).orElse(null);
         }
         if (loaded == null || !name.matches("java/io/(\\w*File\\w*)|sun/nio/fs/UnixNativeDispatcher")) {
             return null;

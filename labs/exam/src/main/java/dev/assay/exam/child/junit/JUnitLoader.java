@@ -1,6 +1,7 @@
 package dev.assay.exam.child.junit;
 
 import dev.assay.exam.child.loading.SolutionLoader;
+import dev.assay.exam.child.loopback.ChannelStreams;
 import dev.assay.exam.child.loopback.UnsupportedCall;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.timeouts.JupiterTimeouts;
@@ -78,9 +79,13 @@ final class JUnitLoader extends ClassLoader {
         }
         Optional<byte[]> bytes = classFile(name);
         if (bytes.isPresent()) {
-            return defineClass(name, bytes.get(), 0, bytes.get().length);
+            byte[] code =
+                    folder.flatMap(_ -> ChannelStreams.redirected(bytes.get())).orElse(bytes.get());
+            return defineClass(name, code, 0, code.length);
         }
-        boolean isCalledByRewrittenCode = name.startsWith(TIMEOUTS) || name.equals(UnsupportedCall.class.getName());
+        boolean isCalledByRewrittenCode = name.startsWith(TIMEOUTS)
+                || name.equals(UnsupportedCall.class.getName())
+                || name.equals(ChannelStreams.class.getName());
         if (name.startsWith(TEST_PROCESS) && !isCalledByRewrittenCode) {
             throw new ClassNotFoundException(name);
         }

@@ -1,8 +1,10 @@
 package dev.assay.exam.child.junit;
 
+import dev.assay.exam.child.loopback.ChannelStreams;
 import dev.assay.exam.protocol.ExaminationOrder;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
 import java.net.MalformedURLException;
@@ -71,11 +73,21 @@ final class LibraryLoader extends URLClassLoader {
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         try {
-            return super.findClass(name);
+            return define(name);
         } catch (ClassNotFoundException missing) {
             JUnitLoader owner = test.filter(loader -> loader.defines(name)).orElseThrow(() -> missing);
             hasClassOfTest = true;
             return owner.loadClass(name);
+        }
+    }
+
+    private Class<?> define(String name) throws ClassNotFoundException {
+        URL url = super.findResource(name.replace('.', '/') + ".class");
+        try (InputStream in = url == null ? InputStream.nullInputStream() : url.openStream()) {
+            Optional<byte[]> code = ChannelStreams.redirected(in.readAllBytes());
+            return code.isEmpty() ? super.findClass(name) : defineClass(name, code.get(), 0, code.get().length);
+        } catch (IOException e) {
+            throw new UncheckedIOException(url + " cannot be read", e);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.assay.exam.child.junit;
 
 import dev.assay.exam.child.loopback.Loopback;
+import dev.assay.exam.child.loopback.Stall;
 import dev.assay.exam.child.verdict.FaultAttribution;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.simulator.fuel.CallPath;
@@ -28,23 +29,41 @@ record NetworkReport(Loopback loopback) {
                 + String.join(", ", calls) + ". Use plain sockets or their channels on localhost instead.");
     }
 
-    /** For a test that is stopped because it takes too long. */
-    Finished withBlockedCalls(Finished result) {
-        Map<String, Long> threads = loopback.blockedCalls().stream()
+    /** For a test that is stopped because it takes too long. While a thread computes, waiting calls explain nothing. */
+    Finished withStall(Finished result, boolean isBlocked) {
+        return result.saying(result.message() + explain(loopback.stall(), isBlocked, ""));
+    }
+
+    /** Explains a failure's timeout, which code may have wrapped or caught, and names the ports that it has missed. */
+    Finished withCauses(Finished result) {
+        boolean namesTimeout = result.message().contains("TimeoutException");
+        String timeout = loopback.stallAtTimeout()
+                .filter(stall -> namesTimeout
+                        || stall.threadId() == Thread.currentThread().threadId())
+                .map(stall -> explain(stall, true, " when a read timed out"))
+                .orElseGet(() -> namesTimeout ? explain(loopback.stall(), true, "") : "");
+        String causes = lines(loopback.missedPorts()) + (result.status() == Finished.Status.FAILED ? timeout : "");
+        return result.status() == Finished.Status.PASSED ? result : result.saying(result.message() + causes);
+    }
+
+    private static String explain(Stall stall, boolean withCauses, String when) {
+        Map<String, Long> threads = stall.calls().stream()
                 .collect(Collectors.groupingBy(NetworkReport::describe, TreeMap::new, Collectors.counting()));
-        if (threads.isEmpty()) {
-            return result;
-        }
-        String lines = threads.entrySet().stream()
+        String calls = threads.entrySet().stream()
                 .limit(MAX_LISTED)
                 .map(call -> "\n  " + call.getKey() + (call.getValue() > 1 ? " (" + call.getValue() + " threads)" : ""))
                 .collect(Collectors.joining());
         String rest = threads.size() > MAX_LISTED ? "\n  and %d more".formatted(threads.size() - MAX_LISTED) : "";
-        return result.saying(result.message() + "\nThese socket calls were waiting:" + lines + rest);
+        String heading = calls.isEmpty() ? "" : "\nThese socket calls were waiting" + when + ":";
+        return (withCauses ? lines(stall.causes()) : "") + heading + calls + rest;
+    }
+
+    private static String lines(List<String> sentences) {
+        return sentences.stream().map("\n"::concat).collect(Collectors.joining());
     }
 
     /** Starts with the place, so that the student's own calls are sorted first and those of libraries last. */
-    private static String describe(Loopback.BlockedCall call) {
+    private static String describe(Stall.Call call) {
         StackTraceElement[] stack = call.place().getStackTrace();
         String place = Stream.of(stack)
                 // A dynamic proxy, such as a stub of RMI, has no source.

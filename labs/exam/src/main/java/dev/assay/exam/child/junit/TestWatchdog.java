@@ -16,9 +16,13 @@ import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.PrintTally;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ForkJoinWorkerThread;
@@ -28,6 +32,7 @@ import java.util.stream.Stream;
 final class TestWatchdog implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(100);
     private static final int MAX_THREADS = 2_000;
+    private static final String WAIT_ADVICE = "Look for a deadlock, a long sleep, or a message that never arrives.";
 
     /** Under a declared timeout, the lab's own limits last this many times as long. */
     private static final int TIMED_EXTENSION = 6;
@@ -36,6 +41,7 @@ final class TestWatchdog implements AutoCloseable {
     private final String testId;
     private final Set<Thread> ownThreads;
     private final long limitNanos;
+    private final WaitLimit waitLimit;
     private final Channel channel;
     private final PrivateFolder folder;
     private final NetworkReport network;
@@ -44,9 +50,13 @@ final class TestWatchdog implements AutoCloseable {
     private final DiskWatch disk;
     private boolean isClosed;
 
+    /** Whether no thread of the test could run at the latest look. */
+    private volatile boolean isBlocked;
+
     /**
-     * Starts watching. The limit applies to the process's CPU time, and twice the limit to the time spent waiting.
+     * Starts watching.
      *
+     * @param limitNanos the limit on the process's CPU time
      * @param ownThreads those that are not the test's, apart from the calling thread; the watchdog adds its own
      */
     TestWatchdog(
@@ -59,6 +69,7 @@ final class TestWatchdog implements AutoCloseable {
             throws InterruptedException {
         this.testId = test.id();
         this.limitNanos = limitNanos;
+        this.waitLimit = new WaitLimit(test, limitNanos);
         this.ownThreads = ownThreads;
         this.channel = channel;
         this.folder = folder;
@@ -78,16 +89,19 @@ final class TestWatchdog implements AutoCloseable {
             var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
             long lastCpuNanos = system.getProcessCpuTime();
             long cpuNanos = 0;
-            long waitedNanos = 0;
             while (true) {
                 List<Thread> threads = threads();
-                boolean isComputing = isComputing(threads);
+                long[] ids = threads.stream()
+                        .filter(this::isOfTest)
+                        .mapToLong(Thread::threadId)
+                        .toArray();
+                isBlocked = !isComputing(ids);
                 int extension = TimeLimits.isAnyOpen() ? TIMED_EXTENSION : 1;
                 long nowCpuNanos = system.getProcessCpuTime();
                 cpuNanos += (nowCpuNanos - lastCpuNanos) / extension;
                 lastCpuNanos = nowCpuNanos;
-                waitedNanos += (isComputing ? INTERVAL.toNanos() / 20 : INTERVAL.toNanos()) / extension;
-                CpuStopwatch.waited(isComputing ? 0 : INTERVAL.toNanos());
+                waitLimit.charge(INTERVAL, ids, isBlocked, extension);
+                CpuStopwatch.waited(isBlocked ? INTERVAL.toNanos() : 0);
                 Optional<Duration> exceeded = TimeLimits.exceeded();
                 StandardDescriptors.trim();
                 disk.sample();
@@ -96,11 +110,12 @@ final class TestWatchdog implements AutoCloseable {
                 } else if (threads.size() > MAX_THREADS) {
                     stop(tooManyThreads());
                 } else if (exceeded.isPresent()) {
-                    stop(network.withBlockedCalls(timedOut(exceeded.get(), studentFrame())));
+                    stop(network.withStall(timedOut(exceeded.get(), studentFrame()), isBlocked));
                 } else if (cpuNanos > limitNanos) {
-                    timeOut("Your code exceeded this test's limit on CPU time. Look for an infinite loop.");
-                } else if (waitedNanos > 2 * limitNanos) {
-                    timeOut("This test waited for too long. Look for a deadlock, or for a thread that is never woken.");
+                    timeOut("Your code exceeded this test's limit on CPU time. Look for an infinite loop."
+                            + PrintTally.ofBudget().advice());
+                } else if (waitLimit.isExceeded()) {
+                    timeOut("This test waited for too long. " + WAIT_ADVICE);
                 }
                 send(Working.COMPUTING);
                 Thread.sleep(INTERVAL);
@@ -113,11 +128,7 @@ final class TestWatchdog implements AutoCloseable {
     }
 
     /** Asks the JVM, because a student's thread may override {@code getState}. */
-    private boolean isComputing(List<Thread> threads) {
-        long[] ids = threads.stream()
-                .filter(this::isOfTest)
-                .mapToLong(Thread::threadId)
-                .toArray();
+    private static boolean isComputing(long[] ids) {
         return Stream.of(ManagementFactory.getThreadMXBean().getThreadInfo(ids))
                 .anyMatch(info -> info != null && info.getThreadState() == Thread.State.RUNNABLE);
     }
@@ -149,9 +160,11 @@ final class TestWatchdog implements AutoCloseable {
 
     /** The verdict on a test that has exceeded a timeout that it declares. */
     Finished timedOut(Duration limit, Optional<StackTraceElement> frame) {
-        String text =
-                "Your code exceeded this test's timeout%s. Look for a slow algorithm, an infinite loop or a long wait."
-                        + PrintTally.ofBudget().advice();
+        String text = "Your code exceeded this test's timeout%s"
+                + (isBlocked
+                        ? " while every thread was waiting. " + WAIT_ADVICE
+                        : ". Look for a slow algorithm, an infinite loop or a long wait."
+                                + PrintTally.ofBudget().advice());
         return spent(testId, "CPU_TIME", text.formatted(""), frame)
                 .saying(text.formatted(" of " + limit.toMillis() + " ms"));
     }
@@ -198,16 +211,24 @@ final class TestWatchdog implements AutoCloseable {
         if (shortage.isPresent()) {
             halt(new ChildFailed(shortage.get()));
         }
-        return network.withUnsupportedCalls(verdict);
+        return network.withUnsupportedCalls(network.withCauses(verdict))
+                .observing(seen -> seen.waiting(waitLimit.waitedNanos()));
     }
 
     private void timeOut(String message) throws IOException, InterruptedException {
-        stop(network.withBlockedCalls(
-                spent(testId, "CPU_TIME", message + PrintTally.ofBudget().advice(), studentFrame())));
+        stop(network.withStall(spent(testId, "CPU_TIME", message, studentFrame()), isBlocked));
     }
 
-    private static Optional<StackTraceElement> studentFrame() {
+    /** Prefers a running thread, then the test's own, then one in a socket call. An idle server is not to blame. */
+    private Optional<StackTraceElement> studentFrame() {
+        Map<Long, Boolean> awaitsClient = new HashMap<>();
+        network.loopback().stall().calls().forEach(call -> awaitsClient.put(call.threadId(), call.awaitsClient()));
         return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, 256))
+                .filter(one ->
+                        one.getThreadId() == tested.threadId() || !awaitsClient.getOrDefault(one.getThreadId(), false))
+                .sorted(Comparator.comparing((ThreadInfo one) -> one.getThreadState() != Thread.State.RUNNABLE)
+                        .thenComparing(one -> one.getThreadId() != tested.threadId())
+                        .thenComparing(one -> !awaitsClient.containsKey(one.getThreadId())))
                 .flatMap(thread -> Stream.of(thread.getStackTrace()))
                 .filter(CallPath::isSubmitted)
                 .findFirst();

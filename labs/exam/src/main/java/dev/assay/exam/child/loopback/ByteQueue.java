@@ -11,7 +11,11 @@ final class ByteQueue {
     private ByteBuffer bytes = ByteBuffer.allocate(0);
 
     static long remaining(List<ByteBuffer> buffers) {
-        return buffers.stream().mapToLong(ByteBuffer::remaining).sum();
+        long bytes = 0;
+        for (ByteBuffer buffer : buffers) {
+            bytes += buffer.remaining();
+        }
+        return bytes;
     }
 
     /** Moves as many bytes as fit. */
@@ -23,6 +27,11 @@ final class ByteQueue {
 
     int size() {
         return bytes.remaining();
+    }
+
+    /** The newest byte. The queue must not be empty. */
+    byte last() {
+        return bytes.get(bytes.limit() - 1);
     }
 
     /** Takes the next {@code count} bytes from the sources, which must have as many. */

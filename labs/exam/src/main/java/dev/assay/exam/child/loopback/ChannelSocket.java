@@ -12,6 +12,7 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
+import java.util.function.IntSupplier;
 
 /** A channel's socket. The channel has the state, and the inherited methods reach the options and the addresses. */
 final class ChannelSocket extends Socket {
@@ -54,17 +55,21 @@ final class ChannelSocket extends Socket {
         require(!isClosed(), "Socket is closed");
         require(isConnected(), "Socket is not connected");
         require(!isInputShutdown(), "Socket input is shutdown");
+        return input(connection.options::timeoutMillis);
+    }
+
+    InputStream input(IntSupplier timeoutMillis) {
         return new SocketInput(connection) {
             @Override
             int read(ByteBuffer target) throws IOException {
-                channel.requireOpen();
+                channel.requireConnected();
                 channel.requireBlocking();
-                return channel.call(connection.options.timeoutMillis(), wait -> read(target, wait));
+                return channel.call(timeoutMillis.getAsInt(), wait -> read(target, wait));
             }
 
             @Override
             public int available() throws IOException {
-                channel.requireOpen();
+                channel.requireConnected();
                 return super.available();
             }
 

@@ -34,16 +34,23 @@ final class Connection extends Endpoint {
     /** Keeps the writes of several threads from interleaving while they wait for room. */
     private final Lock writing = new ReentrantLock();
 
-    private ByteQueue unread = new ByteQueue();
     private State state = State.NEW;
-    private Connection peer;
-    private boolean isAccepted;
     private boolean hasPeerFinished;
 
     /** Linux reports an unexpected reset to only one call. If that is a read, the JDK repeats it for later reads. */
     private boolean isResetUnreported;
 
     private boolean hasReadReset;
+
+    ByteQueue unread = new ByteQueue();
+    Connection peer;
+    boolean isServerEnd;
+
+    /** Both ends have the same number, counted from 1 in each test. It is 0 for a pipe, and before the connect. */
+    int number;
+
+    long sentBytes;
+    boolean hasUnfinishedLine;
 
     volatile boolean isInputShut;
     volatile boolean isOutputShut;
@@ -57,9 +64,12 @@ final class Connection extends Endpoint {
         if (remote == null) {
             return peer == null ? "an unconnected socket" : "a pipe";
         }
-        return isAccepted
-                ? "the server's end of a connection to port " + local.getPort()
-                : "the client's end of a connection to port " + remote.getPort();
+        String connection = number == 0 ? "a connection" : "connection " + number;
+        return "%s's end of %s to port %d".formatted(side(), connection, (isServerEnd ? local : remote).getPort());
+    }
+
+    String side() {
+        return isServerEnd ? "the server" : "the client";
     }
 
     /** Starts connecting, and never blocks. */
@@ -89,7 +99,9 @@ final class Connection extends Endpoint {
             // A port that the client has not asked for is not reserved, so it cannot collide with a test's fixed one.
             InetSocketAddress from = local == null ? new InetSocketAddress(network.tcp.freePort()) : local;
             join(listener.get().enqueue());
-            peer.isAccepted = true;
+            network.tcp.reached(remote);
+            number = peer.number = ++network.connections;
+            peer.isServerEnd = true;
             peer.local = Addresses.unnamed(remote);
             peer.remote = Addresses.source(from, remote);
         }
@@ -123,9 +135,13 @@ final class Connection extends Endpoint {
 
     /** Returns false if the call does not block and the server may still start. A timeout counts as a refusal. */
     boolean finishConnect(Wait wait) throws IOException {
-        State reached = await(wait, "connect", () -> state == State.CONNECTING ? Optional.empty() : Optional.of(state))
+        Network.Attempt<State> attempt = () -> state == State.CONNECTING ? Optional.empty() : Optional.of(state);
+        State reached = await(wait, "connect", SelectionKey.OP_CONNECT, attempt)
                 .orElse(wait.blocks() ? State.REFUSED : State.CONNECTING);
         if (reached == State.REFUSED) {
+            synchronized (network) {
+                network.tcp.missed(remote, "A connection to port %d was refused. Listening ports at that time: %s.");
+            }
             throw new ConnectException("Connection refused");
         }
         if (reached != State.CONNECTING) {
@@ -136,14 +152,17 @@ final class Connection extends Endpoint {
 
     /** Returns the number of bytes, -1 at the end of the input, or empty if none has arrived in time. */
     Optional<Integer> read(List<ByteBuffer> targets, Wait wait) throws IOException {
-        return await(wait, "read", () -> {
+        Optional<Integer> result = await(wait, "read", SelectionKey.OP_READ, () -> {
             if (hasReadReset) {
                 throw new SocketException("Connection reset");
             } else if (isInputShut) {
                 return Optional.of(-1);
             } else if (unread.size() > 0 || ByteQueue.remaining(targets) == 0) {
+                int count = unread.moveTo(targets);
                 peer.changed.fire();
-                return Optional.of(unread.moveTo(targets));
+                network.atTimeout = network.atTimeout.filter(
+                        stall -> stall.threadId() != Thread.currentThread().threadId());
+                return Optional.of(count);
             } else if (isResetUnreported) {
                 isResetUnreported = false;
                 hasReadReset = true;
@@ -151,6 +170,10 @@ final class Connection extends Endpoint {
             }
             return hasPeerFinished || state == State.RESET ? Optional.of(-1) : Optional.empty();
         });
+        if (result.isEmpty() && wait.blocks()) {
+            network.readTimedOut(this);
+        }
+        return result;
     }
 
     int available() throws SocketException {
@@ -167,7 +190,8 @@ final class Connection extends Endpoint {
         try {
             boolean goesOn = total > 0;
             while (goesOn) {
-                goesOn = await(wait, "write", () -> send(sources)).orElse(0L) > 0 && wait.blocks();
+                Optional<Long> left = await(wait, "write", SelectionKey.OP_WRITE, () -> send(sources));
+                goesOn = left.orElse(0L) > 0 && wait.blocks();
             }
         } finally {
             writing.unlock();
@@ -193,6 +217,8 @@ final class Connection extends Endpoint {
             reset();
         } else {
             peer.unread.add(sources, count);
+            sentBytes += count;
+            hasUnfinishedLine = Byte.toUnsignedInt(peer.unread.last()) >= ' ';
             peer.changed.fire();
         }
         return Optional.of(ByteQueue.remaining(sources));

@@ -5,7 +5,6 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
 import java.net.SocketOptions;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -73,8 +72,8 @@ abstract sealed class Endpoint permits Connection, Listener, Mailbox {
         }
     }
 
-    final <T> Optional<T> await(Wait wait, String call, Network.Attempt<T> attempt) throws IOException {
-        return network.await(wait, List.of(changed), () -> call + " on " + name(), () -> {
+    final <T> Optional<T> await(Wait wait, String call, int ops, Network.Attempt<T> attempt) throws IOException {
+        return network.await(wait, changed, call, () -> Map.of(this, ops), () -> {
             requireOpen();
             return attempt.make();
         });

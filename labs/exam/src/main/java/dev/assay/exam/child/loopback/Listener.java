@@ -10,7 +10,10 @@ import java.util.Queue;
 
 /** A TCP socket that listens from the moment it is bound. Its backlog ignores the size that the caller asks for. */
 final class Listener extends Endpoint {
-    private final Queue<Connection> backlog = new ArrayDeque<>();
+    /** The server's ends of the connections that have not been accepted. */
+    final Queue<Connection> backlog = new ArrayDeque<>();
+
+    boolean hasAccepted;
 
     Listener(Network network) {
         super(network, network.tcp, Options.OF_LISTENER);
@@ -43,7 +46,10 @@ final class Listener extends Endpoint {
     }
 
     Optional<Connection> accept(Wait wait) throws IOException {
-        return await(wait, "accept", () -> Optional.ofNullable(backlog.poll()));
+        return await(wait, "accept", SelectionKey.OP_ACCEPT, () -> {
+            hasAccepted |= !backlog.isEmpty();
+            return Optional.ofNullable(backlog.poll());
+        });
     }
 
     @Override

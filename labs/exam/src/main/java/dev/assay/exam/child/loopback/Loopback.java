@@ -8,8 +8,10 @@ import java.nio.channels.spi.AsynchronousChannelProvider;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Replaces this JVM's network with one in memory, and tells the test process what a test has done with it. */
 public final class Loopback {
@@ -17,14 +19,6 @@ public final class Loopback {
     private static volatile Network installed;
 
     private final Network network;
-
-    /**
-     * A call that is waiting.
-     *
-     * @param description its name and port, such as "accept on port 8080"
-     * @param place has the stack of the waiting thread
-     */
-    public record BlockedCall(String description, Throwable place) {}
 
     private Loopback(Network network) {
         this.network = network;
@@ -62,7 +56,7 @@ public final class Loopback {
         return Objects.requireNonNull(installed, "the loopback is not installed");
     }
 
-    /** Forgets the unsupported calls, and the ports that connections have waited for. */
+    /** Forgets what the previous test has done. Must be called on the test's thread. */
     public void beginTest() {
         network.beginTest();
     }
@@ -72,9 +66,26 @@ public final class Loopback {
         return List.copyOf(network.unsupportedCalls);
     }
 
-    /** The calls that are waiting now, in no particular order. Never blocks. */
-    public List<BlockedCall> blockedCalls() {
-        return List.copyOf(network.blockedCalls);
+    /** The calls that are waiting now, explained for the test's thread. */
+    public Stall stall() {
+        synchronized (network) {
+            return Stall.of(List.copyOf(network.blockedCalls), network.tcp, network.testThreadId);
+        }
+    }
+
+    /** The calls that were waiting when a read timed out, unless its thread has read something since. */
+    public Optional<Stall> stallAtTimeout() {
+        synchronized (network) {
+            return network.atTimeout;
+        }
+    }
+
+    /** A sentence about the first TCP port that the test has addressed but never reached, and one about such a UDP port. */
+    public List<String> missedPorts() {
+        synchronized (network) {
+            return Stream.concat(network.tcp.miss.stream(), network.udp.miss.stream())
+                    .toList();
+        }
     }
 
     /** Whether a socket was opened since {@link #beginTest}. */

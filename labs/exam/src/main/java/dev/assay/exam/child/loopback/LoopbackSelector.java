@@ -14,14 +14,23 @@ import java.nio.channels.spi.SelectorProvider;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Waits for several of the loopback's channels. Like the JDK's, it reads the keys' interests when a selection begins. */
+/**
+ * Waits for several of the loopback's channels. Like the JDK's, it reads the keys' interests when a selection begins. As
+ * with epoll, a socket reports when it becomes ready, so a selection never visits the idle ones.
+ */
 final class LoopbackSelector extends AbstractSelector {
     private final Network network;
     private final Set<Key> keys = ConcurrentHashMap.newKeySet();
@@ -30,8 +39,15 @@ final class LoopbackSelector extends AbstractSelector {
     /** A map's key set allows removing but not adding, as the selected keys must. */
     private final Set<SelectionKey> selectedKeys = selected.keySet();
 
+    /** The keys whose interests have changed since the last selection began. */
+    private final Queue<Key> updated = new ConcurrentLinkedQueue<>();
+
+    /** The keys that may be ready. Needs the network's monitor. */
+    private final Set<Key> candidates = new LinkedHashSet<>();
+
     private final Signal woken = new Signal();
     private boolean isWoken;
+    private boolean isSelecting;
 
     LoopbackSelector(SelectorProvider provider, Network network) {
         super(provider);
@@ -58,7 +74,7 @@ final class LoopbackSelector extends AbstractSelector {
 
     @Override
     public int selectNow() throws IOException {
-        return select(Wait.NONE);
+        return select(Wait.NONE, Key::select);
     }
 
     @Override
@@ -68,14 +84,34 @@ final class LoopbackSelector extends AbstractSelector {
 
     @Override
     public int select(long timeoutMillis) throws IOException {
+        return select(waitOf(timeoutMillis), Key::select);
+    }
+
+    @Override
+    public int selectNow(Consumer<SelectionKey> action) throws IOException {
+        Objects.requireNonNull(action);
+        return select(Wait.NONE, (key, ops) -> key.passTo(action, ops));
+    }
+
+    @Override
+    public int select(Consumer<SelectionKey> action, long timeoutMillis) throws IOException {
+        Objects.requireNonNull(action);
+        return select(waitOf(timeoutMillis), (key, ops) -> key.passTo(action, ops));
+    }
+
+    private static Wait waitOf(long timeoutMillis) {
         if (timeoutMillis < 0) {
             throw new IllegalArgumentException("Negative timeout");
         }
-        return select(Wait.ofChannel(timeoutMillis));
+        return Wait.ofChannel(timeoutMillis);
     }
 
-    private synchronized int select(Wait wait) throws IOException {
+    /** Passes each ready key with its operations to {@code report}, which returns whether the key counts. */
+    private synchronized int select(Wait wait, BiPredicate<Key, Integer> report) throws IOException {
         requireOpen();
+        if (isSelecting) {
+            throw new IllegalStateException("select in progress");
+        }
         synchronized (selectedKeys) {
             dropCancelledKeys();
             Map<Key, Integer> ready;
@@ -86,65 +122,57 @@ final class LoopbackSelector extends AbstractSelector {
                 end();
             }
             dropCancelledKeys();
-            int updated = 0;
-            for (Map.Entry<Key, Integer> entry : ready.entrySet()) {
-                updated += entry.getKey().isValid() && entry.getKey().select(entry.getValue()) ? 1 : 0;
+            isSelecting = true;
+            try {
+                int count = 0;
+                for (Map.Entry<Key, Integer> entry : ready.entrySet()) {
+                    count += entry.getKey().isValid() && report.test(entry.getKey(), entry.getValue()) ? 1 : 0;
+                }
+                return count;
+            } finally {
+                isSelecting = false;
             }
-            return updated;
         }
     }
 
-    /** A key may come with no operations: an interest in OP_CONNECT ends the wait even after the connect. */
     private Map<Key, Integer> awaitReady(Wait wait) throws IOException {
-        Map<Key, Integer> interests = new LinkedHashMap<>();
-        List<Signal> signals = new ArrayList<>(List.of(woken));
-        for (Key key : keys) {
-            interests.put(key, key.interestOps);
-            signals.add(key.endpoint().changed);
-        }
-        Network.Attempt<Map<Key, Integer>> attempt = () -> {
-            Map<Key, Integer> ready = new LinkedHashMap<>();
-            interests.forEach((key, interest) -> {
-                int ops = key.endpoint().isClosed ? 0 : key.endpoint().readyOps(interest);
-                if (ops != 0) {
-                    ready.put(key, ((LoopbackChannel) key.channel).reportedOps(ops));
+        List<Connection> held = new ArrayList<>();
+        synchronized (network) {
+            for (Key key = updated.poll(); key != null; key = updated.poll()) {
+                key.registeredOps = key.isValid() ? key.interestOps : 0;
+                key.notice();
+            }
+            for (Key key : network.startingServers.isHolding() ? keys : Set.<Key>of()) {
+                boolean isAwaited = (key.registeredOps & SelectionKey.OP_CONNECT) != 0;
+                if (isAwaited && key.endpoint() instanceof Connection connection && connection.isWaitingForServer()) {
+                    held.add(connection);
                 }
-            });
-            boolean ends = isWoken || !ready.isEmpty();
-            isWoken = false;
-            return ends ? Optional.of(ready) : Optional.empty();
-        };
-        List<Connection> connecting = wait.timeoutMillis() == 0 ? List.of() : waitingForServers(interests);
-        if (!connecting.isEmpty()) {
+            }
+        }
+        if (wait.timeoutMillis() > 0 && !held.isEmpty()) {
             // The timeout may be that of the connect, and its caller needs time to learn of a refusal.
             Wait half = Wait.ofChannel(Math.ceilDiv(wait.timeoutMillis(), 2));
-            Optional<Map<Key, Integer>> ready = network.await(half, signals, this::description, attempt);
+            Optional<Map<Key, Integer>> ready = network.await(half, woken, "select", this::interests, this::poll);
             if (ready.isPresent()) {
                 return ready.get();
             }
-            connecting.forEach(Connection::refuse);
+            held.forEach(Connection::refuse);
         }
-        return network.await(wait, signals, this::description, attempt).orElse(Map.of());
+        return network.await(wait, woken, "select", this::interests, this::poll).orElse(Map.of());
     }
 
-    private static List<Connection> waitingForServers(Map<Key, Integer> interests) {
-        List<Connection> waiting = new ArrayList<>();
-        interests.forEach((key, interest) -> {
-            boolean isAwaited = (interest & SelectionKey.OP_CONNECT) != 0;
-            if (isAwaited && key.endpoint() instanceof Connection connection && connection.isWaitingForServer()) {
-                waiting.add(connection);
-            }
-        });
-        return waiting;
+    /** A key may come with no operations: an interest in OP_CONNECT ends the wait even after the connect. */
+    private Optional<Map<Key, Integer>> poll() {
+        candidates.removeIf(key -> key.currentOps() == 0);
+        Map<Key, Integer> ready = new LinkedHashMap<>();
+        candidates.forEach(key -> ready.put(key, ((LoopbackChannel) key.channel).reportedOps(key.currentOps())));
+        boolean ends = isWoken || !ready.isEmpty();
+        isWoken = false;
+        return ends ? Optional.of(ready) : Optional.empty();
     }
 
-    private String description() {
-        String sockets = keys.stream()
-                .map(key -> key.endpoint().name())
-                .distinct()
-                .limit(3)
-                .collect(Collectors.joining(" and "));
-        return sockets.isEmpty() ? "select without channels" : "select on " + sockets;
+    private Map<Endpoint, Integer> interests() {
+        return keys.stream().collect(Collectors.toMap(Key::endpoint, key -> key.registeredOps, (one, _) -> one));
     }
 
     private void dropCancelledKeys() {
@@ -160,6 +188,10 @@ final class LoopbackSelector extends AbstractSelector {
         selected.remove(key);
         keys.remove(key);
         deregister(key);
+        synchronized (network) {
+            key.endpoint().changed.observers.remove(key.observer);
+            candidates.remove(key);
+        }
     }
 
     @Override
@@ -189,7 +221,10 @@ final class LoopbackSelector extends AbstractSelector {
         requireOpen();
         Key key = new Key(channel);
         key.attach(attachment);
-        key.interestOps = ops;
+        synchronized (network) {
+            key.endpoint().changed.observers.add(key.observer);
+        }
+        key.interestOps(ops);
         keys.add(key);
         return key;
     }
@@ -198,6 +233,10 @@ final class LoopbackSelector extends AbstractSelector {
         private final SelectableChannel channel;
         private volatile int interestOps;
         private volatile int readyOps;
+        private final Runnable observer = this::notice;
+
+        /** The interests at the start of the latest selection. Whatever uses them needs the network's monitor. */
+        private int registeredOps;
 
         Key(SelectableChannel channel) {
             this.channel = channel;
@@ -205,6 +244,27 @@ final class LoopbackSelector extends AbstractSelector {
 
         Endpoint endpoint() {
             return ((LoopbackChannel) channel).endpoint();
+        }
+
+        int currentOps() {
+            return endpoint().isClosed ? 0 : endpoint().readyOps(registeredOps);
+        }
+
+        void notice() {
+            if (currentOps() != 0 && candidates.add(this)) {
+                woken.fire();
+            }
+        }
+
+        /** Leaves the selected keys alone. An earlier action may have changed the key's interests. */
+        boolean passTo(Consumer<SelectionKey> action, int ops) {
+            readyOps = ops & interestOps;
+            if (readyOps == 0) {
+                return false;
+            }
+            action.accept(this);
+            requireOpen();
+            return true;
         }
 
         /** Returns whether the key is newly selected, or ready for more than before. */
@@ -245,7 +305,10 @@ final class LoopbackSelector extends AbstractSelector {
             if ((ops & ~channel.validOps()) != 0) {
                 throw new IllegalArgumentException();
             }
-            interestOps = ops;
+            if (ops != interestOps) {
+                interestOps = ops;
+                updated.add(this);
+            }
             return this;
         }
 

@@ -2,7 +2,6 @@ package dev.assay.exam.child.loopback;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
@@ -23,7 +22,7 @@ import java.util.Set;
 /** A TCP connection as a channel. As on Linux, a connect that does not block must always be finished. */
 final class LoopbackSocketChannel extends SocketChannel implements LoopbackChannel {
     private final Connection connection;
-    private final Socket socket;
+    private final ChannelSocket socket;
     private volatile boolean isPending;
 
     LoopbackSocketChannel(SelectorProvider provider, Connection connection) {
@@ -164,7 +163,7 @@ final class LoopbackSocketChannel extends SocketChannel implements LoopbackChann
     }
 
     @Override
-    public Socket socket() {
+    public ChannelSocket socket() {
         return socket;
     }
 

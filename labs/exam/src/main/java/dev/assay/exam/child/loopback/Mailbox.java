@@ -78,9 +78,11 @@ final class Mailbox extends Endpoint {
                     .filter(one -> one.remote == null || one.remote.equals(datagram.sender()))
                     .min(Comparator.comparing(one -> one.remote == null));
             if (target.isPresent()) {
+                network.udp.reached(to);
                 target.get().deliver(datagram);
-            } else if (remote != null) {
-                isRefusalUnreported = true;
+            } else {
+                network.udp.missed(to, "A datagram to port %d reached no socket. Bound UDP ports at that time: %s.");
+                isRefusalUnreported = remote != null;
                 changed.fire();
             }
         }
@@ -97,7 +99,7 @@ final class Mailbox extends Endpoint {
 
     /** Returns the sender, or empty if nothing has arrived in time. What does not fit is lost. */
     Optional<InetSocketAddress> receive(List<ByteBuffer> targets, Wait wait) throws IOException {
-        return await(wait, "receive", () -> {
+        return await(wait, "receive", SelectionKey.OP_READ, () -> {
             reportRefusal();
             Datagram next = received.poll();
             if (next == null) {

@@ -3,7 +3,10 @@ package dev.assay.exam.child.loopback;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
-import java.util.Collection;
+import java.nio.channels.SelectionKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,13 +18,21 @@ import java.util.function.Supplier;
 
 /** What all sockets share. Its monitor guards their state, and is never held while a call waits or a test's code runs. */
 final class Network {
+    /** With more sockets, explaining every timeout would slow down code that polls. */
+    private static final int MAX_EXPLAINED_SOCKETS = 100;
+
     final Ports tcp = new Ports();
     final Ports udp = new Ports();
     final StartingServers startingServers;
     final Set<String> unsupportedCalls = new CopyOnWriteArraySet<>();
-    final Set<Loopback.BlockedCall> blockedCalls = ConcurrentHashMap.newKeySet();
+    final Set<BlockedCall> blockedCalls = ConcurrentHashMap.newKeySet();
     int openSockets;
     boolean wasUsed;
+    int connections;
+    long testThreadId;
+
+    /** The state in which a read has timed out, unless its thread has read something since. */
+    Optional<Stall> atTimeout = Optional.empty();
 
     /** One try of a call, made with the monitor. It returns empty if the call would have to wait. */
     interface Attempt<T> {
@@ -34,6 +45,10 @@ final class Network {
 
     synchronized void beginTest() {
         wasUsed = false;
+        connections = 0;
+        testThreadId = Thread.currentThread().threadId();
+        atTimeout = Optional.empty();
+        tcp.miss = udp.miss = Optional.empty();
         unsupportedCalls.clear();
         startingServers.beginTest();
     }
@@ -43,14 +58,28 @@ final class Network {
         return new SocketException("The test's loopback network does not support " + call);
     }
 
+    /** Servers often poll with a timeout, so only the test's thread and, after it, other clients are explained. */
+    synchronized void readTimedOut(Connection end) {
+        long threadId = Thread.currentThread().threadId();
+        boolean hasTestTimedOut =
+                atTimeout.filter(stall -> stall.threadId() == testThreadId).isPresent();
+        boolean matters = threadId == testThreadId || (!end.isServerEnd && !hasTestTimedOut);
+        if (matters && openSockets <= MAX_EXPLAINED_SOCKETS) {
+            List<BlockedCall> calls = new ArrayList<>(blockedCalls);
+            calls.add(new BlockedCall("read", () -> Map.of(end, SelectionKey.OP_READ), threadId, new Throwable()));
+            atTimeout = Optional.of(Stall.of(calls, tcp, threadId));
+        }
+    }
+
     /**
-     * Repeats an attempt whenever one of the signals fires.
+     * Repeats an attempt whenever the signal fires.
      *
-     * @param call describes the call for the report on a test that hangs
+     * @param name with {@code interests}, describes the call for the report on a test that hangs
      * @return empty if the call does not block or has timed out
      * @throws InterruptedIOException if the wait is interruptible and was interrupted; the status stays set
      */
-    <T> Optional<T> await(Wait wait, Collection<Signal> signals, Supplier<String> call, Attempt<T> attempt)
+    <T> Optional<T> await(
+            Wait wait, Signal signal, String name, Supplier<Map<Endpoint, Integer>> interests, Attempt<T> attempt)
             throws IOException {
         long start = System.nanoTime();
         boolean wasInterrupted = false;
@@ -60,21 +89,20 @@ final class Network {
                         ? Long.MAX_VALUE
                         : TimeUnit.MILLISECONDS.toNanos(wait.timeoutMillis()) - (System.nanoTime() - start);
                 Signal.Waiter waiter = new Signal.Waiter();
-                String description;
                 synchronized (this) {
                     Optional<T> result = attempt.make();
                     if (result.isPresent() || !wait.blocks() || leftNanos <= 0) {
                         return result;
                     }
-                    signals.forEach(signal -> signal.add(waiter));
-                    description = call.get();
+                    signal.add(waiter);
                 }
-                Loopback.BlockedCall blocked = new Loopback.BlockedCall(description, new Throwable());
+                BlockedCall blocked =
+                        new BlockedCall(name, interests, Thread.currentThread().threadId(), new Throwable());
                 blockedCalls.add(blocked);
                 waiter.park(leftNanos);
                 blockedCalls.remove(blocked);
                 synchronized (this) {
-                    signals.forEach(signal -> signal.remove(waiter));
+                    signal.remove(waiter);
                 }
                 wasInterrupted |= Thread.interrupted();
                 if (wasInterrupted && wait.isInterruptible()) {

@@ -11,6 +11,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The bound ports of one protocol. All methods need the network's monitor. */
@@ -23,8 +25,14 @@ final class Ports {
     /** Coprime to the count. Free ports are scattered, so that a test can bind a neighbor of one. */
     private static final int STRIDE = 8_597;
 
+    private static final int MAX_NAMED_PORTS = 8;
+
     private final Map<Integer, List<Endpoint>> bound = new HashMap<>();
     private int last;
+    private int missedPort;
+
+    /** Names the first port that the test has addressed in vain and never reached since, and the open ones. */
+    Optional<String> miss = Optional.empty();
 
     /** Returns the address with its port, which is a free one if 0 was wanted. */
     InetSocketAddress bind(Endpoint socket, InetSocketAddress wanted) throws BindException {
@@ -62,6 +70,27 @@ final class Ports {
         return bound.getOrDefault(address.getPort(), List.of()).stream()
                 .filter(one -> host.isAnyLocalAddress() || isWildcard(one) || host.equals(one.local.getAddress()))
                 .sorted(Comparator.comparing(Ports::isWildcard));
+    }
+
+    /** The sockets that clients can address. */
+    Stream<Endpoint> receivers() {
+        return bound.values().stream().flatMap(List::stream).filter(one -> !(one instanceof Connection));
+    }
+
+    void reached(InetSocketAddress to) {
+        miss = miss.filter(_ -> to.getPort() != missedPort);
+    }
+
+    /** The format takes the port and the list of open ones. There, the same port on another address has that address. */
+    void missed(InetSocketAddress to, String format) {
+        if (miss.isEmpty()) {
+            missedPort = to.getPort();
+            Stream<String> open = receivers()
+                    .map(one -> one.local)
+                    .map(one -> (one.getPort() == missedPort ? one.getHostString() + ":" : "") + one.getPort());
+            String list = open.distinct().sorted().limit(MAX_NAMED_PORTS).collect(Collectors.joining(", "));
+            miss = Optional.of(format.formatted(missedPort, list.isEmpty() ? "none" : list));
+        }
     }
 
     private static boolean isWildcard(Endpoint socket) {

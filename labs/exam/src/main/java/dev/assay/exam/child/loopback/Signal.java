@@ -1,12 +1,17 @@
 package dev.assay.exam.child.loopback;
 
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 /** The calls that wait for a change of one socket or selector. Its methods need the network's monitor. */
 final class Signal {
     private final Set<Waiter> waiting = new HashSet<>();
+
+    /** Run at every change, for the selectors with which a socket is registered. */
+    final List<Runnable> observers = new ArrayList<>();
 
     /** One wait of the thread that creates it. */
     static final class Waiter {
@@ -31,6 +36,7 @@ final class Signal {
     }
 
     void fire() {
+        observers.forEach(Runnable::run);
         for (Waiter waiter : waiting) {
             waiter.isWoken = true;
             LockSupport.unpark(waiter.thread);

@@ -93,6 +93,10 @@ final class StartingServers {
         return true;
     }
 
+    boolean isHolding() {
+        return !pending.isEmpty();
+    }
+
     void withdraw(Connection connection) {
         pending.computeIfPresent(connection.remote.getPort(), (_, waiting) -> {
             waiting.remove(connection);

@@ -88,8 +88,38 @@ class LoopbackTest {
     void eachBlockedCallIsListedWithItsPort() throws Exception {
         assertObserves(
                 "blocked calls",
-                "calls -> [accept on port PORT, read on the client's end of a connection to port PORT,"
-                        + " read on the server's end of a connection to port PORT, receive on port PORT]");
+                "calls -> [accept on port PORT, read on the client's end of connection 1 to port PORT,"
+                        + " read on the server's end of connection 1 to port PORT, receive on port PORT]");
+    }
+
+    @Test
+    void anActionGetsNoKeyThatAnEarlierActionHasCancelled() throws Exception {
+        assertObserves("cancelled key", "actions -> 1");
+    }
+
+    @Test
+    void aPortThatWasNeverReachedIsNamedWithTheOpenOnes() throws Exception {
+        assertObserves(
+                "missed ports",
+                "connect -> " + REFUSED,
+                "missed -> [A connection to port PORT was refused. Listening ports at that time: none.,"
+                        + " A datagram to port PORT reached no socket. Bound UDP ports at that time: PORT.]",
+                "after a retry -> 1",
+                "connect -> " + REFUSED,
+                "missed -> A connection to port PORT was refused. Listening ports at that time: PORT.");
+    }
+
+    @Test
+    void aTimeoutIsExplainedOnlyWhileItsClientIsStillWithoutAnAnswer() throws Exception {
+        String timeout = " -> SocketTimeoutException: Read timed out";
+        assertObserves(
+                "timeout",
+                "server polls" + timeout,
+                "explained -> false",
+                "test reads" + timeout,
+                "explained -> true",
+                "test reads -> 1",
+                "explained -> false");
     }
 
     @Test

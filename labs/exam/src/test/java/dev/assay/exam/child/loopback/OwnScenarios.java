@@ -66,7 +66,7 @@ final class OwnScenarios {
     }
 
     private static boolean isConnecting() {
-        return loopback.blockedCalls().stream()
+        return loopback.stall().calls().stream()
                 .anyMatch(call -> call.description().startsWith("connect"));
     }
 
@@ -163,15 +163,46 @@ final class OwnScenarios {
             t.start(pair.client().getInputStream()::read);
             t.start(Thread.ofVirtual(), pair.server().getInputStream()::read);
             t.start(() -> Scenarios.receive(socket, 1));
-            while (loopback.blockedCalls().size() < 4) {
+            while (loopback.stall().calls().size() < 4) {
                 Thread.sleep(1);
             }
             t.see(
                     "calls",
-                    () -> loopback.blockedCalls().stream()
-                            .map(Loopback.BlockedCall::description)
+                    () -> loopback.stall().calls().stream()
+                            .map(Stall.Call::description)
                             .sorted()
                             .toList());
+        });
+        ALL.put("cancelled key", t -> {
+            Selector selector = t.keep(Selector.open());
+            for (int i = 0; i < 2; i++) {
+                t.datagramChannel().configureBlocking(false).register(selector, SelectionKey.OP_WRITE);
+            }
+            t.see("actions", () -> selector.select(_ -> selector.keys().forEach(SelectionKey::cancel)));
+        });
+        ALL.put("missed ports", t -> {
+            ServerSocket closed = t.listener();
+            closed.close();
+            t.datagramSocket().send(new DatagramPacket(new byte[1], 1, Transcript.LOCAL, closed.getLocalPort() + 1));
+            t.run("connect", () -> t.keep(new Socket()).connect(closed.getLocalSocketAddress()));
+            t.see("missed", loopback::missedPorts);
+            t.keep(new ServerSocket()).bind(closed.getLocalSocketAddress());
+            t.keep(new Socket()).connect(closed.getLocalSocketAddress());
+            t.see("after a retry", () -> loopback.missedPorts().size());
+            t.run("connect", () -> t.keep(new Socket()).connect(t.refusingPort()));
+            t.see("missed", () -> loopback.missedPorts().getFirst());
+        });
+        ALL.put("timeout", t -> {
+            var pair = t.sockets();
+            pair.client().setSoTimeout(1);
+            pair.server().setSoTimeout(1);
+            t.see("server polls", t.start(pair.server().getInputStream()::read)::result);
+            t.see("explained", () -> loopback.stallAtTimeout().isPresent());
+            t.see("test reads", pair.client().getInputStream()::read);
+            t.see("explained", () -> loopback.stallAtTimeout().isPresent());
+            pair.server().getOutputStream().write(1);
+            t.see("test reads", pair.client().getInputStream()::read);
+            t.see("explained", () -> loopback.stallAtTimeout().isPresent());
         });
         ALL.put("open sockets", t -> {
             t.see("before", () -> List.of(loopback.wasUsed(), loopback.hasOpenSockets()));

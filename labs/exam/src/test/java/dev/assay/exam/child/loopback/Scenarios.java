@@ -57,6 +57,7 @@ final class Scenarios {
         blockedCalls();
         datagrams();
         selectors();
+        SpecialCases.addTo(ALL);
         ALL.put("HTTP clients reach the JDK's server", Scenarios::http);
     }
 
