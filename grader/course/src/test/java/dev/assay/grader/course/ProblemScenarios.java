@@ -19,6 +19,7 @@ import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
+import dev.assay.grader.intake.IntakeReport;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.score.Scorecard;
@@ -336,6 +337,8 @@ record ProblemScenarios(FakeCourse course) {
                 };
             case NOT_TESTED -> () -> receipt(List.of("Calc.rar was left out"), List.of());
             case NOT_WRITTEN -> () -> receipt(List.of(), List.of("kv.Lock"));
+            case EDITED_RESOURCES ->
+                () -> receipt(List.of(), List.of(), List.of(IntakeReport.EDITED_RESOURCES + "a.txt"), List.of(), false);
             case UNTOUCHED_STARTER -> () -> receipt(List.of(), List.of(), List.of(), true);
             case DOUBTFUL_COPY ->
                 () -> receipt(List.of(), List.of(), List.of(new Receipt.Copy("old/", "old", false)), false);
@@ -649,10 +652,20 @@ record ProblemScenarios(FakeCourse course) {
 
     private void receipt(List<String> doubts, List<String> unwritten, List<Receipt.Copy> copies, boolean isStarter)
             throws Exception {
+        receipt(doubts, unwritten, List.of(), copies, isStarter);
+    }
+
+    private void receipt(
+            List<String> doubts,
+            List<String> unwritten,
+            List<String> notes,
+            List<Receipt.Copy> copies,
+            boolean isStarter)
+            throws Exception {
         update();
         Submission row = course.book.ledger().counted("kv", "bo").getLast().stored();
         Fact fact = new Receipt(
-                        row.digest(), "", doubts, unwritten, List.of(), "", UploadIdentity.UNKNOWN, copies, isStarter)
+                        row.digest(), "", doubts, unwritten, notes, "", UploadIdentity.UNKNOWN, copies, isStarter)
                 .fact("bo");
         Imports.add(
                 course.book,

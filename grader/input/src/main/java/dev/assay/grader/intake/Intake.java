@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -33,6 +34,7 @@ import java.util.stream.Collectors;
 public final class Intake {
     private final IntakeLimits limits;
     private final LabScope scope;
+    private final Optional<EditedResources> resources;
 
     /** An intake with the standard limits. */
     public Intake() {
@@ -41,10 +43,11 @@ public final class Intake {
 
     /** An intake with limits of one's own. */
     public Intake(IntakeLimits limits) {
-        this(limits, new LabScope("", Set.of(), false, Set.of(), LabClasses.UNKNOWN));
+        this(limits, new LabScope("", Set.of(), false, Set.of(), LabClasses.UNKNOWN), Optional.empty());
     }
 
-    private Intake(IntakeLimits limits, LabScope scope) {
+    private Intake(IntakeLimits limits, LabScope scope, Optional<EditedResources> resources) {
+        this.resources = resources;
         this.limits = limits;
         this.scope = scope;
     }
@@ -56,7 +59,7 @@ public final class Intake {
      * @param name the lab's student package, such as {@code raft}
      */
     public Intake forPackage(String name) {
-        return new Intake(limits, new LabScope(name, Set.of(), false, Set.of(), LabClasses.UNKNOWN));
+        return new Intake(limits, new LabScope(name, Set.of(), false, Set.of(), LabClasses.UNKNOWN), resources);
     }
 
     /**
@@ -76,12 +79,17 @@ public final class Intake {
     public Intake forLab(LabManifest lab, Set<String> tested) {
         Set<String> all = Set.copyOf(lab.junit().map(JUnitSettings::classes).orElse(List.of()));
         Set<String> named = tested.isEmpty() ? all : Set.copyOf(tested);
-        return new Intake(limits, new LabScope(lab.studentPackage(), all, !lab.goals().isEmpty(), named, scope.lab()));
+        return new Intake(limits, new LabScope(lab.studentPackage(), all, !lab.goals().isEmpty(), named, scope.lab()), resources);
     }
 
     /** The same intake, which looks for these classes in files of any name. */
     public Intake expecting(LabClasses lab) {
-        return new Intake(limits, new LabScope(scope.studentPackage(), scope.classes(), scope.takesTests(), scope.tested(), lab));
+        return new Intake(limits, new LabScope(scope.studentPackage(), scope.classes(), scope.takesTests(), scope.tested(), lab), resources);
+    }
+
+    /** The same intake, which warns if {@code src/main/resources} differs from these files, by their paths in it. */
+    public Intake comparingResources(Supplier<Map<String, byte[]>> ofCourse) {
+        return new Intake(limits, scope, Optional.of(new EditedResources(ofCourse)));
     }
 
     /** The classes that it looks for. */
@@ -107,7 +115,7 @@ public final class Intake {
                 String digest = path.startsWith(GitLocation.PREFIX) ? "" : upload.digest();
                 try {
                     Choice.Found found = choose(upload);
-                    SubmittedSources sources = read(found);
+                    SubmittedSources sources = read(found, upload, inventory);
                     List<Source> taken = new ArrayList<>(found.sources());
                     found.tests().forEach((name, test) -> taken.add(test.at(SubmittedSources.TEST_ROOT + name)));
                     Audit audit = new Audit(upload.files(), taken, scope);
@@ -166,7 +174,7 @@ public final class Intake {
      * @throws Rejected if it is not there, or is nothing that can be graded
      */
     public SubmittedSources read(String path) throws Rejected {
-        return inspect(path, false, (_, upload) -> read(choose(upload)));
+        return inspect(path, false, (inventory, upload) -> read(choose(upload), upload, inventory));
     }
 
     /**
@@ -309,6 +317,13 @@ public final class Intake {
         try (Inventory inventory = new Inventory(limits, scope, false)) {
             return read(new Choice(inventory.of(_ -> tree), scope).found(limits));
         }
+    }
+
+    private SubmittedSources read(Choice.Found found, Upload upload, Inventory inventory) throws Rejected {
+        SubmittedSources sources = read(found);
+        List<Diagnostic> notes = new ArrayList<>(sources.notes());
+        resources.flatMap(edits -> edits.in(upload.files(), found, inventory)).ifPresent(notes::add);
+        return sources.noting(notes);
     }
 
     private SubmittedSources read(Choice.Found found) throws Rejected {

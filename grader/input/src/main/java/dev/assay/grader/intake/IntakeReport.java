@@ -27,6 +27,10 @@ public record IntakeReport(
     /** Starts the note that lists reports, pictures and the like. Only staff see it. Notes are stored, so it must not change. */
     public static final String WITHOUT_CODE = "files without code: ";
 
+    /** Starts the note that lists the ignored edits of resources. It is stored too. */
+    public static final String EDITED_RESOURCES =
+            "grading uses the course's copy of src/main/resources, and ignores these changed or added files: ";
+
     /** How much of one submission's ungraded files is kept for staff. */
     public static final int MAX_KEPT_BYTES = 4 << 20;
 

@@ -60,9 +60,12 @@ public final class LabIntake {
                                     && LabClasses.hasDeclaration(
                                             skeleton.get(type).text(), name))));
         }
-        return new Intake(limits)
+        Intake intake = new Intake(limits)
                 .forLab(manifest, tested)
                 .expecting(new LabClasses(all, assigned.isEmpty() ? all : assigned, skeleton));
+        return manifest.has(Capability.CONTRACT)
+                ? intake
+                : intake.comparingResources(() -> TestJar.read(lab.publicJar()).resources());
     }
 
     /** The files of {@link Lab#skeleton}, by the qualified name of their class. */

@@ -110,7 +110,8 @@ final class SourceWatch implements AutoCloseable {
                 @Override
                 public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                     String name = file.getFileName().toString();
-                    if (name.endsWith(".java") && !IgnoredNames.isFile(name)) {
+                    boolean isResource = file.startsWith(project.resolve("src/main/resources"));
+                    if ((name.endsWith(".java") || isResource) && !IgnoredNames.isFile(name)) {
                         stamps.put(project.relativize(file).toString().replace('\\', '/'), stamp(attributes));
                     }
                     return stamps.size() < MOST_SOURCES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;

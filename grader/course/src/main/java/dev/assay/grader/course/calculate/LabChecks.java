@@ -183,7 +183,11 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                         mark));
         mark.attempt()
                 .filter(one -> one.score().dependsOnMachine())
-                .ifPresent(one -> add(ProblemType.CPU_TIME, mark, "", Evidence.of(one.digest())));
+                .ifPresent(one -> add(
+                        ProblemType.CPU_TIME,
+                        mark,
+                        one.score().machineLimit().orElseThrow(),
+                        Evidence.of(one.digest())));
         if (mark.basis().hasTooLateWork()) {
             add(ProblemType.TOO_LATE, mark);
         }

@@ -145,8 +145,8 @@ public enum ProblemType {
     CPU_TIME(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
-            "a test exceeded the CPU time or heap limit, which depends on the machine; run `assay class regrade --lab LAB`"
-                    + " on an idle machine, or accept the problem if the code never finishes or keeps too much memory"),
+            "a test was stopped at a limit that depends on the machine; run `assay class regrade --lab LAB`"
+                    + " on an idle machine, or accept the problem if the code is at fault"),
     UNSUPPORTED_CALL(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
@@ -398,6 +398,7 @@ public enum ProblemType {
             + " timeZone or --time-zone and grade again"),
     NO_DEADLINE("there is a late penalty, but this lab has no deadline"),
     NOT_WRITTEN("an assigned class was not submitted"),
+    EDITED_RESOURCES("grading uses the course's copy of src/main/resources, and ignores these changed or added files"),
     UNTOUCHED_STARTER("the upload is the unchanged starter code"),
     PARTIAL_RESUBMISSION(
             "a resubmission lacks a class that the previous attempt had, and was graded without that work"),

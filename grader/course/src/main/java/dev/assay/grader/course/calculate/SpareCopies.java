@@ -47,7 +47,8 @@ record SpareCopies(List<String> doubts, List<String> uncompilable, List<Receipt.
                                 StoredScore.points(attempt.withScore(score).scaledPoints(testPoints, 0)),
                                 StoredScore.points(attempt.scaledPoints(testPoints, 0))));
             } else if (score.dependsOnMachine()) {
-                doubts.add(copy.place() + " exceeded the CPU time or heap limit, so its score is uncertain");
+                doubts.add(copy.place()
+                        + " was stopped at a limit that depends on the machine, so its score is uncertain");
             }
         }
         if (attempt.copies().size() > MAX_TRIED) {

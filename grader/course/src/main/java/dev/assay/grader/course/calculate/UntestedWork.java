@@ -3,6 +3,7 @@ package dev.assay.grader.course.calculate;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Receipt;
+import dev.assay.grader.intake.IntakeReport;
 import dev.assay.grader.intake.PrintableText;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -48,6 +49,7 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons, Lis
                     open.add(new UntestedWork(mark, attempt, unaccepted, copies.untried()));
                 }
             }
+            note(ProblemType.EDITED_RESOURCES, mark, editedResources(attempt), problems);
             if (reasons.isEmpty()) {
                 addNotes(mark, attempt, i > 0 ? lostClasses(all.get(i - 1), attempt) : List.of(), problems);
             }
@@ -149,6 +151,13 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons, Lis
                 && previous.receipt().filter(one -> !one.isStarter()).isPresent();
         return unwritten(attempt).stream()
                 .filter(type -> hadWork && !unwritten(previous).contains(type))
+                .toList();
+    }
+
+    private static List<String> editedResources(Attempt attempt) {
+        return attempt.receipt().map(Receipt::notes).orElse(List.of()).stream()
+                .filter(text -> text.startsWith(IntakeReport.EDITED_RESOURCES))
+                .map(text -> text.substring(IntakeReport.EDITED_RESOURCES.length()))
                 .toList();
     }
 

@@ -79,8 +79,15 @@ public record StoredScore(
 
     /** Whether a test ran out of processor time or heap, so that another machine could give another score. */
     public boolean dependsOnMachine() {
-        return tests.stream().anyMatch(test -> test.status().equals("spent")
-                && test.rule().filter(Scorecard.MACHINE_RULES::contains).isPresent());
+        return machineLimit().isPresent();
+    }
+
+    /** The id of the first such test, and the first sentence of its message. */
+    public Optional<String> machineLimit() {
+        return tests.stream()
+                .filter(test -> test.status().equals("spent") && test.rule().filter(Scorecard.MACHINE_RULES::contains).isPresent())
+                .map(test -> test.id() + test.message().map(text -> ": " + text.split("\\.(\\s|$)", 2)[0]).orElse(""))
+                .findFirst();
     }
 
     /** The ids of the tests that failed after a call that the loopback network does not support. */

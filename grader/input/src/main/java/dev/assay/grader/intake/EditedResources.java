@@ -1,0 +1,65 @@
+package dev.assay.grader.intake;
+
+import dev.assay.exam.protocol.ExaminationOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the files that an upload has changed or added in {@code src/main/resources}, which grading ignores.
+ *
+ * @param ofCourse reads the course's public resources and working files, by their paths
+ */
+record EditedResources(Supplier<Map<String, byte[]>> ofCourse) {
+    private static final String FOLDER = "main/resources/";
+    private static final Pattern LEFTOVER = Pattern.compile(".*(\\.(bak|orig|sw[op]|iml)|:Zone\\.Identifier)");
+    private static final int MAX_NAMED = 10;
+
+    /** A warning that names those files of the graded project; empty if there are none. */
+    Optional<Diagnostic> in(List<SubmittedFile> upload, Choice.Found found, Inventory inventory) {
+        String beside = found.root().replaceFirst("main/java/$", "");
+        List<String> archives =
+                found.sources().stream().map(one -> one.file().archive()).toList();
+        List<SubmittedFile> resources = SubmittedFile.all(upload)
+                .filter(file -> archives.contains(file.archive()) && ("/" + file.path()).contains("/" + FOLDER))
+                .filter(file -> beside.isEmpty() || file.path().startsWith(beside + FOLDER))
+                .filter(file -> !file.entry().isByproduct()
+                        && !LEFTOVER.matcher(file.path()).matches())
+                .toList();
+        Map<String, byte[]> originals = resources.isEmpty() ? Map.of() : ofCourse.get();
+        List<String> edited = resources.stream()
+                .filter(file -> Stream.of(name(file), ExaminationOrder.WORKING_FILE + "src/" + FOLDER + name(file))
+                        .filter(originals::containsKey)
+                        .allMatch(key -> differs(file, originals.get(key), inventory)))
+                .map(file -> SubmissionPaths.shown(name(file)))
+                .sorted()
+                .toList();
+        if (edited.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Diagnostic.warning(
+                "",
+                IntakeReport.EDITED_RESOURCES
+                        + String.join(", ", edited.subList(0, Math.min(edited.size(), MAX_NAMED)))
+                        + (edited.size() > MAX_NAMED ? " and %d more".formatted(edited.size() - MAX_NAMED) : "")));
+    }
+
+    private static String name(SubmittedFile file) {
+        return SubmissionPaths.canonical(
+                file.path().substring(("/" + file.path()).indexOf("/" + FOLDER) + FOLDER.length()));
+    }
+
+    /** Other line endings at most double a file, so a larger one need not be read. */
+    private static boolean differs(SubmittedFile file, byte[] original, Inventory inventory) {
+        return inventory.contents(List.of(file), 1, 2 * original.length + 2).values().stream()
+                .noneMatch(bytes -> lines(bytes).equals(lines(original)));
+    }
+
+    private static List<String> lines(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1).lines().toList();
+    }
+}
