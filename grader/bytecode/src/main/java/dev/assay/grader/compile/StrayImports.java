@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Imports of test libraries that an IDE has left in main code. They compile there, where tests and code share a class path. */
+/** Imports of test libraries or of Lombok that an IDE has left in main code. They compile there, but not in a lab. */
 final class StrayImports {
     private static final Pattern IMPORT = Pattern.compile("\\s*import\\s+(?:static\\s+)?([\\w.*]+)\\s*;\\s*(?://.*)?");
 
@@ -24,16 +24,17 @@ final class StrayImports {
             if (one.file().equals(file.path())
                     && one.line() > 0
                     && one.line() <= lines.size()
-                    && isOfTestLibrary(lines.get(one.line() - 1))) {
+                    && isStray(lines.get(one.line() - 1))) {
                 lines.set(one.line() - 1, "");
             }
         }
         return lines.equals(file.text().lines().toList()) ? file : SourceFile.of(file.path(), String.join("\n", lines));
     }
 
-    private static boolean isOfTestLibrary(String line) {
+    private static boolean isStray(String line) {
         Matcher imported = IMPORT.matcher(line);
         return imported.matches()
-                && SpareSources.TEST_LIBRARY.matcher(imported.group(1)).matches();
+                && (SpareSources.TEST_LIBRARY.matcher(imported.group(1)).matches()
+                        || imported.group(1).startsWith("lombok."));
     }
 }

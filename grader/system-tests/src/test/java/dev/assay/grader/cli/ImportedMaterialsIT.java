@@ -31,6 +31,7 @@ class ImportedMaterialsIT {
             //// pom.xml
             <project/>
             //// src/main/java/Tables.java
+            import lombok.Data;
             public class Tables {
                 // static int old(String path) { return path.length(); }
                 public static int rows(String path) throws Exception { return java.nio.file.Files.readAllLines(java.nio.file.Path.of(path)).size(); }
@@ -42,7 +43,11 @@ class ImportedMaterialsIT {
             //// src/test/java/OpenTest.java
             class OpenTest {
                 @org.junit.jupiter.api.Test void birds() throws Exception { assert Tables.rows("db/birds.csv") == 1; }
-                @org.junit.jupiter.api.Test void heap() throws Exception { assert Runtime.getRuntime().maxMemory() > 600 << 20; birds(); }
+                @org.junit.jupiter.api.Test void heap() throws Exception {
+                    birds();
+                    long[][] kept = new long[1024 * 1024 * 9 / 10][];
+                    java.util.Arrays.setAll(kept, i -> new long[126]);
+                }
             }
             //// src/test/java/SecretTest.java
             class SecretTest {
@@ -95,7 +100,7 @@ class ImportedMaterialsIT {
                 "db/trees.csv (public)",
                 "--data GLOB:\n  exam/out.csv\n",
                 "Students do not get hw 1.pdf",
-                "solution: src/main/java/Tables.java:2",
+                "solution: src/main/java/Tables.java:3",
                 "NAME: src/main/java/Tables.java\n")) {
             assertTrue(first.contains(part), part + "\n" + first);
         }
@@ -120,6 +125,11 @@ class ImportedMaterialsIT {
         assertEquals(
                 1024,
                 LabManifest.read(lab.resolve("lab.json")).setup().project().heapMegabytes());
+
+        write("project", "//// src/main/resources/names.txt\nother names\n");
+        Files.delete(folder.resolve("project/src/main/java/Broken.java"));
+        run("grade", "tables", "project", "--labs", "pack", "--out", "out");
+        assertTrue(Files.readString(folder.resolve("out/score.json")).contains("added files: names.txt"));
 
         write("pack", "//// handouts/style guide.txt\nTidy.\n");
         Files.writeString(
@@ -188,6 +198,44 @@ class ImportedMaterialsIT {
                 Set.of(folder.resolve("pack/labs/tables/src/test/resources")
                         .toFile()
                         .list()));
+    }
+
+    @Test
+    void anUpdateSavesAnEditedPdfAndWarnsAboutDataThatOnlyHiddenTestsRead() throws Exception {
+        write("project", """
+                //// src/main/java/Sums.java
+                class Sums { static int twice(int n) { return 2 * n; } }
+                //// src/test/java/SumsTest.java
+                class SumsTest { @org.junit.jupiter.api.Test void one() { assert Sums.twice(1) == 2; } }
+                //// src/test/resources/answers.txt
+                4
+                //// spec.pdf
+                %PDF
+                //// spec.md
+                Write it.
+                """);
+        importProject("--handout", "spec.pdf");
+        String pdf = "handouts/figures/tables/handout.pdf";
+        Files.writeString(folder.resolve("pack").resolve(pdf), "corrected");
+        Files.writeString(folder.resolve("pack/handouts/tables.md"), "Start early.", StandardOpenOption.APPEND);
+        write("project", """
+                //// src/test/java/SecretTest.java
+                class SecretTest {
+                    @org.junit.jupiter.api.Test void two() throws Exception {
+                        assert Sums.twice(2) + '0' == getClass().getResourceAsStream("answers.txt").read();
+                    }
+                }
+                """);
+
+        String second = importProject("--update", "--hidden", "SecretTest");
+        String third = importProject("--update", "--handout", "spec.md", "--hidden", "*answers*");
+
+        assertEquals(
+                "corrected",
+                Files.readString(folder.resolve("pack/replaced/tables-1").resolve(pdf)));
+        assertTrue(second.contains(pdf) && second.contains("--hidden FILE:\n  src/test/resources/answers.txt"), second);
+        assertFalse(third.contains("Warning"), third);
+        assertTrue(Files.exists(folder.resolve("pack").resolve(pdf)), "the edited handout still links to it");
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param hiddenFiles the resources of the hidden tests, which are never copied
  * @param notes gets a message for each picture that is not copied
  */
-record HandoutPictures(Path project, Path pack, String id, Map<String, byte[]> hiddenFiles, Notes notes) {
+record HandoutPictures(Path project, String id, Map<String, byte[]> hiddenFiles, PackEdits edits, Notes notes) {
     /** Code, which is left alone, or an image with a path that is not a URL: the text before the path, and the path. */
     private static final Pattern CODE_OR_IMAGE =
             Pattern.compile("(?s)```.*?```|`[^`\\n]*`|(!\\[[^\\]]*]\\()([^\\s():]+)(?=[\\s)])");
@@ -46,19 +46,17 @@ record HandoutPictures(Path project, Path pack, String id, Map<String, byte[]> h
         }
         String name = root.relativize(picture.get()).toString().replace('\\', '/');
         String path = "figures/%s/%s".formatted(id, name.replaceAll("[^\\p{L}\\p{N}./_-]", "_"));
-        Path copy = pack.resolve("handouts").resolve(path);
         byte[] bytes = Files.readAllBytes(picture.get());
         for (Map.Entry<String, byte[]> hidden : hiddenFiles.entrySet()) {
             if (Arrays.equals(hidden.getValue(), bytes)) {
-                Files.deleteIfExists(copy);
+                edits.deleteFigure(path);
                 notes.add(
                         "The handout shows the hidden file %s. Students will not see it unless you update with --public '%s'."
                                 .formatted(destination, hidden.getKey().replace(ExaminationOrder.WORKING_FILE, "")));
                 return destination;
             }
         }
-        Files.createDirectories(copy.getParent());
-        Files.write(copy, bytes);
+        edits.writeFigure(path, bytes);
         return path;
     }
 

@@ -14,7 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The handout of an imported lab. It follows the project's description until the instructor edits it in the pack. */
-record ImportedHandout(Path pack, String id, String title, Map<String, byte[]> hiddenFiles, Notes notes) {
+record ImportedHandout(
+        Path pack, String id, String title, Map<String, byte[]> hiddenFiles, PackEdits edits, Notes notes) {
     /** Has the digest of the handout that the last import generated. */
     private static final String RECORD = "imported-handout.sha256";
 
@@ -40,7 +41,7 @@ record ImportedHandout(Path pack, String id, String title, Map<String, byte[]> h
                 && TITLE.matcher(body).lookingAt();
         String text = description.isEmpty()
                 ? titled
-                : new HandoutPictures(description.get().folder(), pack, id, hiddenFiles, notes)
+                : new HandoutPictures(description.get().folder(), id, hiddenFiles, edits, notes)
                         .copiedFrom(hasTitle ? body + "\n" : titled);
 
         Path record = pack.resolve("labs").resolve(id).resolve(RECORD);
@@ -72,7 +73,7 @@ record ImportedHandout(Path pack, String id, String title, Map<String, byte[]> h
                 .matcher(replaced);
         while (link.find()) {
             if (!text.contains(link.group(1))) {
-                Files.deleteIfExists(pack.resolve("handouts").resolve(link.group(1)));
+                edits.deleteFigure(link.group(1));
             }
         }
     }

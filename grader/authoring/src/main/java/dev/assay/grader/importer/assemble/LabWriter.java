@@ -17,8 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes an imported lab into its pack, and adds to the notes what the instructor should know. */
 public record LabWriter(Path pack, Notes notes) {
@@ -33,12 +31,10 @@ public record LabWriter(Path pack, Notes notes) {
         List<String> written = new ArrayList<>();
         NewPack.create(pack);
         SortedMap<Path, byte[]> files = sources.files(id);
-        saveEdits(id, LabReplacement.edits(pack, id, files));
+        PackEdits edits = new PackEdits(pack, id, notes);
+        edits.save(LabReplacement.edits(pack, id, files));
         Optional<String> earlierHandout = ImportRecord.in(pack, id).handout();
         LabReplacement.write(pack, manifest, record.json(), files);
-        if (earlierHandout.filter(path -> path.matches(PDF)).isPresent()) {
-            Files.deleteIfExists(pack.resolve("handouts").resolve(PDF_COPY.formatted(id)));
-        }
         long hidden =
                 manifest.tests().stream().filter(LabManifest.Test::isHidden).count();
         written.add("labs/%s: %s and %s in %s; edit their points in lab.json"
@@ -59,7 +55,7 @@ public record LabWriter(Path pack, Notes notes) {
                                 ? "the marks in the solution"
                                 : "labs/%s/src/starter".formatted(id)));
         var instructions = record.handout().isPresent()
-                ? Optional.of(chosen(record.handout().get(), project, id))
+                ? Optional.of(chosen(record.handout().get(), project, id, edits))
                 : project.instructions();
         if (instructions.isEmpty() && Files.notExists(pack.resolve("handouts/%s.md".formatted(id)))) {
             project.readmeAbove()
@@ -67,12 +63,21 @@ public record LabWriter(Path pack, Notes notes) {
                             "../%s is outside the project, so it is not the handout. If it is meant for students, copy it to handouts/%s.md."
                                     .formatted(file.getFileName(), id)));
         }
-        new ImportedHandout(pack, id, manifest.title(), sources.hiddenTests().resources(), notes)
+        new ImportedHandout(pack, id, manifest.title(), sources.hiddenTests().resources(), edits, notes)
                 .write(
                         instructions,
                         (sources.isAllSupplied() ? "Write tests for %s." : "Implement %s so that the tests pass.")
                                 .formatted(Notes.list(sources.testedClasses())))
                 .ifPresent(written::add);
+        // Students get every figure, but an edited handout may still link to the PDF.
+        String handout = "handouts/%s.md".formatted(id);
+        boolean hasDroppedPdf = earlierHandout
+                .filter(path ->
+                        path.matches(PDF) && !record.handout().orElse("").matches(PDF))
+                .isPresent();
+        if (hasDroppedPdf && !JUnitSources.text(pack.resolve(handout), handout).contains(PDF_COPY.formatted(id))) {
+            edits.deleteFigure(PDF_COPY.formatted(id));
+        }
         List<String> pointless = manifest.tests().stream()
                 .filter(test -> test.points() == 0)
                 .map(LabManifest.Test::id)
@@ -96,35 +101,16 @@ public record LabWriter(Path pack, Notes notes) {
     }
 
     /** A PDF is copied into the pack, and the handout links to it. */
-    private ProjectFiles.Instructions chosen(String path, ProjectFiles project, String id) throws IOException {
+    private ProjectFiles.Instructions chosen(String path, ProjectFiles project, String id, PackEdits edits)
+            throws IOException {
         Path file = project.root().resolve(path).normalize();
         if (!path.matches(PDF)) {
             return new ProjectFiles.Instructions(
                     path, JUnitSources.text(file, path).strip(), file.getParent());
         }
         String link = PDF_COPY.formatted(id);
-        Path copy = pack.resolve("handouts").resolve(link);
-        Files.createDirectories(copy.getParent());
-        Files.write(copy, Files.readAllBytes(file));
+        edits.writeFigure(link, Files.readAllBytes(file));
         return new ProjectFiles.Instructions(
                 path, "The assignment is in [this PDF](%s).".formatted(link), file.getParent());
-    }
-
-    /** Copies the files that were edited in the pack to a place where the import does not overwrite them. */
-    private void saveEdits(String id, List<Path> edits) throws IOException {
-        if (edits.isEmpty()) {
-            return;
-        }
-        Path saved = Stream.iterate(1, number -> number + 1)
-                .map(number -> pack.resolve("replaced").resolve(id + "-" + number))
-                .filter(Files::notExists)
-                .findFirst()
-                .orElseThrow();
-        for (Path edit : edits) {
-            Files.createDirectories(saved.resolve(edit).getParent());
-            Files.copy(pack.resolve(edit), saved.resolve(edit));
-        }
-        notes.add("Warning: the update overwrote these edits in the pack. Their copies are in %s:\n%s"
-                .formatted(saved, edits.stream().map(Path::toString).collect(Collectors.joining("\n"))));
     }
 }

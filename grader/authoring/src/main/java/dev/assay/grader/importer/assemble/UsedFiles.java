@@ -78,6 +78,7 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
         List<String> tooLarge = new ArrayList<>();
         List<String> listed = new ArrayList<>();
         Set<String> suspects = new TreeSet<>();
+        Set<String> unprotected = new TreeSet<>();
         boolean hasLostHidden = earlier.hidOtherThan(files.keySet());
         long room = JUnitBuild.MAX_RESOURCE_BYTES;
         for (String key : files.keySet().stream()
@@ -94,6 +95,7 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
             // A submission may read the program's own resources at other times than the solution does.
             boolean isForHidden =
                     users.getOrDefault(key, ofUnused) == Visibility.HIDDEN && !path.startsWith("src/main/resources/");
+            boolean hasOnlyHiddenReaders = isForHidden && users.containsKey(key);
             if (added.containsKey(key)) {
                 // A second copy of one of the lab's files could publish a hidden one.
                 boolean isCopy = kept.contains(added.get(key));
@@ -107,6 +109,9 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
             if (isSuspect && isHidden && !isForHidden && !hidden.select(path)) {
                 suspects.add(path);
             }
+            if (hasOnlyHiddenReaders && !isHidden && !isFolder && !published.select(path)) {
+                unprotected.add(path);
+            }
             if (added.containsKey(key)) {
                 listed.add(path + (isHidden ? " (hidden)" : " (public)"));
             }
@@ -116,6 +121,11 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
             notes.addCause(
                     "These new files are hidden, because they match an earlier --hidden, or may be a hidden file under another name. To publish one, update with --public FILE:\n"
                             + String.join("\n", suspects));
+        }
+        if (!unprotected.isEmpty()) {
+            notes.add(
+                    "Warning: only hidden tests read these files, but students get them because of an earlier import. To hide one, update with --hidden FILE:\n"
+                            + String.join("\n", unprotected));
         }
         if (!listed.isEmpty()) {
             notes.add("Added by --data:\n" + listed.stream().sorted().collect(Collectors.joining("\n")));

@@ -6,6 +6,7 @@ import dev.assay.grader.io.JavaLexer.Token;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -30,7 +31,10 @@ public record CommentedCode(String rest, List<String> removed) {
 
     private static final Pattern ANNOTATION = Pattern.compile("@\\p{Lu}\\w*(\\([^)]*\\))?\\s*");
     private static final Pattern STATEMENT = Pattern.compile("return\\b.*|.*(?<![=!<>])=(?!=).*");
-    private static final Pattern JAVADOC_SIGN = Pattern.compile("(?m)<pre|<code|\\{@|^\\s*\\*");
+    private static final Pattern JAVADOC_SIGN = Pattern.compile("<pre|<code|\\{@");
+
+    /** Unlike a banner of slashes, or a class whose own comments were commented out with it. */
+    private static final Pattern MARKDOWN_LINE = Pattern.compile("\\s*///(\\s(?!\\s*(/\\*\\*|///)).*)?");
 
     /** Removes the code from the comments of a Java source. */
     public static CommentedCode in(String source) {
@@ -93,7 +97,9 @@ public record CommentedCode(String rest, List<String> removed) {
             return comment;
         }
         removed.add(bodies.get(code[0]));
-        BitSet dropped = withTheirContext(code, bodies);
+        boolean hasJavadoc = comment.contains("/**");
+        BitSet dropped =
+                withTheirContext(code, bodies, body -> isProse(body) && !(hasJavadoc && body.matches("/?\\*.*")));
         for (int line = lines.size() - 1; line >= 0; line--) {
             if (dropped.get(line)) {
                 lines.remove(line);
@@ -106,13 +112,13 @@ public record CommentedCode(String rest, List<String> removed) {
         return isBlock ? "/* " + prose.stripLeading() + " */" : prose.stripLeading();
     }
 
-    /** The lines of code, the unfinished lines that lead to them, and everything that their braces enclose. */
-    private static BitSet withTheirContext(int[] code, List<String> bodies) {
+    /** The lines of code, the unfinished lines and the Javadoc that lead to them, and everything that their braces enclose. */
+    private static BitSet withTheirContext(int[] code, List<String> bodies, Predicate<String> stays) {
         BitSet lines = new BitSet();
         long openBraces = 0;
         for (int line : code) {
             int from = line;
-            while (from > 0 && !lines.get(from - 1) && (openBraces > 0 || !isProse(bodies.get(from - 1)))) {
+            while (from > 0 && !lines.get(from - 1) && (openBraces > 0 || !stays.test(bodies.get(from - 1)))) {
                 from--;
             }
             lines.set(from, line + 1);
@@ -130,14 +136,15 @@ public record CommentedCode(String rest, List<String> removed) {
             boolean hasIndentedExample = comment.contains("///     ")
                     && isProse(MARKS.matcher(comment.lines().findFirst().orElseThrow())
                             .replaceFirst(""));
-            boolean isMarkdown = comment.startsWith("///")
+            boolean isMarkdown = comment.lines().allMatch(MARKDOWN_LINE.asMatchPredicate())
                     && (comment.contains("```") || comment.contains("{@") || hasIndentedExample);
-            boolean isJml = comment.matches("(?s)(//|/\\*)@ .*");
+            boolean isJml = comment.startsWith("/*@ ")
+                    || comment.lines().allMatch(line -> line.strip().startsWith("//@ "));
             return isMarkdown || isJml;
         }
-        return JAVADOC_SIGN.matcher(comment.replaceFirst("\\*+/$", "")).find()
+        return JAVADOC_SIGN.matcher(comment).find()
                 || !comment.contains("{")
-                || ParsedSource.of("class C {" + comment.replaceAll("^/\\*+|\\*+/$", "") + "\n}")
+                || ParsedSource.of("class C {" + comment.replaceAll("^/\\*+|\\*+/$|(?m)^\\h*\\*+(?!\\**/)", "") + "\n}")
                         .isEmpty();
     }
 

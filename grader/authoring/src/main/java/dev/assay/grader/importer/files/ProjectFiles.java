@@ -343,7 +343,7 @@ public final class ProjectFiles {
                 String place = file.startsWith(named)
                         ? FileTree.relative(named, file)
                         : file.toString().replace('\\', '/');
-                sources.add(new JavaFile(place, JUnitSources.text(file, place)));
+                sources.add(new JavaFile(place, LombokImports.withoutUnused(JUnitSources.text(file, place))));
             }
         }
         return sources;

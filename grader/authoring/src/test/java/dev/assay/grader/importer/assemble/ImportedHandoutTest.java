@@ -29,7 +29,7 @@ class ImportedHandoutTest {
 
     private String imported(String readme) throws IOException {
         Files.createDirectories(pack.resolve("labs/notes"));
-        new ImportedHandout(pack, "notes", "Notes", hidden, notes)
+        new ImportedHandout(pack, "notes", "Notes", hidden, new PackEdits(pack, "notes", notes), notes)
                 .write(Optional.of(new ProjectFiles.Instructions("README.md", readme, project)), "");
         return Files.readString(pack.resolve("handouts/notes.md"));
     }
@@ -73,6 +73,26 @@ class ImportedHandoutTest {
 
         assertEquals(Set.of("kept.png", "mine.png"), Set.of(figures.toFile().list()));
         assertTrue(notes.ofSuccess().getFirst().contains("--public 'answer.png'"));
+    }
+
+    @Test
+    void savesAnEditedPictureBeforeItIsOverwrittenOrRemoved() throws IOException {
+        Path copy = pack.resolve("handouts/figures/notes/a.png");
+        for (String version : List.of("first", "second")) {
+            Files.writeString(project.resolve("a.png"), version);
+            imported("![a](a.png)");
+        }
+        assertEquals(List.of(), notes.ofSuccess());
+
+        Files.writeString(copy, "mine");
+        imported("![a](a.png)");
+        Files.writeString(copy, "mine again");
+        imported("No picture.");
+
+        assertEquals("mine", Files.readString(pack.resolve("replaced/notes-1").resolve(pack.relativize(copy))));
+        assertEquals(
+                "mine again", Files.readString(pack.resolve("replaced/notes-2").resolve(pack.relativize(copy))));
+        assertEquals(2, notes.ofSuccess().size());
     }
 
     @Test

@@ -24,7 +24,13 @@ class CommentedCodeTest {
                 "/* TODO remove the old version: public int f(int n) { return n; } */",
                 "// it used to be int f(int n) throws Oops {\n//     return n;\n// }",
                 "// TODO remove the old version: return n * n;",
-                "//// List<String> secret;"
+                "//// List<String> secret;",
+                "///**\n// * Finds the {@link Secret} of it.\n// */\n//class Old {\n//    /** Its {@code n}. */\n//    int n = secret;\n//}",
+                "/// /** Finds the {@link Secret} of it. */\n/// class Old {\n///     int n = secret;\n/// }",
+                "////////////\n// class Old {\n//     /** The {@code n}. */\n//     int n = secret;\n// }",
+                "///\n// class Old {\n//     String n = \"```\" + secret;\n// }",
+                "//@ pure\n// int f() {\n//     return secret;\n// }",
+                "/**********\n * class Old {\n *     int n = secret;\n * }\n **********/"
             })
     void codeIsRemoved(String comment) {
         String source = "class A {\n    int a;\n    %s\n    int b;\n}\n".formatted(comment);
@@ -40,6 +46,7 @@ class CommentedCodeTest {
             strings = {
                 "/**\n * For example:\n * <pre>\n * int sum = add(1, 2);\n * </pre>\n */",
                 "/** Use it like add(1, 2); */",
+                "/// Adds, as in {@link Sum}:\n///\n///     add(1, 2);",
                 "/// Adds.\n/// ```\n/// add(1, 2);\n/// ```",
                 "// Returns the sum of both numbers;\n// for an empty list, it returns zero.",
                 "/* Licensed under the Apache License, Version 2.0 (the \"License\"); */",

@@ -121,7 +121,8 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
         for (String guide : usesSimulator ? GUIDES : List.<String>of()) {
             guides.add(MarkdownDocument.read(tree, guide));
         }
-        guides.addAll(allowLists(planned, usesSimulator));
+        Map<String, MarkdownDocument> allowLists = allowLists(planned, usesSimulator);
+        guides.addAll(allowLists.values());
         if (shown.values().stream().anyMatch(lab -> lab.has(Capability.CONTRACT))) {
             for (String path : CONTRACT_GUIDES) {
                 MarkdownDocument guide = MarkdownDocument.read(tree, path, text -> LabRows.only(List.copyOf(shown.keySet()), text));
@@ -152,12 +153,14 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
             Page page = handouts.get(one.name()).page("Lab", map, isImported ? warnings : problems, isImported)
                     .with("offline", one.download());
             handouts.get(one.name()).formulaWarning().ifPresent(warnings::add);
-            labPages.put(one.name(), lab.has(Capability.CONTRACT) ? page.with("contract", ApiReference.fileOf(lab.contract())) : page);
+            labPages.put(one.name(), lab.has(Capability.CONTRACT) ? page.with("contract", ApiReference.fileOf(lab.contract()))
+                    : page.with(Layout.ALLOW_LIST, allowLists.get(AllowedPage.markdown(lab.setup())).file()));
         }
         course.ifPresent(all -> all.released()
                 .forEach(one -> labPages.put(one.name(), CoursePages.complete(labPages.get(one.name()), all, one, layout))));
         List<Page> pages = new ArrayList<>(labPages.values());
-        List<Page> guidePages = guides.stream().map(guide -> guide.page("Guide", map, problems)).toList();
+        List<Page> guidePages = guides.stream().map(guide -> guide.page("Guide", map, problems)
+                .with(Layout.ALLOW_LIST, allowLists.containsValue(guide) ? guide.file() : Layout.ALLOW_LIST)).toList();
         pages.addAll(guidePages);
         pages.addAll(apiPages);
         if (course.isPresent()) {
@@ -183,17 +186,17 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
         return new HandoutSite(files, problems, warnings, missing);
     }
 
-    /** A page for each allow-list of the JUnit labs. If the site has several lists, their titles name the labs. */
-    private static List<MarkdownDocument> allowLists(List<LabManifest> labs, boolean usesSimulator) {
+    /** A page for each allow-list of the JUnit labs, by its text. If the site has several lists, their titles name the labs. */
+    private static Map<String, MarkdownDocument> allowLists(List<LabManifest> labs, boolean usesSimulator) {
         Map<String, List<LabManifest>> byText = labs.stream().filter(lab -> !lab.has(Capability.CONTRACT))
                 .collect(Collectors.groupingBy(lab -> AllowedPage.markdown(lab.setup()), LinkedHashMap::new, Collectors.toList()));
-        List<MarkdownDocument> pages = new ArrayList<>();
+        Map<String, MarkdownDocument> pages = new LinkedHashMap<>();
         byText.forEach((text, users) -> {
             boolean isOnly = byText.size() == 1 && !usesSimulator;
             String ids = users.stream().map(LabManifest::id).distinct().collect(Collectors.joining(", "));
-            pages.add(MarkdownDocument
+            pages.put(text, MarkdownDocument
                     .of("docs/reference/what-you-may-use-junit.md", isOnly ? text : text.replaceFirst("(?m)^# .*", "# What you may use in " + ids))
-                    .as(isOnly ? "what-you-may-use.html" : "what-you-may-use.%s.html".formatted(users.getFirst().id())));
+                    .as(isOnly ? Layout.ALLOW_LIST : "what-you-may-use.%s.html".formatted(users.getFirst().id())));
         });
         return pages;
     }

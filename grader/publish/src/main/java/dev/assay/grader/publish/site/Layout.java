@@ -26,6 +26,9 @@ final class Layout {
     /** The page that lists the labs. */
     static final String INDEX = "index.html";
 
+    /** The page of the site's only allow-list, or else of the simulator's. A page's fact of this name replaces it in the bar. */
+    static final String ALLOW_LIST = "what-you-may-use.html";
+
     private static final String LUNR_PROPERTIES = "/META-INF/maven/org.webjars.npm/lunr/pom.properties";
 
     /** With fewer headings than this a page needs no list of them. */
@@ -35,7 +38,7 @@ final class Layout {
     private static final List<Stop> NAVIGATION = List.of(
             new Stop(INDEX, "Labs", "Labs", false),
             new Stop("reading-a-failure.html", "Reading a failure", "Failures", false),
-            new Stop("what-you-may-use.html", "What you may use", "Allowed", false),
+            new Stop(ALLOW_LIST, "What you may use", "Allowed", false),
             new Stop(ApiReference.INDEX, "API reference", "API", false));
 
     private final Mustache.Compiler compiler = Mustache.compiler().escapeHTML(true).emptyStringIsFalse(true);
@@ -139,6 +142,7 @@ final class Layout {
 
     private String frame(Map<String, Object> values) {
         values.put("navigation", NAVIGATION.stream()
+                .map(stop -> new Stop((String) values.getOrDefault(stop.file(), stop.file()), stop.words(), stop.brief(), false))
                 .filter(stop -> stop.file().equals(INDEX) || pages.contains(stop.file()))
                 .map(stop -> new Stop(stop.file(), stop.words(), stop.brief(), stop.file().equals(values.get("file"))))
                 .toList());

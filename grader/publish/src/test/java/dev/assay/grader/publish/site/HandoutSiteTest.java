@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.lab.Guidance;
+import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.AssignedHandout;
 import dev.assay.grader.publish.Bundle;
@@ -18,6 +19,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -348,6 +350,20 @@ class HandoutSiteTest {
         Document page = page(site, name);
         page.select("[hidden]").remove();
         return page;
+    }
+
+    @Test
+    @DisplayName("opens a JUnit lab's own allow-list from the tab on its handout")
+    void allowListTab() throws IOException {
+        write("labs/till/lab.json", "");
+        write("handouts/till.md", "# Till\nCount.\n");
+        LabManifest till = LabManifest.ofJUnit("till", "Till", "1", 1, CLOCKS.parts(), List.of(), List.of(), List.of(),
+                new JUnitSettings(List.of("Till"), Map.of(), Set.of(), List.of()));
+
+        HandoutSite site = HandoutSite.of(List.of(checkout), List.of(CLOCKS, till), List.of(), step -> {});
+
+        Map.of("till.html", "what-you-may-use.till.html", "clocks.html", "what-you-may-use.html").forEach((handout, list) ->
+                assertEquals(List.of(list), page(site, handout).select("a[href^=what-you-may-use]").eachAttr("href")));
     }
 
     private HandoutSite site() throws IOException {
