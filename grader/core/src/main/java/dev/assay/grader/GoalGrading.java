@@ -1,8 +1,10 @@
 package dev.assay.grader;
 
+import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.design.Review;
 import dev.assay.grader.examine.ExaminationResult.Outcomes;
 import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Goal;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -10,6 +12,7 @@ import dev.assay.grader.score.CoverageScope;
 import dev.assay.grader.score.GoalResult;
 import dev.assay.grader.score.GoalScorer;
 import dev.assay.grader.studenttests.StudentTestRuns;
+import dev.assay.grader.studenttests.TestFindings;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,9 +23,10 @@ import java.util.stream.Stream;
  *
  * @param results one for each goal, in their order
  * @param warnings the forbidden calls in the tests
+ * @param refusals in the standard runtime, one entry if a test has reached a forbidden call; otherwise empty
  */
-record GoalGrading(List<GoalResult> results, List<Diagnostic> warnings) {
-    static final GoalGrading NONE = new GoalGrading(List.of(), List.of());
+record GoalGrading(List<GoalResult> results, List<Diagnostic> warnings, List<Refusal> refusals) {
+    static final GoalGrading NONE = new GoalGrading(List.of(), List.of(), List.of());
 
     /** Runs the tests. In a lab without goals, they are only checked for forbidden calls. */
     static GoalGrading of(StudentTestRuns runs, Lab lab, SubmissionBuild.Ready build, Review review)
@@ -35,7 +39,29 @@ record GoalGrading(List<GoalResult> results, List<Diagnostic> warnings) {
                 manifest.goals().stream()
                         .map(goal -> withheld(goal, scorer.score(goal), review))
                         .toList(),
-                scorer.warnings());
+                scorer.warnings(),
+                manifest.has(Capability.METERING) || manifest.goals().isEmpty() ? List.of() : refusals(findings));
+    }
+
+    private static List<Refusal> refusals(TestFindings findings) {
+        long stopped = findings.tests().stream()
+                .flatMap(test -> test.onProgram().stream())
+                .filter(failure -> failure.cause() == TestFindings.Cause.FORBIDDEN_CALL)
+                .count();
+        if (stopped == 0) {
+            return List.of();
+        }
+        return List.of(new Refusal(
+                "",
+                0,
+                Refusal.Rule.STUDENT_TEST,
+                "%d of your own tests reached a forbidden call, and did not count toward your testing goals"
+                        .formatted(stopped),
+                "the replacement that this report gives for each forbidden call",
+                findings.forbidden().stream()
+                        .flatMap(one -> one.classes().stream())
+                        .distinct()
+                        .toList()));
     }
 
     private static GoalResult withheld(Goal goal, GoalResult result, Review review) {

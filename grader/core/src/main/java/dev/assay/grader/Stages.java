@@ -175,7 +175,13 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
         Outcomes judged = goals.addedTo(examined.review().judged(examined.outcomes()));
         Scorer scorer = new Scorer(plan.tests().request().lab().manifest(), resources.identity(lab), SEED_FACTOR);
         return new Graded.Verdict(
-                scorer.graded(sources, warnings, plan.trapped(), plan.unwritten(), judged, goals.results())
+                scorer.graded(
+                                sources,
+                                warnings,
+                                concat(plan.trapped(), goals.refusals()),
+                                plan.unwritten(),
+                                judged,
+                                goals.results())
                         .withSensitiveUses(
                                 request instanceof Check ? List.of() : SensitiveUses.of(lab, program.compiled())),
                 lab.manifest().measuresCoverage() ? covered : sources.files(),

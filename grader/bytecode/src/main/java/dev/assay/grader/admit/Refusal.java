@@ -32,7 +32,9 @@ public record Refusal(String file, int line, Rule rule, String message, String i
         /** Linkage that the Java compiler does not make of ordinary code. */
         BOOTSTRAP("bootstrap"),
         /** More of something than people write. */
-        SIZE("size");
+        SIZE("size"),
+        /** A student's own test has reached a forbidden call, and so does not count toward the goals. */
+        STUDENT_TEST("student-test");
 
         private final String id;
 

@@ -8,6 +8,7 @@ import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import java.lang.classfile.ClassFile;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -184,7 +186,32 @@ public final class StudentTestCheck {
         });
         return findings.isFatal()
                 ? refused(findings.sorted())
-                : new Checked(false, findings.sorted(), trapped, blocked);
+                : new Checked(false, withClasses(findings.sorted(), tests, models, shapes), trapped, blocked);
+    }
+
+    /** Adds the refused classes in the standard runtime, where staff can allow them. */
+    private List<Refusal> withClasses(
+            List<Refusal> refusals,
+            Compiled.Classes tests,
+            Map<String, ClassModel> models,
+            Map<String, ClassOutline> shapes) {
+        if (refusals.isEmpty() || !Capability.UNMODIFIED_LIBRARIES.isOf(Optional.of(linker.runtime()))) {
+            return refusals;
+        }
+        return RefusedClasses.addTo(refusals, further -> {
+            CourseCode course = linker.course().allowing(further);
+            AllowList wider = course.extend(allowed);
+            VisibleClasses world = libraries
+                    .withLibrary(course.allowedFor(tests.bytes().values()))
+                    .with(shapes);
+            ForbiddenSupertypes supertypes = new ForbiddenSupertypes(world, wider, _ -> false);
+            RefusalCollector findings = new RefusalCollector(tests.sources());
+            models.values()
+                    .forEach(model -> new ClassScan(
+                                    model, world, wider, replacements, ClassLimits.STANDARD, supertypes, findings)
+                            .run());
+            return findings.refusedUses();
+        });
     }
 
     private void refuseTakenName(String name, boolean isOfProgram, RefusalCollector findings) {

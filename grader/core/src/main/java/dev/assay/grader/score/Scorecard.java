@@ -67,7 +67,7 @@ public record Scorecard(
     public static final String UNSUPPORTED_CALL = "UNSUPPORTED_CALL";
 
     /** The rules of the tests that reached a forbidden call or an exit. */
-    public static final List<String> REFUSAL_RULES = List.of("FORBIDDEN", "EXIT");
+    private static final List<String> REFUSAL_RULES = List.of("FORBIDDEN", "EXIT");
 
     /** Copies the lists. */
     public Scorecard {
@@ -152,6 +152,14 @@ public record Scorecard(
                 .distinct()
                 .sorted(Comparator.comparing(RefusedClass::name))
                 .toList();
+    }
+
+    /** Whether a test has lost points to a forbidden call or an exit. A goal loses them through the student's own tests. */
+    public boolean wasRefused(TestScore test) {
+        String ofStudentTests = dev.assay.grader.admit.Refusal.Rule.STUDENT_TEST.id();
+        return test.isGoal()
+                ? test.score() < test.max() && refusals.stream().anyMatch(one -> one.rule().equals(ofStudentTests))
+                : test.rule().filter(REFUSAL_RULES::contains).isPresent();
     }
 
     /** The step that a test belongs to, if any. */

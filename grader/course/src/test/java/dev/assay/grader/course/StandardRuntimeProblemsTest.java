@@ -109,6 +109,16 @@ class StandardRuntimeProblemsTest {
     }
 
     @Test
+    void afterAnAcceptanceStaffCanStillKeepTheScoresOfSeveralRegrades() throws Exception {
+        regrade(FAILS, PASSES, PASSES);
+        scenarios.regradeInStandardRuntime("bo", PASSES, FAILS, FAILS);
+
+        course.accept(ProblemType.LOWERED_SCORE);
+
+        assertEquals(List.of(10_000, 6_000), pointsToKeep());
+    }
+
+    @Test
     void theUpdateNamesTheTestsBehindAFall() throws Exception {
         scenarios.update();
         scenarios.regradeInStandardRuntime(last(), PASSES, FAILS, PASSES);

@@ -18,7 +18,7 @@ public record RefusedClass(String name, Kind kind) {
             "java\\.lang\\.(System\\.(exit|load.*)|Runtime\\.(exit|halt|exec|load.*)|Process(Builder|Handle)?)",
             "java\\.nio\\.file\\.((Files|FileSystems?)\\..*|attribute\\..*)",
             "java\\.net\\.(UnixDomainSocketAddress|(Socket|Proxy)\\.<init>)",
-            "java\\.awt\\.(Window|Frame|Dialog|FileDialog|Robot|Desktop|SystemTray|TrayIcon|Toolkit|Font.*|font\\..*)",
+            "java\\.awt\\.(Window|Frame|Dialog|FileDialog|Robot|Desktop|SystemTray|TrayIcon|HeadlessException|Toolkit|Font.*|font\\..*)",
             "javax\\.(swing\\.J.*|sound\\..*|print\\..*)"));
 
     /** What reflects, deserializes or loads code for its caller, or reaches into the JVM or the running tests. */

@@ -87,6 +87,9 @@ public final class ForbiddenUses {
     }
 
     private static boolean mayHaveReached(TestScore test, Refusal use, Scorecard card) {
+        if (test.isGoal()) {
+            return card.wasRefused(test);
+        }
         if (!test.hasFailed() || !test.rule().orElse(RULE).equals(RULE)) {
             return false;
         }

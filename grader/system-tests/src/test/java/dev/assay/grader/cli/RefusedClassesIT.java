@@ -73,6 +73,10 @@ class RefusedClassesIT {
             {"schema": "assay/course/v1", "packs": ["pack"], "timeZone": "UTC", "labs": {"counter": {"submissions": "uploads"}}}
             """;
 
+    private static final String GOAL = """
+            "studentTests": [{"id": "T1", "kind": "line-coverage", "atLeast": 90, "points": 100}],
+            """;
+
     @TempDir
     Path folder;
 
@@ -109,6 +113,44 @@ class RefusedClassesIT {
 
         assertTrue(imported.contains("(only hidden tests may use it): steps.jar"), imported);
         assertFalse(Files.exists(folder.resolve("pack/target/labs/counter/libraries.jar")));
+    }
+
+    @Test
+    void aForbiddenCallCountsInAThreadThatTheTestWaitsForAndInAStudentsOwnTest() throws Exception {
+        JUnitProject.write(folder, JUnitProject.files("""
+                //// project/src/main/java/Counter.java
+                public class Counter { public int first() throws Exception { return 1; } }
+                //// project/src/test/java/CounterTest.java
+                import org.junit.jupiter.api.*;
+                class CounterTest { @Test @Timeout(1) void first() throws Exception { assert new Counter().first() == 1; } }
+                //// uploads/waits/src/main/java/Counter.java
+                public class Counter {
+                    public int first() throws Exception {
+                        var result = new java.util.concurrent.SynchronousQueue<Integer>();
+                        new Thread(() -> { new java.util.jar.Manifest(); result.offer(1); }).start();
+                        return result.take();
+                    }
+                }
+                //// uploads/tests/src/main/java/Counter.java
+                public class Counter { public int first() { return 1; } }
+                //// uploads/tests/src/test/java/OwnTest.java
+                class OwnTest {
+                    @org.junit.jupiter.api.Test void first() {
+                        org.junit.jupiter.api.Assertions.assertEquals(1, new Counter().first() + new java.util.jar.Attributes().size());
+                    }
+                }
+                //// course.json
+                {"schema": "assay/course/v1", "packs": ["pack"], "timeZone": "UTC", "labs": {"counter": {"submissions": "uploads"}}}
+                """));
+        run(0, "new-lab", "counter", "--from", "project", "--dir", "pack", "--runtime", "standard");
+        Path manifest = folder.resolve("pack/labs/counter/lab.json");
+        Files.writeString(manifest, Files.readString(manifest).replaceFirst("\"runtime\":", GOAL + "\"runtime\":"));
+
+        String update = run(1, "class", "update");
+
+        assertTrue(update.contains("waits [java.util.jar.Manifest]"), update);
+        assertTrue(update.contains("tests [java.util.jar.Attributes]"), update);
+        assertFalse(update.contains("exceeded"), update);
     }
 
     @Test

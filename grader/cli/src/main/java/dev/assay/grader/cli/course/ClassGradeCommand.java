@@ -177,7 +177,7 @@ final class ClassGradeCommand extends LabCommand {
                         .forEach(store::say);
                 Term term = MarksOption.termAsLastUsed(store, grades);
                 ForbiddenCalls.of(grades, term, labId).forEach(store::say);
-                ForbiddenCalls.remedy(term, labId, lab.manifest()).forEach(store::say);
+                ForbiddenCalls.remedy(term, labId, lab.manifest(), "assay class regrade --lab " + labId).forEach(store::say);
                 return summary(results, added.changes().number());
             }
         } catch (UnusableDataException unfit) {

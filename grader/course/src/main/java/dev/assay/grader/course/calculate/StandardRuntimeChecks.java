@@ -2,6 +2,8 @@ package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Submission;
@@ -25,7 +27,8 @@ public final class StandardRuntimeChecks {
     private final String labId;
     private final Problems problems;
     private final List<RefusedClass> refusedClasses = new ArrayList<>();
-    private final Map<Attempt, Integer> earlierPoints = new LinkedHashMap<>();
+    private final Map<Attempt, Integer> beforeOpenFall = new LinkedHashMap<>();
+    private final Map<Attempt, Integer> beforeAcceptedFall = new LinkedHashMap<>();
 
     StandardRuntimeChecks(Ledger ledger, String labId, Problems problems) {
         this.ledger = ledger;
@@ -38,9 +41,12 @@ public final class StandardRuntimeChecks {
         return List.copyOf(refusedClasses);
     }
 
-    /** The attempts with an open {@link ProblemType#LOWERED_SCORE}, each with its earlier points in hundredths. */
+    /**
+     * The attempts with an open {@link ProblemType#LOWERED_SCORE}, each with its earlier points in hundredths. If there are
+     * none, those whose last fall is accepted, so that staff can change their minds.
+     */
     public Map<Attempt, Integer> earlierPoints() {
-        return new LinkedHashMap<>(earlierPoints);
+        return new LinkedHashMap<>(beforeOpenFall.isEmpty() ? beforeAcceptedFall : beforeOpenFall);
     }
 
     /** Whether a version that did not withhold grades for forbidden calls has stored an attempt's graded sources. */
@@ -61,12 +67,20 @@ public final class StandardRuntimeChecks {
         for (Attempt attempt : mark.basis().standing().attempts()) {
             if (!attempt.score().isMetered()) {
                 checkRefusals(mark, attempt, wouldRise);
-                // A repair leaves the fall of the student's own sources open.
-                Stream.of(attempt.digest(), attempt.graded().digest())
-                        .distinct()
-                        .forEach(sources -> checkFall(mark, attempt, sources, wouldRise));
+                versions(attempt).forEach(sources -> checkFall(mark, attempt, sources, wouldRise));
             }
         }
+    }
+
+    /** The digests of an attempt's own sources and of its repairs. Repairing the code leaves an earlier fall open. */
+    private Stream<String> versions(Attempt attempt) {
+        List<Entry> repairs = attempt.repair().isEmpty()
+                ? List.of()
+                : RepairHistory.of(ledger, labId, attempt).actions();
+        return Stream.concat(
+                        Stream.of(attempt.digest()),
+                        repairs.stream().map(one -> ((Decision.Repair) one.decision()).digest()))
+                .distinct();
     }
 
     private void checkRefusals(Mark mark, Attempt attempt, BiPredicate<Attempt, Attempt> wouldRise) {
@@ -88,7 +102,7 @@ public final class StandardRuntimeChecks {
                 .map(RefusedClass::name)
                 .distinct()
                 .collect(Collectors.joining(", "));
-        String detail = classes.isEmpty() ? "in a library or in the course's code; see the student's report" : classes;
+        String detail = classes.isEmpty() ? "see the student's report" : classes;
         Evidence evidence = Evidence.of(attempt.graded().digest());
         if (isOpen(ProblemType.FORBIDDEN_CALL, mark, attempt, detail, evidence)) {
             refusedClasses.addAll(score.refusedClasses());
@@ -101,7 +115,7 @@ public final class StandardRuntimeChecks {
      */
     private void checkFall(Mark mark, Attempt attempt, String sources, BiPredicate<Attempt, Attempt> wouldRise) {
         List<StoredScore> lowered = ledger.loweredScores(labId, sources);
-        int settled = lowered.size();
+        int settled = Math.max(0, lowered.size() - 1);
         while (settled > 0
                 && !problems.isAccepted(
                         ProblemType.LOWERED_SCORE, labId, mark.student().id(), Evidence.of(sources, settled))) {
@@ -117,9 +131,9 @@ public final class StandardRuntimeChecks {
                             StoredScore.points(earlier.points()),
                             StoredScore.points(attempt.points()),
                             attempt.score().changesSince(earlier.score()));
-            if (isOpen(ProblemType.LOWERED_SCORE, mark, attempt, detail, Evidence.of(sources, lowered.size()))) {
-                earlierPoints.merge(attempt, earlier.points(), Math::max);
-            }
+            boolean isOpen =
+                    isOpen(ProblemType.LOWERED_SCORE, mark, attempt, detail, Evidence.of(sources, lowered.size()));
+            (isOpen ? beforeOpenFall : beforeAcceptedFall).merge(attempt, earlier.points(), Math::max);
         });
     }
 

@@ -106,6 +106,7 @@ public record StoredScore(
      * @param rule which rule was broken; empty if none was
      * @param message the sentence about it
      * @param isNotStarted whether it needs code that the student has not written yet
+     * @param wasRefused see {@link Scorecard#wasRefused}
      */
     public record Test(
             String id,
@@ -115,15 +116,18 @@ public record StoredScore(
             int max,
             Optional<String> rule,
             Optional<String> message,
-            boolean isNotStarted) {
+            boolean isNotStarted,
+            boolean wasRefused) {
+        /** The result of a test that has lost no points to a forbidden call. */
+        public Test(
+                String id, String title, String status, int score, int max, Optional<String> rule, Optional<String> message,
+                boolean isNotStarted) {
+            this(id, title, status, score, max, rule, message, isNotStarted, false);
+        }
+
         /** Whether it cost points, or would have, if it had any. */
         public boolean hasFailed() {
             return status.equals("failed") || status.equals("spent");
-        }
-
-        /** Whether it reached a forbidden call or an exit. */
-        public boolean wasRefused() {
-            return rule.filter(Scorecard.REFUSAL_RULES::contains).isPresent();
         }
 
         /** Whether it is worth points, and failed in code that the student has written. */
@@ -143,7 +147,7 @@ public record StoredScore(
         List<Test> tests = card.tests().stream()
                 .map(test -> new Test(
                         test.id(), test.title(), test.status().word(), test.score(), test.max(), test.rule(), test.message(),
-                        test.notStarted() || waiting.contains(test)))
+                        test.notStarted() || waiting.contains(test), card.wasRefused(test)))
                 .toList();
         return new StoredScore(
                 card.lab().title(),

@@ -47,7 +47,7 @@ public record EarlierScores(Gradebook book) {
     }
 
     /**
-     * The points to keep, in hundredths. They are those of the lab's open falls, or if there is none, those of the last
+     * The points to keep, in hundredths. They are those of the lab's falls in the standard runtime, or if there is none, those of the last
      * offer for the attempts that still have fewer and were not corrected or repaired since.
      */
     public Map<Attempt, Integer> offered(String labId, Term term) {

@@ -27,15 +27,15 @@ public final class ForbiddenCalls {
     private final Map<String, Set<String>> studentsByCall = new TreeMap<>();
 
     /** How to allow the classes behind a lab's open problem with forbidden calls; empty if that would not help. */
-    public static List<String> remedy(Term term, String labId, LabManifest lab) {
+    public static List<String> remedy(Term term, String labId, LabManifest lab, String regradeCommand) {
         List<RefusedClass> classes = term.standardRuntimeChecks(labId)
                 .map(StandardRuntimeChecks::refusedClasses)
                 .orElse(List.of());
         List<String> lines =
                 new ArrayList<>(classes.isEmpty() ? List.of() : ForbiddenUses.howToAllow(classes, lab.setup()));
         if (!lines.isEmpty()) {
-            lines.add("After editing labs/%s/lab.json in the lab's pack, regrade: assay class update --regrade"
-                    .formatted(lab.id()));
+            lines.add("After editing labs/%s/lab.json in the lab's pack, regrade: %s"
+                    .formatted(lab.id(), regradeCommand));
         }
         return lines.stream().map(Wording::oneLine).toList();
     }

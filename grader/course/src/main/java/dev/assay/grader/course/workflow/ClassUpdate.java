@@ -491,8 +491,8 @@ public record ClassUpdate(
         if (problem.type() == ProblemType.FORBIDDEN_CALL) {
             request.assignments().stream()
                     .filter(one -> one.name().equals(problem.labId()))
-                    .forEach(one -> lines.addAll(
-                            ForbiddenCalls.remedy(term, one.name(), one.lab().manifest())));
+                    .forEach(one -> lines.addAll(ForbiddenCalls.remedy(
+                            term, one.name(), one.lab().manifest(), "assay class update --regrade")));
         } else if (problem.type() == ProblemType.LOWERED_SCORE) {
             lines.add(EarlierScores.advice(problem.labId()));
         } else {

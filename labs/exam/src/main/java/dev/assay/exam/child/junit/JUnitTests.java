@@ -86,6 +86,9 @@ public final class JUnitTests {
     /** That of the latest run, or null if only its budget limited memory. */
     private HeapLimit heapLimit;
 
+    /** Those of the running test, or of the last one. */
+    private JUnitVerdicts verdicts;
+
     /** The folder is present in the standard runtime. */
     public JUnitTests(ExaminationOrder order, Optional<PrivateFolder> folder) {
         this.folder = folder;
@@ -127,6 +130,11 @@ public final class JUnitTests {
         return order.submission().containsKey(ExaminationOrder.MEASURES_COVERAGE)
                 ? cases.addedTo(result, fuel, () -> resetFolder(test) ? once.get() : result)
                 : result;
+    }
+
+    /** Whether the test that has just run threw a timeout. */
+    boolean threwTimeout() {
+        return verdicts.hasSeenTimeout();
     }
 
     /** Returns false if the test has left files that cannot be deleted. The next test's reset reports that. */
@@ -209,15 +217,15 @@ public final class JUnitTests {
             PassingCases cases) {
         heapLimit = null;
         ConsoleRun.begin(test, order.submission().keySet());
-        JUnitListener listener = new JUnitListener(
-                test, new JUnitVerdicts(bytes, order.submission().keySet(), statements), cases, extraFuel / 2, () -> {
-                    Fuel.refill(fuel, bytes);
-                    if (bytes > minBytes(test)) {
-                        heapLimit = new HeapLimit(minBytes(test), Fuel.DEFAULT_BYTES + orderBytes());
-                        Fuel.limitHeap(heapLimit);
-                    }
-                    Chance.restart(seed);
-                });
+        verdicts = new JUnitVerdicts(bytes, order.submission().keySet(), statements);
+        JUnitListener listener = new JUnitListener(test, verdicts, cases, extraFuel / 2, () -> {
+            Fuel.refill(fuel, bytes);
+            if (bytes > minBytes(test)) {
+                heapLimit = new HeapLimit(minBytes(test), Fuel.DEFAULT_BYTES + orderBytes());
+                Fuel.limitHeap(heapLimit);
+            }
+            Chance.restart(seed);
+        });
         listener.onDecided = onDecided;
         // The other tests of its class may be hidden, so the listener lets only this test's method print.
         PrintLog.setPaused(test.runsWithClass());

@@ -17,6 +17,8 @@ import dev.assay.simulator.fuel.junit.ConstructorArguments;
 import dev.assay.simulator.fuel.junit.RunningTest;
 import dev.assay.simulator.threads.TestLines;
 import java.lang.reflect.InvocationTargetException;
+import java.net.SocketTimeoutException;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.platform.commons.JUnitException;
@@ -63,6 +66,8 @@ final class JUnitVerdicts {
 
     private final DeclaredStatements statements;
 
+    private boolean hasSeenTimeout;
+
     JUnitVerdicts(long byteBudget, Set<String> entries, DeclaredStatements statements) {
         this.statements = statements;
         this.entries = entries;
@@ -77,6 +82,11 @@ final class JUnitVerdicts {
                         .findFirst()
                         .orElse(thrown)
                 : thrown;
+    }
+
+    /** Whether the test has thrown the timeout of a socket, a request or a future, or something that it caused. */
+    boolean hasSeenTimeout() {
+        return hasSeenTimeout;
     }
 
     /** The verdict with which every test starts. */
@@ -137,7 +147,12 @@ final class JUnitVerdicts {
     Verdict of(Throwable thrown, String invocation) {
         Fuel.refill(FUEL_TO_EXPLAIN, BYTES_TO_EXPLAIN);
         try {
-            Verdict verdict = DefaultLocale.inEnglish(() -> inCase(explain(causes(thrown)), invocation));
+            List<Throwable> causes = causes(thrown);
+            hasSeenTimeout |= causes.stream()
+                    .anyMatch(one -> one instanceof TimeoutException
+                            || one instanceof SocketTimeoutException
+                            || one instanceof HttpTimeoutException);
+            Verdict verdict = DefaultLocale.inEnglish(() -> inCase(explain(causes), invocation));
             return ConstructorArguments.hasSeveralReaders()
                     ? verdict.saying(verdict.message() + SEVERAL_READERS)
                     : verdict;

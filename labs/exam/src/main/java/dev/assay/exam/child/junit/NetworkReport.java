@@ -35,13 +35,12 @@ record NetworkReport(Loopback loopback) {
     }
 
     /** Explains a failure's timeout, which code may have wrapped or caught, and names the ports that it has missed. */
-    Finished withCauses(Finished result) {
-        boolean namesTimeout = result.message().contains("TimeoutException");
+    Finished withCauses(Finished result, boolean threwTimeout) {
         String timeout = loopback.stallAtTimeout()
-                .filter(stall -> namesTimeout
+                .filter(stall -> threwTimeout
                         || stall.threadId() == Thread.currentThread().threadId())
                 .map(stall -> explain(stall, true, " when a read timed out"))
-                .orElseGet(() -> namesTimeout ? explain(loopback.stall(), true, "") : "");
+                .orElseGet(() -> threwTimeout ? explain(loopback.stall(), true, "") : "");
         String causes = lines(loopback.missedPorts()) + (result.status() == Finished.Status.FAILED ? timeout : "");
         return result.status() == Finished.Status.PASSED ? result : result.saying(result.message() + causes);
     }

@@ -111,11 +111,13 @@ public final class StandardTests {
                 new TestWatchdog(test, limitNanos, ownThreads, channel, folder, new NetworkReport(loopback))) {
             Finished done = junit.run(test);
             var _ = Thread.interrupted();
-            return watchdog.confirm(TimeLimits.exceeded()
-                    .filter(_ -> done.status() == Finished.Status.PASSED)
-                    .map(limit -> watchdog.timedOut(limit, Optional.empty()))
-                    .orElse(done.saying(folder.withoutName(done.message())))
-                    .observing(seen -> seen.lasting(System.nanoTime() - start)));
+            return watchdog.confirm(
+                    TimeLimits.exceeded()
+                            .filter(_ -> done.status() == Finished.Status.PASSED)
+                            .map(limit -> watchdog.timedOut(limit, Optional.empty()))
+                            .orElse(done.saying(folder.withoutName(done.message())))
+                            .observing(seen -> seen.lasting(System.nanoTime() - start)),
+                    junit.threwTimeout());
         }
     }
 

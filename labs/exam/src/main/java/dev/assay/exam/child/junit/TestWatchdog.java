@@ -1,6 +1,7 @@
 package dev.assay.exam.child.junit;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.assay.exam.Verdict;
 import dev.assay.exam.child.io.Channel;
 import dev.assay.exam.child.io.StandardDescriptors;
 import dev.assay.exam.child.io.TestOutputs;
@@ -13,7 +14,10 @@ import dev.assay.exam.protocol.Working;
 import dev.assay.exam.timeouts.CpuStopwatch;
 import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.fuel.CallPath;
+import dev.assay.simulator.fuel.Exhausted;
+import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.PrintTally;
+import dev.assay.simulator.fuel.junit.RunningTest;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -198,7 +202,7 @@ final class TestWatchdog implements AutoCloseable {
      *
      * @return the verdict; the process ends instead after too many threads, or if the disk may have caused a failure
      */
-    Finished confirm(Finished verdict) throws IOException, InterruptedException {
+    Finished confirm(Finished verdict, boolean threwTimeout) throws IOException, InterruptedException {
         if (verdict.rule().equals("DISK") || folder.isFull()) {
             return full(testId);
         }
@@ -211,7 +215,7 @@ final class TestWatchdog implements AutoCloseable {
         if (shortage.isPresent()) {
             halt(new ChildFailed(shortage.get()));
         }
-        return network.withUnsupportedCalls(network.withCauses(verdict))
+        return network.withUnsupportedCalls(network.withCauses(verdict, threwTimeout))
                 .observing(seen -> seen.waiting(waitLimit.waitedNanos()));
     }
 
@@ -244,7 +248,29 @@ final class TestWatchdog implements AutoCloseable {
     }
 
     private void stop(Finished verdict) throws IOException, InterruptedException {
-        halt(confirm(verdict).printing(TestOutputs.current()));
+        halt(confirm(verdict.rule().equals("CPU_TIME") ? forbiddenCall().orElse(verdict) : verdict, false)
+                .printing(TestOutputs.current()));
+    }
+
+    /** A forbidden call ends only its own thread. If the test then waits for that thread, the call is the cause. */
+    private Optional<Finished> forbiddenCall() {
+        if (Fuel.cause() != Exhausted.Kind.FORBIDDEN
+                || RunningTest.takeObstacle().isPresent()) {
+            return Optional.empty();
+        }
+        Verdict trap = FaultAttribution.spent();
+        return Optional.of(new Finished(
+                testId,
+                Finished.Status.FAILED,
+                trap.rule(),
+                trap.message(),
+                trap.file(),
+                trap.line(),
+                -1,
+                1,
+                0,
+                trap.statement(),
+                ""));
     }
 
     private void halt(Frame last) throws IOException, InterruptedException {

@@ -107,8 +107,11 @@ public record Stall(long threadId, List<Call> calls, List<String> causes) {
 
     private static String exchange(Connection end) {
         Connection client = end.isServerEnd ? end.peer : end;
-        return "The client has sent %s, and the server has sent %s. If a message is missing, flush the stream after writing it."
-                .formatted(sent(client), sent(client.peer));
+        String advice = client.hasUnfinishedLine || client.peer.hasUnfinishedLine
+                ? "If the other end reads lines, end each message with a line break, and then flush the stream."
+                : "If a message is missing, its sender must flush the stream after writing it.";
+        return "The client has sent %s, and the server has sent %s. %s"
+                .formatted(sent(client), sent(client.peer), advice);
     }
 
     private static String sent(Connection end) {

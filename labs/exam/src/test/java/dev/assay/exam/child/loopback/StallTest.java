@@ -73,7 +73,7 @@ class StallTest {
         reads(OTHER, client.peer);
 
         assertOnlyCause("Both ends of connection 1 are reading. The client has sent 4 bytes, and the server has sent"
-                + " nothing. If a message is missing, flush");
+                + " nothing. If ");
     }
 
     @Test

@@ -1,10 +1,13 @@
 package dev.assay.simulator.fuel.junit;
 
 import dev.assay.simulator.fuel.Fuel;
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.MissingResourceException;
+import java.util.Objects;
 import java.util.ResourceBundle;
+import java.util.function.Supplier;
 
 /**
  * Replaces {@link ResourceBundle#getBundle} for student code in the standard runtime. It reads only properties files,
@@ -21,25 +24,37 @@ public final class PropertyBundles {
         public long getTimeToLive(String baseName, Locale locale) {
             return TTL_DONT_CACHE;
         }
+
+        /** During a test, the system class loader is that of the submission. */
+        @Override
+        public ResourceBundle newBundle(String baseName, Locale locale, String format, ClassLoader own, boolean reload)
+                throws IllegalAccessException, InstantiationException, IOException {
+            return super.newBundle(baseName, locale, format, ClassLoader.getSystemClassLoader(), reload);
+        }
     };
 
     private PropertyBundles() {}
 
     public static ResourceBundle getBundle(String name) {
-        return getBundle(name, Locale.getDefault());
+        return find(name, () -> ResourceBundle.getBundle(name, UNCACHED_PROPERTIES));
     }
 
-    /** During a test, the system class loader is that of the submission. */
     public static ResourceBundle getBundle(String name, Locale locale) {
-        return getBundle(name, locale, ClassLoader.getSystemClassLoader());
+        return find(name, () -> ResourceBundle.getBundle(name, locale, UNCACHED_PROPERTIES));
+    }
+
+    /** Every loader that student code can get sees at most the resources of the submission's own. */
+    public static ResourceBundle getBundle(String name, Locale locale, ClassLoader loader) {
+        Objects.requireNonNull(loader);
+        return getBundle(name, locale);
     }
 
     /** Stops the test as a forbidden call if the bundle is a class of the submission. */
-    public static ResourceBundle getBundle(String name, Locale locale, ClassLoader loader) {
+    private static ResourceBundle find(String name, Supplier<ResourceBundle> lookup) {
         try {
-            return ResourceBundle.getBundle(name, locale, loader, UNCACHED_PROPERTIES);
+            return lookup.get();
         } catch (MissingResourceException missing) {
-            if (isVisibleBundleClass(name, loader)) {
+            if (isVisibleBundleClass(name, ClassLoader.getSystemClassLoader())) {
                 throw Fuel.forbidden();
             }
             throw missing;
