@@ -2,6 +2,7 @@ package dev.assay.grader.importer.assemble;
 
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.importer.files.PackEdits;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

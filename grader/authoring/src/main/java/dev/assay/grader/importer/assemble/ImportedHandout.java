@@ -1,6 +1,7 @@
 package dev.assay.grader.importer.assemble;
 
 import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.importer.files.PackEdits;
 import dev.assay.grader.importer.files.ProjectFiles;
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.pack.JUnitSources;

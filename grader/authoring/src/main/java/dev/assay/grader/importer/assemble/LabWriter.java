@@ -2,6 +2,7 @@ package dev.assay.grader.importer.assemble;
 
 import dev.assay.grader.importer.files.ImportRecord;
 import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.importer.files.PackEdits;
 import dev.assay.grader.importer.files.ProjectFiles;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.junit.TestMethod;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.importer.files.PackEdits;
 import dev.assay.grader.importer.files.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
-package dev.assay.grader.importer.assemble;
+package dev.assay.grader.importer.files;
 
-import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.io.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Keeps a copy of each file that was edited in the pack, before an import overwrites or deletes it. */
-final class PackEdits {
+public final class PackEdits {
     private final Path pack;
     private final Notes notes;
     private final Path saved;
@@ -20,7 +19,7 @@ final class PackEdits {
     /** Has the digest of each picture or PDF that an import has copied for the handout. */
     private final Path figures;
 
-    PackEdits(Path pack, String id, Notes notes) {
+    public PackEdits(Path pack, String id, Notes notes) {
         this.pack = pack;
         this.notes = notes;
         figures = pack.resolve("labs").resolve(id).resolve("imported-figures.sha256");
@@ -32,7 +31,7 @@ final class PackEdits {
     }
 
     /** The paths start in the pack. */
-    void save(List<Path> edits) throws IOException {
+    public void save(List<Path> edits) throws IOException {
         for (Path edit : edits) {
             Files.createDirectories(saved.resolve(edit).getParent());
             Files.copy(pack.resolve(edit), saved.resolve(edit));
@@ -44,7 +43,7 @@ final class PackEdits {
     }
 
     /** The link starts in the folder of handouts. */
-    void writeFigure(String link, byte[] bytes) throws IOException {
+    public void writeFigure(String link, byte[] bytes) throws IOException {
         Path file = pack.resolve("handouts").resolve(link);
         if (Files.exists(file) && !Arrays.equals(bytes, Files.readAllBytes(file))) {
             deleteFigure(link);
@@ -56,7 +55,7 @@ final class PackEdits {
         }
     }
 
-    void deleteFigure(String link) throws IOException {
+    public void deleteFigure(String link) throws IOException {
         Path file = Path.of("handouts", link);
         if (Files.exists(pack.resolve(file)) && !isImported(Files.readAllBytes(pack.resolve(file)))) {
             save(List.of(file));
