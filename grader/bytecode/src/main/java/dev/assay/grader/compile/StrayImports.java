@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 
 /** Imports of test libraries or of Lombok that an IDE has left in main code. They compile there, but not in a lab. */
 final class StrayImports {
-    private static final Pattern IMPORT = Pattern.compile("\\s*import\\s+(?:static\\s+)?([\\w.*]+)\\s*;\\s*(?://.*)?");
+    private static final Pattern IMPORT = Pattern.compile("import\\s+(?:static\\s+)?([\\w.*]+)\\s*;");
 
     private StrayImports() {}
 
-    /** The sources with an empty line for each such import that has an error. They compile only if it was unused. */
+    /** The sources without such imports on the lines that have an error. They compile only if it was unused. */
     static List<SourceFile> hide(List<SourceFile> files, List<Diagnostic> diagnostics) {
         return files.stream().map(file -> hide(file, diagnostics)).toList();
     }
@@ -21,20 +21,21 @@ final class StrayImports {
     private static SourceFile hide(SourceFile file, List<Diagnostic> diagnostics) {
         List<String> lines = new ArrayList<>(file.text().lines().toList());
         for (Diagnostic one : diagnostics) {
-            if (one.file().equals(file.path())
-                    && one.line() > 0
-                    && one.line() <= lines.size()
-                    && isStray(lines.get(one.line() - 1))) {
-                lines.set(one.line() - 1, "");
+            if (one.file().equals(file.path()) && one.line() > 0 && one.line() <= lines.size()) {
+                String line = lines.get(one.line() - 1);
+                if (line.strip().startsWith("import")) {
+                    lines.set(
+                            one.line() - 1,
+                            IMPORT.matcher(line)
+                                    .replaceAll(found ->
+                                            isStray(found.group(1)) ? "" : Matcher.quoteReplacement(found.group())));
+                }
             }
         }
         return lines.equals(file.text().lines().toList()) ? file : SourceFile.of(file.path(), String.join("\n", lines));
     }
 
-    private static boolean isStray(String line) {
-        Matcher imported = IMPORT.matcher(line);
-        return imported.matches()
-                && (SpareSources.TEST_LIBRARY.matcher(imported.group(1)).matches()
-                        || imported.group(1).startsWith("lombok."));
+    private static boolean isStray(String imported) {
+        return SpareSources.TEST_LIBRARY.matcher(imported).matches() || imported.startsWith("lombok.");
     }
 }

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 record EditedResources(Supplier<Map<String, byte[]>> ofCourse) {
     private static final String FOLDER = "main/resources/";
     private static final Pattern LEFTOVER = Pattern.compile(".*(\\.(bak|orig|sw[op]|iml)|:Zone\\.Identifier)");
+    private static final Pattern DOTFILE = Pattern.compile(
+            "([^./][^/]*/)*\\.(?!DS_Store|git|keep|directory|localized|classpath|project|editorconfig|idea|vscode|nfs)\\p{L}[^/]*(?<!~)");
     private static final int MAX_NAMED = 10;
 
     /** A warning that names those files of the graded project; empty if there are none. */
@@ -27,7 +29,7 @@ record EditedResources(Supplier<Map<String, byte[]>> ofCourse) {
         List<SubmittedFile> resources = SubmittedFile.all(upload)
                 .filter(file -> archives.contains(file.archive()) && ("/" + file.path()).contains("/" + FOLDER))
                 .filter(file -> beside.isEmpty() || file.path().startsWith(beside + FOLDER))
-                .filter(file -> !file.entry().isByproduct()
+                .filter(file -> (!file.entry().isByproduct() || isOrdinaryDotfile(file))
                         && !LEFTOVER.matcher(file.path()).matches())
                 .toList();
         Map<String, byte[]> originals = resources.isEmpty() ? Map.of() : ofCourse.get();
@@ -46,6 +48,11 @@ record EditedResources(Supplier<Map<String, byte[]>> ofCourse) {
                 IntakeReport.EDITED_RESOURCES
                         + String.join(", ", edited.subList(0, Math.min(edited.size(), MAX_NAMED)))
                         + (edited.size() > MAX_NAMED ? " and %d more".formatted(edited.size() - MAX_NAMED) : "")));
+    }
+
+    /** Intake passes over all dotfiles, but one such as {@code .env} can be a resource. */
+    private static boolean isOrdinaryDotfile(SubmittedFile file) {
+        return DOTFILE.matcher(name(file)).matches();
     }
 
     private static String name(SubmittedFile file) {

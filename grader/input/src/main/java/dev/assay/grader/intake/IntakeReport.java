@@ -29,7 +29,7 @@ public record IntakeReport(
 
     /** Starts the note that lists the ignored edits of resources. It is stored too. */
     public static final String EDITED_RESOURCES =
-            "grading uses the course's copy of src/main/resources, and ignores these changed or added files: ";
+            "grading uses the course's copy of src/main/resources, and ignores these files, which differ from it or are not in it: ";
 
     /** How much of one submission's ungraded files is kept for staff. */
     public static final int MAX_KEPT_BYTES = 4 << 20;

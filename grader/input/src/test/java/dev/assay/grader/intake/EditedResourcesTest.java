@@ -57,6 +57,14 @@ class EditedResourcesTest {
     }
 
     @Test
+    void aDotfileThatNoToolHasLeftIsNamed() throws Exception {
+        write(RESOURCES + ".env", "PORT=1");
+        write(RESOURCES + ".gitkeep", "");
+
+        assertEquals(List.of(IntakeReport.EDITED_RESOURCES + ".env"), messages(read("project")));
+    }
+
+    @Test
     void changedAndAddedFilesAreNamedButDoNotChangeTheDigest() throws Exception {
         String digest = read("project").digest();
         write(RESOURCES + "words.txt", "a\nb\n".repeat(50));

@@ -129,7 +129,7 @@ class ImportedMaterialsIT {
         write("project", "//// src/main/resources/names.txt\nother names\n");
         Files.delete(folder.resolve("project/src/main/java/Broken.java"));
         run("grade", "tables", "project", "--labs", "pack", "--out", "out");
-        assertTrue(Files.readString(folder.resolve("out/score.json")).contains("added files: names.txt"));
+        assertTrue(Files.readString(folder.resolve("out/score.json")).contains("are not in it: names.txt"));
 
         write("pack", "//// handouts/style guide.txt\nTidy.\n");
         Files.writeString(

@@ -18,7 +18,7 @@ import javax.lang.model.SourceVersion;
  * @param removed the first line of each removed piece, without its indentation and comment marks
  */
 public record CommentedCode(String rest, List<String> removed) {
-    private static final Pattern MARKS = Pattern.compile("^\\s*(/+|\\*+)?");
+    private static final Pattern MARKS = Pattern.compile("^\\s*((//+\\s*)+|/|\\*+)?");
     private static final Pattern CODE_END = Pattern.compile(".*[;{}]");
     private static final Pattern CODE_SIGN = Pattern.compile(
             "[{}\\s;]*[{}];?|.*(\\w\\(|(?<![=!<>])=(?!=)|\\[|\\+\\+|--|&&|\\|\\||[<>]{2}=).*|[\\w<>,.]+ \\w+;|[-+%.&|?:].*;|[\\w.]+\\)+;");

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The JDK classes that students may reasonably choose in an assignment about object streams or RMI, whichever of them the
+ * The JDK classes that students may reasonably choose in an assignment about object streams, RMI or TLS, whichever of them the
  * reference solution uses. Their exceptions are on the allow-list already.
  */
 final class RelatedClasses {
@@ -28,13 +28,22 @@ final class RelatedClasses {
             "java.rmi.server.UnicastRemoteObject",
             "java.rmi.server.Unreferenced");
 
+    private static final List<String> TLS =
+            List.of("java.security.KeyStore", "java.security.cert.*", "javax.net.ssl.*");
+
     /** RMI is configured with system properties, such as {@code java.rmi.server.hostname}. */
     private static final String PROPERTIES = "java.lang.System";
 
     private RelatedClasses() {}
 
-    /** What goes with some top-level classes, by binary name; empty if they belong to neither subject. */
+    /** What goes with some top-level classes, by binary name; empty if they belong to none of these subjects. */
     static List<String> of(Set<String> needed) {
+        boolean usesTls = needed.stream().anyMatch(name -> name.startsWith("javax.net.ssl."));
+        return Stream.concat(usesTls ? TLS.stream() : Stream.empty(), ofObjectStreams(needed).stream())
+                .toList();
+    }
+
+    private static List<String> ofObjectStreams(Set<String> needed) {
         if (!Collections.disjoint(needed, RMI)) {
             return Stream.of(RMI, OBJECT_STREAMS, List.of(PROPERTIES))
                     .flatMap(List::stream)

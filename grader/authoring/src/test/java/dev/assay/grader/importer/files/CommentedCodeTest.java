@@ -76,6 +76,14 @@ class CommentedCodeTest {
     }
 
     @Test
+    void aClassThatWasCommentedOutTwiceIsRemoved() {
+        String source =
+                "class A {}\n// // /** Old. */\n// // class Old {\n// //     int f() { return secret(); }\n// // }\n";
+
+        assertEquals("class A {}", CommentedCode.in(source).rest().strip());
+    }
+
+    @Test
     void proseAroundCodeStays() {
         String source = "class A {\n// Finds the first match.\n// return secret();\n// It must be fast.\nint b;\n}";
 

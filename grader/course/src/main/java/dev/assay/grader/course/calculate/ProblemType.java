@@ -398,7 +398,8 @@ public enum ProblemType {
             + " timeZone or --time-zone and grade again"),
     NO_DEADLINE("there is a late penalty, but this lab has no deadline"),
     NOT_WRITTEN("an assigned class was not submitted"),
-    EDITED_RESOURCES("grading uses the course's copy of src/main/resources, and ignores these changed or added files"),
+    EDITED_RESOURCES(
+            "grading uses the course's copy of src/main/resources, and ignores these files, which differ from it or are not in it"),
     UNTOUCHED_STARTER("the upload is the unchanged starter code"),
     PARTIAL_RESUBMISSION(
             "a resubmission lacks a class that the previous attempt had, and was graded without that work"),

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.IllegalBlockingModeException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
@@ -65,9 +66,10 @@ interface LoopbackChannel {
         }
     }
 
+    /** The elements outside the range may be null, as they are in the array that Netty reuses. */
     static List<ByteBuffer> range(ByteBuffer[] buffers, int offset, int length) {
         Objects.checkFromIndexSize(offset, length, buffers.length);
-        return List.of(buffers).subList(offset, offset + length);
+        return List.of(Arrays.copyOfRange(buffers, offset, offset + length));
     }
 
     static List<ByteBuffer> writable(List<ByteBuffer> targets) {

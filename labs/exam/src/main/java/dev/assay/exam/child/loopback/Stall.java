@@ -97,12 +97,15 @@ public record Stall(long threadId, List<Call> calls, List<String> causes) {
             return Optional.of("Both ends of connection %d are reading. %s".formatted(end.number, exchange(end)));
         }
         if (peerOps == 0 && end.peer.unread.size() > 0) {
-            String advice = end.isServerEnd ? "" : " To serve several clients at once, give each a thread of its own.";
+            String advice = end.isServerEnd
+                    ? ""
+                    : " Check that each client has a thread of its own, and what that thread waits for.";
             return Optional.of("No thread of %s reads what has arrived on connection %d.%s"
                     .formatted(end.peer.side(), end.number, advice));
         }
-        return Optional.of("On connection %d, %s keeps its end open, but is busy or waits elsewhere. %s"
-                .formatted(end.number, end.peer.side(), exchange(end)));
+        return Optional.of(
+                "On connection %d, %s keeps its end open, but its thread is busy, waits elsewhere or has ended. %s"
+                        .formatted(end.number, end.peer.side(), exchange(end)));
     }
 
     private static String exchange(Connection end) {

@@ -186,6 +186,12 @@ final class Scenarios {
             Channels.newOutputStream(pair.client()).write(7);
             t.see("stream", () -> Channels.newInputStream(pair.server()).read());
         });
+        ALL.put("buffers outside the given range may be null", t -> {
+            var pair = t.channels();
+            ByteBuffer[] sources = {null, ByteBuffer.wrap(new byte[] {1, 2}), null};
+            t.see("write", () -> pair.client().write(sources, 1, 1));
+            t.see("read", () -> pair.server().read(new ByteBuffer[] {ByteBuffer.allocate(2), null}, 0, 1));
+        });
         ALL.put("a channel's socket has timeouts and streams", t -> {
             ServerSocket listener = t.keep(ServerSocketChannel.open()).socket();
             listener.bind(FREE_PORT);

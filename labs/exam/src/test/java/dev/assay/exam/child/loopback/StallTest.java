@@ -126,7 +126,7 @@ class StallTest {
         client.write(List.of(UTF_8.encode("tea\n")), Wait.NONE);
         reads(TEST, client);
 
-        assertOnlyCause("No thread of the server reads what has arrived on connection 1. To serve several clients");
+        assertOnlyCause("No thread of the server reads what has arrived on connection 1. Check that each client");
     }
 
     @Test
