@@ -31,7 +31,7 @@ public record CommentedCode(String rest, List<String> removed) {
 
     private static final Pattern ANNOTATION = Pattern.compile("@\\p{Lu}\\w*(\\([^)]*\\))?\\s*");
     private static final Pattern STATEMENT = Pattern.compile("return\\b.*|.*(?<![=!<>])=(?!=).*");
-    private static final Pattern JAVADOC_SIGN = Pattern.compile("<pre|<code|\\{@");
+    private static final int MAX_PARSED_ENDINGS = 3;
 
     /** Unlike a banner of slashes, or a class whose own comments were commented out with it. */
     private static final Pattern MARKDOWN_LINE = Pattern.compile("\\s*///(\\s(?!\\s*(/\\*\\*|///)).*)?");
@@ -142,10 +142,22 @@ public record CommentedCode(String rest, List<String> removed) {
                     || comment.lines().allMatch(line -> line.strip().startsWith("//@ "));
             return isMarkdown || isJml;
         }
-        return JAVADOC_SIGN.matcher(comment).find()
-                || !comment.contains("{")
-                || ParsedSource.of("class C {" + comment.replaceAll("^/\\*+|\\*+/$|(?m)^\\h*\\*+(?!\\**/)", "") + "\n}")
-                        .isEmpty();
+        List<String> lines = comment.replaceAll("^/\\*+|\\*+/$|(?m)^\\h*\\*+(?!\\**/)", "")
+                .strip()
+                .lines()
+                .toList();
+        return !comment.contains("{") || !endsWithMembers(lines);
+    }
+
+    /** Whether the lines are whole members of a class, perhaps after prose. An example's closing tag or brace rules that out. */
+    private static boolean endsWithMembers(List<String> lines) {
+        return lines.getLast().matches(".*[};]\\s*")
+                && IntStream.range(0, lines.size())
+                        .filter(line -> line == 0 || (lines.get(line).contains("{") && isCode(lines.get(line))))
+                        .limit(MAX_PARSED_ENDINGS)
+                        .mapToObj(line -> String.join("\n", lines.subList(line, lines.size())))
+                        .anyMatch(members ->
+                                ParsedSource.of("class C {" + members + "\n}").isPresent());
     }
 
     private static boolean isCode(String line) {

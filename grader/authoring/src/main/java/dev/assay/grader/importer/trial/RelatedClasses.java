@@ -29,7 +29,7 @@ final class RelatedClasses {
             "java.rmi.server.Unreferenced");
 
     private static final List<String> TLS =
-            List.of("java.security.KeyStore", "java.security.cert.*", "javax.net.ssl.*");
+            List.of("com.sun.net.httpserver.*", "java.security.KeyStore", "java.security.cert.*", "javax.net.ssl.*");
 
     /** RMI is configured with system properties, such as {@code java.rmi.server.hostname}. */
     private static final String PROPERTIES = "java.lang.System";

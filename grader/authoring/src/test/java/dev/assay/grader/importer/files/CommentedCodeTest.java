@@ -84,6 +84,16 @@ class CommentedCodeTest {
     }
 
     @Test
+    void aClassInsideItsOwnJavadocIsRemovedButAnExampleStays() {
+        String example =
+                "/** Use {@code f}:\n * {@snippet :\n * class B {\n *   int g() { return f(); }\n * }\n * }\n */\nclass A {}\n";
+        String disabled = "/** An older {@link A}.\nclass Old {\n  int f() { return secret(); }\n}\n*/\n";
+
+        assertEquals(example, CommentedCode.in(example).rest());
+        assertEquals(-1, CommentedCode.in("class A {}\n" + disabled).rest().indexOf("secret"));
+    }
+
+    @Test
     void proseAroundCodeStays() {
         String source = "class A {\n// Finds the first match.\n// return secret();\n// It must be fast.\nint b;\n}";
 
