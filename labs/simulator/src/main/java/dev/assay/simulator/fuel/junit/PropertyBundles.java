@@ -25,7 +25,7 @@ public final class PropertyBundles {
             return TTL_DONT_CACHE;
         }
 
-        /** During a test, the system class loader is that of the submission. */
+        // During a test, the system class loader is that of the submission.
         @Override
         public ResourceBundle newBundle(String baseName, Locale locale, String format, ClassLoader own, boolean reload)
                 throws IllegalAccessException, InstantiationException, IOException {
