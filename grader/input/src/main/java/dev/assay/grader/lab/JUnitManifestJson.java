@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import dev.assay.exam.protocol.ExaminationOrder.NetworkFault;
 import dev.assay.grader.io.JsonValue;
 import dev.assay.grader.lab.LabManifest.Feedback;
 import dev.assay.grader.lab.LabManifest.Part;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,6 +58,7 @@ final class JUnitManifestJson {
                 "schedules",
                 "racesAreAdvice",
                 "racyTests",
+                NetworkFaults.FIELD,
                 "fuelPerTest",
                 "requiresPublicTests",
                 "closed",
@@ -75,6 +78,7 @@ final class JUnitManifestJson {
         Map<String, Integer> timeoutFactors = new HashMap<>();
         Map<String, Integer> waitSeconds = new HashMap<>();
         Map<String, List<String>> unsupportedCalls = new HashMap<>();
+        Map<String, Set<NetworkFault>> faults = new HashMap<>();
         Function<JsonValue, Test> reader = json -> {
             Test test = test(json);
             json.get("fuel").ifPresent().ifPresent(value -> fuel.put(test.id(), value.longValue(1, MAX_FUEL)));
@@ -91,6 +95,7 @@ final class JUnitManifestJson {
             json.get("unsupportedCalls")
                     .ifPresent()
                     .ifPresent(calls -> unsupportedCalls.put(test.id(), strings(calls)));
+            faults(json, lab).ifPresent(own -> faults.put(test.id(), own));
             return test;
         };
         List<Test> tests = lab.get("tests").list(reader);
@@ -114,7 +119,7 @@ final class JUnitManifestJson {
                         waitSeconds,
                         unsupportedCalls,
                         strings(lab.get("skipped")),
-                        setup(lab)));
+                        setup(lab, new NetworkFaults(faults(lab, lab).orElse(Set.of()), faults))));
         if (!stress.isEmpty() && !manifest.has(Capability.SEEDED_SCHEDULES)) {
             lab.get("runtime").expected("\"threads\" in a lab with stress tests");
         }
@@ -124,12 +129,27 @@ final class JUnitManifestJson {
                         ManifestReader.optionalList(lab.get("steps"), ManifestReader::step));
     }
 
-    private static JUnitSetup setup(JsonValue lab) {
+    private static JUnitRuntime runtime(JsonValue lab) {
+        return lab.get("runtime")
+                .ifPresent()
+                .map(word -> word.oneOf(JUnitRuntime.values(), JUnitRuntime::word))
+                .orElse(JUnitRuntime.DETERMINISTIC);
+    }
+
+    /** The faults that the lab itself or one of its tests lists; empty if it has no list. */
+    private static Optional<Set<NetworkFault>> faults(JsonValue owner, JsonValue lab) {
+        Optional<JsonValue> list = owner.get(NetworkFaults.FIELD).ifPresent();
+        if (list.isPresent() && !Capability.SIMULATED_THREADS.isOf(Optional.of(runtime(lab)))) {
+            list.get()
+                    .reject(
+                            "needs the threads runtime; remove it, or add it only after new-lab --update --runtime threads");
+        }
+        return list.map(words -> Set.copyOf(words.list(word -> word.oneOf(NetworkFault.values(), NetworkFault::word))));
+    }
+
+    private static JUnitSetup setup(JsonValue lab, NetworkFaults faults) {
         JUnitSetup setup = new JUnitSetup(
-                lab.get("runtime")
-                        .ifPresent()
-                        .map(word -> word.oneOf(JUnitRuntime.values(), JUnitRuntime::word))
-                        .orElse(JUnitRuntime.DETERMINISTIC),
+                runtime(lab),
                 lab.get("release")
                         .ifPresent()
                         .map(number -> number.intValue(JUnitSetup.MIN_RELEASE, JUnitSetup.MAX_RELEASE))
@@ -145,7 +165,8 @@ final class JUnitManifestJson {
                                 .ifPresent()
                                 .map(JsonValue::bool)
                                 .orElse(false),
-                        strings(lab.get("racyTests"))),
+                        strings(lab.get("racyTests")),
+                        faults),
                 project(lab));
         if (setup.project().allowsExit() && !setup.has(Capability.METERING)) {
             lab.get("runtime").expected("\"deterministic\" or \"threads\" in a lab with allowsExit");
@@ -201,6 +222,7 @@ final class JUnitManifestJson {
                 "timeoutFactor",
                 "waitSeconds",
                 "unsupportedCalls",
+                NetworkFaults.FIELD,
                 "method");
         return new Test(
                 test.get("id").string(),
@@ -286,6 +308,10 @@ final class JUnitManifestJson {
             json.addProperty("schedules", setup.threads().schedules());
             json.addProperty("racesAreAdvice", setup.threads().racesAreAdvice());
             addUnlessEmpty(json, "racyTests", setup.threads().racyTests());
+            addUnlessEmpty(
+                    json,
+                    NetworkFaults.FIELD,
+                    NetworkFaults.words(setup.threads().faults().ofLab()));
         }
         json.addProperty("fuelPerTest", lab.fuelPerTest());
         if (lab.guidance().requiresPublicTests()) {
@@ -362,6 +388,10 @@ final class JUnitManifestJson {
             json.addProperty("waitSeconds", settings.waitSeconds().get(test.id()));
         }
         addUnlessEmpty(json, "unsupportedCalls", settings.unsupportedCalls().getOrDefault(test.id(), List.of()));
+        Set<NetworkFault> faults = settings.setup().threads().faults().byTest().get(test.id());
+        if (faults != null && settings.setup().has(Capability.SIMULATED_THREADS)) {
+            json.add(NetworkFaults.FIELD, ManifestWriter.array(NetworkFaults.words(faults)));
+        }
         json.addProperty("method", test.method());
         return json;
     }

@@ -146,6 +146,7 @@ public record ExaminationRequest(
     private static ExaminationOrder.Threads threadsOf(LabManifest.Test test, ThreadOptions options) {
         ExaminationOrder.Races races =
                 options.racyTests().contains(test.id()) ? ExaminationOrder.Races.IN_SUBMISSION : ExaminationOrder.Races.ALL;
-        return new ExaminationOrder.Threads(options.schedules(), options.racesAreAdvice() ? ExaminationOrder.Races.NONE : races);
+        return new ExaminationOrder.Threads(
+                options.schedules(), options.racesAreAdvice() ? ExaminationOrder.Races.NONE : races, options.faults().of(test.id()));
     }
 }

@@ -5,12 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.ExaminationOrder.NetworkFault;
+import dev.assay.exam.protocol.FrameCodec;
 import dev.assay.grader.lab.CourseKey;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.NetworkFaults;
 import dev.assay.grader.lab.SampleLab;
+import dev.assay.grader.lab.ThreadOptions;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -36,6 +42,23 @@ class ExaminationRequestTest {
         hidden.forEach(test -> assertEquals(key.rootSeed(SampleLab.MANIFEST.id()), order.rootSeedOf(test)));
         open.forEach(test -> assertEquals(ExaminationRequest.STANDARD_ROOT_SEED, order.rootSeedOf(test)));
         assertNotEquals(ExaminationRequest.STANDARD_ROOT_SEED, order.hiddenRootSeed());
+    }
+
+    @Test
+    void each_test_takes_its_network_faults_to_the_test_process() throws Exception {
+        String own = SampleLab.MANIFEST.tests().getFirst().id();
+        var faults = new NetworkFaults(Set.of(NetworkFault.LOSE, NetworkFault.REORDER), Map.of(own, Set.of()));
+        JUnitSettings settings = new JUnitSettings(List.of("Till"), Map.of(), Set.of(), List.of())
+                .with(JUnitSetup.DEFAULT.in(JUnitRuntime.THREADS))
+                .with(new ThreadOptions(5, false, List.of(), faults));
+        Lab lab = new Lab(SampleLab.MANIFEST.with(settings), Path.of(""));
+        var bytes = new ByteArrayOutputStream();
+        FrameCodec.write(bytes, ExaminationRequest.of(lab, new TreeMap<>()).order());
+
+        var order = (ExaminationOrder) FrameCodec.readFromGrader(new ByteArrayInputStream(bytes.toByteArray()));
+
+        assertEquals(Set.of(), order.tests().getFirst().threads().orElseThrow().faults());
+        assertEquals(faults.ofLab(), order.tests().getLast().threads().orElseThrow().faults());
     }
 
     @Test

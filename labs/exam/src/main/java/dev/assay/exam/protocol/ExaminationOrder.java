@@ -1,8 +1,11 @@
 package dev.assay.exam.protocol;
 
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -209,10 +212,32 @@ public record ExaminationOrder(
         NONE
     }
 
+    /** What the simulated network may do to the data of sockets. */
+    public enum NetworkFault {
+        /** TCP data is divided at any byte. */
+        SPLIT,
+        /** A datagram does not arrive. */
+        LOSE,
+        /** A datagram arrives twice. */
+        DUPLICATE,
+        /** A datagram arrives after a later one. */
+        REORDER;
+
+        /** As written in lab.json. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     /** How a test runs with simulated threads: under at most this many schedules, and at least one. */
-    public record Threads(int schedules, Races failingRaces) {
+    public record Threads(int schedules, Races failingRaces, Set<NetworkFault> faults) {
         /** The rule of a data race. */
         public static final String DATA_RACE = "DATA_RACE";
+
+        /** Copies the faults into a set that iterates in the order of their declaration. */
+        public Threads {
+            faults = faults.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(faults));
+        }
     }
 
     /** What a child can be asked for. */

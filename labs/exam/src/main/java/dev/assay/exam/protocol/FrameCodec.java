@@ -13,7 +13,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The codec: frames to bytes and back. A frame is a length (4 bytes, big-endian), a type (1 byte) and that many bytes
@@ -21,6 +23,8 @@ import java.util.Optional;
  * all limits or in a {@link MalformedFrame}, and never takes more memory than the bytes that have really arrived.
  */
 public final class FrameCodec {
+    private static final ExaminationOrder.NetworkFault[] FAULTS = ExaminationOrder.NetworkFault.values();
+
     /** The longest frame other than an order, in bytes, its type included. */
     public static final int MOST_BYTES = 16 << 20;
 
@@ -119,7 +123,9 @@ public final class FrameCodec {
                         .count(test.timeoutFactor())
                         .count(test.waitSeconds())
                         .list(test.threads().stream().toList(), 1, "thread options",
-                                (inner, threads) -> inner.count(threads.schedules()).type(threads.failingRaces().ordinal())))
+                                (inner, threads) -> inner.count(threads.schedules()).type(threads.failingRaces().ordinal())
+                                        .list(List.copyOf(threads.faults()), FAULTS.length, "network faults",
+                                                (out, fault) -> out.type(fault.ordinal()))))
                 .text(order.publicJar(), MOST_PATH_CHARS)
                 .text(order.hiddenJar(), MOST_PATH_CHARS)
                 .classes(order.submission())
@@ -290,7 +296,8 @@ public final class FrameCodec {
                         source.flag(),
                         source.count(),
                         source.count(),
-                        source.list(1, () -> new ExaminationOrder.Threads(source.count(), source.word(ExaminationOrder.Races.values())))
+                        source.list(1, () -> new ExaminationOrder.Threads(source.count(), source.word(ExaminationOrder.Races.values()),
+                                        Set.copyOf(source.list(FAULTS.length, () -> source.word(FAULTS)))))
                                 .stream().findFirst())),
                 source.text(MOST_PATH_CHARS),
                 source.text(MOST_PATH_CHARS),

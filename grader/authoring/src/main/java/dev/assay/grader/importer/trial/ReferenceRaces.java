@@ -41,7 +41,8 @@ final class ReferenceRaces {
         return tolerate(
                 lab.with(lab.junit()
                         .orElseThrow()
-                        .with(new ThreadOptions(options.schedules(), inSolution.isPresent(), racyTests))),
+                        .with(new ThreadOptions(
+                                options.schedules(), inSolution.isPresent(), racyTests, options.faults()))),
                 grade,
                 notes);
     }
