@@ -85,6 +85,7 @@ final class Selection {
         failing = recording.eventOf(violation).orElse(-1);
         events = recording.events.stream()
                 .filter(event -> failing < 0 || event.id() <= failing)
+                .filter(event -> violation.isInReplay(event.timeNanos()))
                 .filter(event -> violation.hadHappened(recording.events.get(requests.of(event))))
                 .toList();
         knowsStudentCode =
@@ -361,6 +362,7 @@ final class Selection {
             int before =
                     (int) recording.events.stream().takeWhile(mention::follows).count() - 1;
             if ((failing < 0 || before <= failing)
+                    && violation.isInReplay(mention.timeNanos())
                     && (mention.concernsAll()
                             ? before + 1 < recording.eventCount()
                             : subject.ids().isEmpty() || subject.occursIn(mention.text()))) {

@@ -26,6 +26,7 @@ public final class Violation extends AssertionError implements Uncatchable {
     private transient Violation bare;
     private String part = "";
     private long atMillis = Long.MAX_VALUE;
+    private long sinceMillis;
     private transient Subject subject = Subject.NONE;
     private transient Recording.Event event = Trial.currentEvent();
 
@@ -176,6 +177,17 @@ public final class Violation extends AssertionError implements Uncatchable {
         return same;
     }
 
+    /** The same failure, whose replay begins at this moment, in virtual milliseconds since the start of the run. */
+    public Violation since(long millis) {
+        Violation same = copy(statement, sentence, hint, history);
+        same.sinceMillis = millis;
+        return same;
+    }
+
+    boolean isInReplay(long timeNanos) {
+        return timeNanos / 1_000_000 >= sinceMillis;
+    }
+
     boolean hadHappened(Recording.Event other) {
         return other.timeNanos() / 1_000_000 <= atMillis;
     }
@@ -195,6 +207,7 @@ public final class Violation extends AssertionError implements Uncatchable {
         same.bare = bare;
         same.part = part;
         same.atMillis = atMillis;
+        same.sinceMillis = sinceMillis;
         same.subject = subject;
         same.event = event;
         return same;

@@ -17,14 +17,26 @@ final class Chronicle {
     /** Null unless the run is recorded. */
     private final ServiceRecording recording;
     private final LongSupplier nowNanos;
+    private final Supplier<Task> current;
+    /** While this is set, what begins is left out of the recording. */
+    boolean isSkipping;
 
-    Chronicle(Trial trial, LongSupplier nowNanos) {
+    Chronicle(Trial trial, LongSupplier nowNanos, Supplier<Task> current) {
         this.recording = ServiceRecording.of(trial);
         this.nowNanos = nowNanos;
+        this.current = current;
     }
 
     private boolean isOff() {
-        return recording == null;
+        return recording == null || (current.get() == null ? isSkipping : current.get().isUnrecorded);
+    }
+
+    /** A request leaves and rejoins the recording only between two calls, so each call is recorded whole or not at all. */
+    private void followSkipping(Task task) {
+        if (recording != null && task.isUnrecorded != isSkipping) {
+            recording.ended();
+            begins(task);
+        }
     }
 
     private long now() {
@@ -32,6 +44,7 @@ final class Chronicle {
     }
 
     void begins(Task task) {
+        task.isUnrecorded = isSkipping;
         if (!isOff()) {
             task.event = recording.requested(now(), task.name(), task.what());
             recording.running(task.event, task::places);
@@ -46,13 +59,14 @@ final class Chronicle {
 
     /** No request runs, and nobody does anything. */
     void endsEvent() {
-        if (!isOff()) {
+        if (recording != null) {
             recording.ended();
         }
     }
 
     /** A call leaves; gives the message. */
     int calls(Task task, PortCall call) {
+        followSkipping(task);
         if (isOff()) {
             return NOTHING;
         }
@@ -143,7 +157,7 @@ final class Chronicle {
 
     /** A row has this value from now on; null if it is gone. */
     void holds(String place, String id, Object value) {
-        if (!isOff()) {
+        if (recording != null) {
             recording.holds(place + "/" + id, value == null ? null : () -> ValueText.shown(value));
         }
     }
@@ -213,6 +227,7 @@ final class Chronicle {
 
     /** Who has slept goes on. */
     void slept(Task task) {
+        followSkipping(task);
         if (!isOff()) {
             task.event = recording.slept(now(), task.name(), task.event);
         }

@@ -33,6 +33,8 @@ final class Task {
     Violation violation;
     /** What it is doing, in the recording. */
     int event = Chronicle.NOTHING;
+    /** Whether its latest call or sleep is left out of the recording. */
+    boolean isUnrecorded;
     /** Which event at a service its last call is, in the recording. */
     int served = Chronicle.NOTHING;
 

@@ -1,0 +1,272 @@
+package dev.assay.simulator.service;
+
+import dev.assay.simulator.FixedText;
+import dev.assay.simulator.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Checks that a system is as good as new after its faults have passed. It runs a check without faults, takes each port
+ * through 120 outages, rests for a minute, makes three unchecked requests for each port, and repeats the check. Finally,
+ * one brief outage of each port must be survived about as quickly as the first.
+ *
+ * <p>Use a world with latency and without other faults. Nothing may crash or be created again, because that would erase
+ * the state that this routine looks for. Its failures have the rule {@code recovery}.
+ */
+public final class Recovery {
+    /** How long a request may take after an outage has ended. */
+    static final long PATIENCE_MILLIS = 120_000;
+
+    private static final int OUTAGES = 120;
+    private static final int RECORDED_OUTAGES = 3;
+    /** Every so many outages, one is long. */
+    private static final int LONG_OUTAGE_PERIOD = 41;
+
+    private static final int UNCHECKED_REQUESTS = 3;
+    /** Random pauses can make one try slow. State that is stuck makes all of them slow. */
+    private static final int TRIES_OF_LAST_OUTAGE = 3;
+
+    private static final long REST_MILLIS = 60_000;
+    private static final long RETRY_MILLIS = 200;
+    private static final String SURVIVAL = "the time from a failed call until a request was served, in ms";
+    private static final String HINT = "Look for state that a failure changes and a success does not restore: a pause,"
+            + " a counter, a flag, a batch size, a permit or a cached value.";
+
+    /** How far a request has come. */
+    public enum Progress {
+        /** Its result is still to come. */
+        RUNNING,
+        /** It has ended with an error or a degraded result. Another request follows 200 ms later. */
+        FAILED,
+        /** It has its normal result. */
+        SERVED;
+
+        /** The progress of a request whose result is normal if it passes this test. */
+        public static <R> Progress of(Request<R> request, Predicate<R> isNormal) {
+            if (request.state() == Request.State.RUNNING) {
+                return RUNNING;
+            }
+            return request.isAnswered() && isNormal.test(request.result()) ? SERVED : FAILED;
+        }
+    }
+
+    /** New work that needs a port, such as a request, or an event for a background worker. */
+    @FunctionalInterface
+    public interface Work {
+        /** Begins one piece of work without letting time pass, and returns a way to poll its progress. */
+        Supplier<Progress> begin();
+    }
+
+    private record Port(String name, Predicate<PortCall> calls, List<Fault> faults, Work work) {}
+
+    private final World world;
+    private final List<Port> ports = new ArrayList<>();
+    private long briefMillis = 100;
+    private long shortMillis = 1_200;
+    private long longMillis = 30_000;
+    private long slackMillis = 1_000;
+
+    /** A routine without ports. */
+    public Recovery(World world) {
+        this.world = world;
+    }
+
+    /** Adds the port with this name. Its outages take turns among {@link Outage#FAULTS}. */
+    public Recovery port(String name, Work work) {
+        return port(name, call -> call.port().equals(name), Outage.FAULTS, work);
+    }
+
+    /**
+     * Adds some calls that fail together, such as those of one component to one port.
+     *
+     * @param name names them in messages, as fixed text
+     * @param faults the outages take turns among these; the first and the last outage use the first
+     */
+    public Recovery port(String name, Predicate<PortCall> calls, List<Fault> faults, Work work) {
+        ports.add(new Port(name, calls, List.copyOf(faults), work));
+        return this;
+    }
+
+    /**
+     * Sets the lengths of a port's outages, in virtual milliseconds from the first call that fails.
+     *
+     * @param briefMillis the first and the last; 100 by default
+     * @param shortMillis most of the others; 1,200 by default
+     * @param longMillis two of the others; 30,000 by default
+     */
+    public Recovery outages(long briefMillis, long shortMillis, long longMillis) {
+        this.briefMillis = briefMillis;
+        this.shortMillis = shortMillis;
+        this.longMillis = longMillis;
+        return this;
+    }
+
+    /** Surviving the last outage may take twice as long as surviving the first, plus this; 1,000 ms by default. */
+    public Recovery slackMillis(long millis) {
+        slackMillis = millis;
+        return this;
+    }
+
+    /**
+     * Runs the routine.
+     *
+     * @param check gives the system new work, and returns the same kinds of measure each time. Other tests charge for a
+     *     limit that it misses before the faults, so the second run must then only be about as good as the first
+     * @throws Violation if a measure has no result or has become too bad, or if a port is no longer used
+     * @throws IllegalStateException if there is no port or no measure
+     */
+    public void run(Supplier<List<Measure>> check) {
+        List<Measure> before = check.get();
+        if (ports.isEmpty() || before.isEmpty()) {
+            throw new IllegalStateException("a recovery test needs at least one port and one measure");
+        }
+        for (Measure measure : before) {
+            if (measure.value().isEmpty()) {
+                throw Violation.of(
+                        "recovery", FixedText.of("Even without faults, there was no result for ", measure.what(), "."));
+            }
+        }
+        List<Measure> firstOutages =
+                ports.stream().map(this::surviveBriefOutage).toList();
+        goThroughOutages();
+        long since = resumeRecording(OUTAGES + " outages of each port and a minute without faults have passed");
+        List<Measure> after;
+        try {
+            after = check.get();
+        } catch (Violation violation) {
+            String circumstances = "after many outages and a minute without faults";
+            throw violation.during(circumstances, circumstances).withHint(HINT).since(since);
+        }
+        for (int i = 0; i < before.size(); i++) {
+            requireAsGood(
+                    before.get(i), after.get(i), before.get(i).nextLimit(), "Normal service did not return", since);
+        }
+        for (int i = 0; i < ports.size(); i++) {
+            requireQuickSurvival(ports.get(i), firstOutages.get(i));
+        }
+    }
+
+    private void goThroughOutages() {
+        for (int outage = 1; outage < OUTAGES; outage++) {
+            world.chronicle().isSkipping = outage >= RECORDED_OUTAGES;
+            long millis = outage % LONG_OUTAGE_PERIOD == 0 ? longMillis : shortMillis;
+            for (Port port : ports) {
+                // The long outages get the first two faults, which are a refusal and a timeout by default.
+                int turn = outage % LONG_OUTAGE_PERIOD == 0 ? outage / LONG_OUTAGE_PERIOD - 1 : outage;
+                survive(port, port.faults().get(turn % port.faults().size()), millis, outage);
+            }
+        }
+        world.runFor(REST_MILLIS);
+        for (int request = 0; request < UNCHECKED_REQUESTS; request++) {
+            for (Port port : ports) {
+                Supplier<Progress> progress = port.work().begin();
+                if (await(progress, PATIENCE_MILLIS) == Progress.RUNNING) {
+                    throw stuck(port, progress, OUTAGES);
+                }
+                world.runFor(RETRY_MILLIS);
+            }
+        }
+    }
+
+    private void requireQuickSurvival(Port port, Measure first) {
+        long limit = 2 * first.value().orElseThrow() + slackMillis;
+        for (int tries = 1; ; tries++) {
+            long since = resumeRecording("after " + OUTAGES + " outages, " + port.name() + " fails once more");
+            Measure last = survive(port, port.faults().getFirst(), briefMillis, OUTAGES);
+            if (last.meets(limit) || tries == TRIES_OF_LAST_OUTAGE) {
+                requireAsGood(
+                        first,
+                        last,
+                        limit,
+                        FixedText.of("A brief outage of ", port.name(), " did more harm than at first"),
+                        since);
+                return;
+            }
+        }
+    }
+
+    private static void requireAsGood(Measure before, Measure after, long limit, String problem, long sinceMillis) {
+        if (!after.meets(limit)) {
+            String statement = FixedText.of(
+                    problem, " after many outages and a minute without faults. The test measured ", before.what(), ".");
+            String values = " Before the faults: %s. After them: %s. Required: at %s %s."
+                    .formatted(before.valueInWords(), after.valueInWords(), before.isCost() ? "most" : "least", limit);
+            throw Violation.of("recovery", statement, statement + values)
+                    .withHint(HINT)
+                    .since(sinceMillis);
+        }
+    }
+
+    private Measure surviveBriefOutage(Port port) {
+        return survive(port, port.faults().getFirst(), briefMillis, 0);
+    }
+
+    /** Makes requests until one is served after a call has failed. The outage waits for that call, so it cannot be missed. */
+    private Measure survive(Port port, Fault fault, long millis, int earlierOutages) {
+        long[] began = {-1};
+        world.outages()
+                .begin(
+                        call -> {
+                            if (!port.calls().test(call)) {
+                                return false;
+                            }
+                            began[0] = began[0] < 0 ? world.nowMillis() : began[0];
+                            return world.nowMillis() < began[0] + millis;
+                        },
+                        fault,
+                        Integer.MAX_VALUE);
+        long deadline = world.nowMillis() + millis + PATIENCE_MILLIS;
+        Supplier<Progress> progress = port.work().begin();
+        while (await(progress, millis + PATIENCE_MILLIS) != Progress.SERVED || began[0] < 0) {
+            if (world.nowMillis() >= deadline) {
+                throw stuck(port, progress, earlierOutages);
+            }
+            world.runFor(RETRY_MILLIS);
+            progress = port.work().begin();
+        }
+        long survivalMillis = world.nowMillis() - began[0];
+        world.runFor(Math.max(0, millis - survivalMillis) + RETRY_MILLIS);
+        world.outages().end();
+        return Measure.atMost(SURVIVAL, survivalMillis, Long.MAX_VALUE);
+    }
+
+    private Progress await(Supplier<Progress> progress, long maxMillis) {
+        long start = world.nowMillis();
+        while (progress.get() == Progress.RUNNING && world.nowMillis() < start + maxMillis) {
+            world.runFor(Math.max(5, (world.nowMillis() - start) / 8));
+        }
+        return progress.get();
+    }
+
+    /** Records a little more of the run, so that the replay shows what the system does instead of serving. */
+    private Violation stuck(Port port, Supplier<Progress> progress, int earlierOutages) {
+        world.outages().end();
+        long since = resumeRecording(port.name() + " has been working for two minutes");
+        Progress last = progress.get();
+        if (last != Progress.RUNNING) {
+            port.work().begin();
+        }
+        world.runFor(2_000);
+        String statement = FixedText.of(
+                "Although ",
+                port.name(),
+                " had been working for two minutes, ",
+                switch (last) {
+                    case RUNNING -> "a request that needs it had not finished.";
+                    case FAILED -> "requests that need it were still not served normally.";
+                    case SERVED -> "requests that need it did not call it.";
+                });
+        String details = " Outages of it that the system had survived before: ";
+        return Violation.of("recovery", statement, statement + details + earlierOutages + ".")
+                .withHint(HINT)
+                .since(since);
+    }
+
+    private long resumeRecording(String mention) {
+        world.chronicle().isSkipping = false;
+        world.mention(() -> mention);
+        return world.nowMillis();
+    }
+}
