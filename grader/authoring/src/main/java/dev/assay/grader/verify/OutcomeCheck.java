@@ -4,6 +4,7 @@ import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.NetworkFaults;
 import dev.assay.grader.verify.VerifyReport.Role;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +64,9 @@ final class OutcomeCheck {
             String remedy = failed.stream().anyMatch(outcome -> outcome.rule().equals("FUEL"))
                     ? "\nIf there is no such loop, raise fuelPerTest in lab.json."
                     : "";
+            if (failed.stream().anyMatch(outcome -> !manifest.setup().threads().faults().of(outcome.testId()).isEmpty())) {
+                remedy += "\n" + NetworkFaults.REMEDY;
+            }
             problems.add("%s: should pass every test, but fails\n%s%s".formatted(
                     candidate.place(), failed.stream().map(OutcomeCheck::line).collect(Collectors.joining("\n")),
                     remedy));

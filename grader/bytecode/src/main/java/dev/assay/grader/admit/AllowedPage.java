@@ -2,6 +2,7 @@ package dev.assay.grader.admit;
 
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.lab.LabManifest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,7 +86,8 @@ public final class AllowedPage {
     }
 
     /** The page for one JUnit lab. */
-    public static String markdown(JUnitSetup setup) {
+    public static String markdown(LabManifest lab) {
+        JUnitSetup setup = lab.setup();
         String page = !setup.allowsAll() ? markdown(setup.runtime()) : """
                 # What you may use in a JUnit lab
                 Write ordinary Java. This lab allows all classes of the JDK and of the libraries that it supplies.
@@ -96,7 +98,7 @@ public final class AllowedPage {
 
                 Staff can see where your code uses reflection, class loaders, native code or file descriptors.
                 """;
-        return page.replace("512 MB of memory", setup.project().heapMegabytes() + " MB of memory");
+        return page.replace("512 MB of memory", setup.project().heapMegabytes() + " MB of memory") + FaultSection.of(lab);
     }
 
     /** The page for a runtime's allow-list. A topic of a later allow-list replaces the earlier topic of the same title. */

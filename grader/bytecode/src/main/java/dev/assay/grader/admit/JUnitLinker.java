@@ -447,7 +447,8 @@ public final class JUnitLinker {
     }
 
     private TestLinkage linkage(Map<String, byte[]> submission, Map<String, byte[]> testClasses) {
-        return new TestLinkage(submission, testClasses, libraries, new UnsupportedCalls(allowed, metering, course));
+        return new TestLinkage(
+                submission, testClasses, libraries, new UnsupportedCalls(allowed, metering, course, testClasses));
     }
 
     private static Map<String, byte[]> byInternalName(Map<String, byte[]> classes) {

@@ -73,7 +73,8 @@ final class Replacements {
         table.exact.keySet().removeIf(name -> name.matches(obsolete));
         table.prefixes.keySet().removeIf(name -> name.matches(obsolete));
         return switch (runtime) {
-            case DETERMINISTIC, THREADS -> table;
+            case DETERMINISTIC -> table;
+            case THREADS -> table.replacing("refused-threads.txt");
             case STANDARD -> table.replacing("refused-standard.txt");
         };
     }

@@ -5,28 +5,39 @@ import dev.assay.grader.weave.JUnitMetering;
 import dev.assay.grader.weave.JUnitRewriting;
 import java.lang.constant.MethodTypeDesc;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
  * What the tests of a JUnit lab cannot call. Tests are trusted, so unlike submissions they may use all of the JDK except
  * what would make a grade irreproducible or cannot work in the sandbox.
+ *
+ * @param classes the class files of the callers, by internal name
  */
-record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting, CourseCode course) {
+record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting, CourseCode course, Map<String, byte[]> classes) {
+    private static final String ONLY_BLOCKING =
+            "can use channels, selectors, HTTP, RMI, multicast and object streams on"
+                    + " sockets only in the standard runtime; use the streams of a Socket, or a DatagramSocket, or, if you are the"
+                    + " lab's author, import with --runtime standard";
+
     private static final List<Rule> RULES = List.of(
             new Rule(
                     "java/lang/Thread#(?!.*ContextClassLoader|getStackTrace).*|java/util/Timer#.*",
                     "cannot use threads"),
             new Rule("java/util/concurrent/(?!atomic/|locks/|\\w+Exception#).*", "cannot use threads"),
             new Rule(
+                    "java/net/(Socket|ServerSocket|DatagramSocket|Inet\\w*)#(?!getChannel|isReachable|\\w+Group|set\\w*Factory).*",
+                    "can use sockets only in the standard runtime, and blocking ones also in the threads runtime"),
+            new Rule(
+                    "java/net/(\\w*Socket|Inet|http/|HttpURLConnection).*|java/rmi/(Naming|registry/|server/Unicast).*"
+                            + "|com/sun/net/httpserver/HttpServer#.*|java/nio/channels/\\w*(Socket|Datagram|Select).*",
+                    ONLY_BLOCKING),
+            new Rule(
                     "java/io/(File|FileReader|FileWriter|File\\w+Stream|RandomAccessFile)#.*|java/nio/file/Files#.*"
                             + "|java/nio/channels/.*",
                     "cannot use files; keep test data in the source, or, if you are the lab's author, read it from"
                             + " src/test/resources with getResourceAsStream"),
-            new Rule(
-                    "java/net/(\\w*Socket|Inet|http/|HttpURLConnection).*|java/rmi/(Naming|registry/|server/Unicast).*"
-                            + "|com/sun/net/httpserver/HttpServer#.*",
-                    "can use sockets only in the standard runtime"),
             new Rule("java/sql/DriverManager#.*", "cannot use the network"),
             new Rule("javax/swing/.*|javax/imageio/.*|java/awt/(?!geom/|Color#).*", "cannot use windows or graphics"),
             new Rule(
@@ -63,6 +74,9 @@ record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting, CourseCode 
                 .filter(rule -> rule.member().matcher(owner + "#" + name).matches())
                 .map(rule -> "tests " + rule.limit())
                 .findFirst();
+        if (owner.matches("java/io/Object(In|Out)putStream") && namesSocket(user)) {
+            limit = Optional.of("tests " + ONLY_BLOCKING);
+        }
         if ((limit.isEmpty() || owner.equals("java/lang/Thread")) && isCopied(owner)) {
             limit = Optional.of("Assay supports only part of this class");
         }
@@ -84,6 +98,12 @@ record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting, CourseCode 
         return ("The course's class %s uses %s that this lab does not support. If your code does not need that class"
                         + " here, remove the call. Otherwise, tell your instructor.")
                 .formatted(ClassNameForms.shown(ClassNameForms.binary(user)), what);
+    }
+
+    /** Tests without sockets may serialize objects in memory. */
+    private boolean namesSocket(String user) {
+        return classes.containsKey(user)
+                && ClassReferences.of(classes.get(user)).contains("java/net/Socket");
     }
 
     private boolean isCopied(String name) {

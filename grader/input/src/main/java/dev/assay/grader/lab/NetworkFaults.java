@@ -15,6 +15,10 @@ public record NetworkFaults(Set<NetworkFault> ofLab, Map<String, Set<NetworkFaul
     /** The field of lab.json, in the lab and in a test. */
     public static final String FIELD = "networkFaults";
 
+    /** What instructors are told if a correct solution fails a test that has faults. */
+    public static final String REMEDY = "Network faults may be the cause. If a test is not written for them, give it"
+            + " \"networkFaults\": [] in lab.json. If it is not listed there yet, remove the lab's faults until it is.";
+
     public static final NetworkFaults NONE = new NetworkFaults(Set.of(), Map.of());
 
     /** Copies the collections. */

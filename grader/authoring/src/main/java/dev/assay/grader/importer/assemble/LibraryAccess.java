@@ -436,7 +436,7 @@ public final class LibraryAccess {
     }
 
     /** The classes of the solution that the tests can reach. */
-    private static Collection<byte[]> tested(JUnitBuild build) {
+    public static Collection<byte[]> tested(JUnitBuild build) {
         List<String> roots = named(
                         build.publicTests().with(build.hiddenTests()).classes().values())
                 .toList();

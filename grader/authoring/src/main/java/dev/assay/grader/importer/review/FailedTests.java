@@ -12,6 +12,7 @@ import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.LabManifest.Test;
+import dev.assay.grader.lab.NetworkFaults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -102,6 +103,10 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run, SuiteSetu
                 .ifPresent(file -> lines.add(
                         "If the course wrote %s, add --runtime standard --supplied %1$s instead. Its code is then trusted."
                                 .formatted(file)));
+        if (failed.stream()
+                .anyMatch(test -> !setup.threads().faults().of(test.id()).isEmpty())) {
+            lines.add(NetworkFaults.REMEDY);
+        }
         if (failed.stream().anyMatch(tried::failsPlainly)) {
             lines.add("\n" + SANDBOX);
         }

@@ -65,7 +65,7 @@ public record ImportReview(RuntimeChoice.Tried tried, Notes notes) {
         }
         if (lab.sources.setup().has(Capability.SIMULATED_THREADS)) {
             notes.add(
-                    "Threads are simulated: a test that starts one runs under up to %d schedules. Tell students in the handout that data races are not allowed."
+                    "Threads are simulated: a test that starts one or opens a socket runs under up to %d schedules. Tell students in the handout that data races are not allowed."
                             .formatted(lab.sources.setup().threads().schedules()));
         }
         list(

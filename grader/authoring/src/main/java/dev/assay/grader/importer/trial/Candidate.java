@@ -142,11 +142,38 @@ public final class Candidate {
             boolean skipsFailing,
             Collection<LabManifest.Test> suspects,
             ExaminationProgress progress) {
+        JUnitLinker linker = JUnitLinker.of(lab, program, compiler);
+        Optional<Admission.Admitted> solution = admit(compile(program, compiler), linker);
+        if (solution.isEmpty()) {
+            return Optional.empty();
+        }
+        Admission.Admitted admitted = solution.get();
+        SortedMap<String, byte[]> reference = asReference(admitted);
+        Function<LabManifest, ReferenceRun> grade = manifest -> ReferenceRun.of(
+                new Lab(manifest, lab.folder()),
+                manifest.tests().stream()
+                        .sorted(Comparator.comparing(test -> !suspects.contains(test)))
+                        .toList(),
+                plain::failsSlowly,
+                reference,
+                new Repeats(
+                        request -> examiner.examine(request, progress),
+                        plain,
+                        test -> !skipsFailing && !plain.isOptional(test, tests)));
+        ReferenceRun run = ReferenceRaces.tolerate(lab.manifest(), grade, raceNotes);
+        // This takes seconds with large libraries, so it waits until the runtime can no longer be given up.
+        linker.unsupportedCourseMethods(admitted).forEach((type, methods) -> {
+            boolean isLibrary = build.libraries().containsKey(type.replace('.', '/') + ".class");
+            (isLibrary ? unsupportedLibraryCode : unsupportedCourseCode).add(type + ": " + String.join(", ", methods));
+        });
+        return Optional.of(run);
+    }
+
+    /** Checks the solution and the tests without running them. The result is empty if they cannot run at all. */
+    Optional<Admission.Admitted> admit(Compiled.Classes classes, JUnitLinker linker) {
         // A trial that was given up may be taken up again.
         Stream.of(obstacles, raceNotes, unsupportedCourseCode, unsupportedLibraryCode)
                 .forEach(List::clear);
-        Compiled.Classes classes = compile(program, compiler);
-        JUnitLinker linker = JUnitLinker.of(lab, program, compiler);
         Admission admission = AdmissionCheck.of(linker).admit(classes);
         List<Refusal> refusals = admission instanceof Admission.Admitted admitted
                 ? admitted.trapped()
@@ -177,25 +204,14 @@ public final class Candidate {
                             .formatted(MAX_CLASSES_AND_TESTS));
             return Optional.empty();
         }
-        SortedMap<String, byte[]> reference = asReference(admitted);
-        Function<LabManifest, ReferenceRun> grade = manifest -> ReferenceRun.of(
-                new Lab(manifest, lab.folder()),
-                manifest.tests().stream()
-                        .sorted(Comparator.comparing(test -> !suspects.contains(test)))
-                        .toList(),
-                plain::failsSlowly,
-                reference,
-                new Repeats(
-                        request -> examiner.examine(request, progress),
-                        plain,
-                        test -> !skipsFailing && !plain.isOptional(test, tests)));
-        ReferenceRun run = ReferenceRaces.tolerate(lab.manifest(), grade, raceNotes);
-        // This takes seconds with large libraries, so it waits until the runtime can no longer be given up.
-        linker.unsupportedCourseMethods(admitted).forEach((type, methods) -> {
-            boolean isLibrary = build.libraries().containsKey(type.replace('.', '/') + ".class");
-            (isLibrary ? unsupportedLibraryCode : unsupportedCourseCode).add(type + ": " + String.join(", ", methods));
-        });
-        return Optional.of(run);
+        return Optional.of(admitted);
+    }
+
+    /** The file and line of everything that the last check has found unsupported. */
+    List<String> unsupportedPlaces() {
+        return Stream.concat(obstacles.stream(), unsupportedCourseCode.stream())
+                .map(text -> text.split(": ", 2)[0])
+                .toList();
     }
 
     static SortedMap<String, byte[]> asReference(Admission.Admitted solution) {

@@ -137,15 +137,22 @@ public final class PlainResults {
      * may only have met a port that an earlier test left open.
      */
     Optional<String> needForStandardRuntime() {
+        return useOfFilesOrLoaders().or(this::socketUse);
+    }
+
+    Optional<String> useOfFilesOrLoaders() {
         return standardUses.keySet().stream()
                 .filter(name -> !failed.containsKey(name) && !unselected.contains(name))
                 .map(name -> name + " " + standardUses.get(name))
-                .findFirst()
-                .or(() -> socketUsers.stream()
-                        .filter(name -> !unselected.contains(name))
-                        // A suite opens sockets too, but it is no part of the lab.
-                        .min(Comparator.comparing(name -> !cases.containsKey(name)))
-                        .map(name -> name + " uses sockets"));
+                .findFirst();
+    }
+
+    Optional<String> socketUse() {
+        return socketUsers.stream()
+                .filter(name -> !unselected.contains(name))
+                // A suite opens sockets too, but it is no part of the lab.
+                .min(Comparator.comparing(name -> !cases.containsKey(name)))
+                .map(name -> name + " uses sockets");
     }
 
     /** Whether the tests that have passed needed much CPU time in all. */

@@ -3,6 +3,7 @@ package dev.assay.grader.importer.trial;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Measurement;
 import dev.assay.grader.admit.AdmissionCheck;
+import dev.assay.grader.admit.JUnitLinker;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.Examiner;
@@ -20,6 +21,7 @@ import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.NetworkFaults;
 import dev.assay.grader.lab.ProjectSettings;
 import dev.assay.grader.pack.JUnitBuild;
 import dev.assay.grader.pack.JUnitSources;
@@ -204,6 +206,9 @@ public final class RuntimeChoice {
             notes.addCause("The project needs the standard runtime, because %s.".formatted(need.get()));
             return List.of(JUnitRuntime.STANDARD);
         }
+        if (sockets(build, plain).isInTests()) {
+            return possible(List.of(JUnitRuntime.DETERMINISTIC, JUnitRuntime.STANDARD), build);
+        }
         String code = Stream.of(
                         JavaFile.of(sources.reference()).stream()
                                 .filter(file -> file.types().stream().anyMatch(isNeeded))
@@ -231,9 +236,7 @@ public final class RuntimeChoice {
         if (megabytes == ProjectSettings.DEFAULT_HEAP_MEGABYTES) {
             return runtimes;
         }
-        boolean isDecided =
-                description.one(Field.RUNTIME).isPresent() || !start.tests().isEmpty();
-        if (isDecided && !runtimes.contains(JUnitRuntime.STANDARD)) {
+        if (isDecided(start) && !runtimes.contains(JUnitRuntime.STANDARD)) {
             throw new InvalidLab(List.of("--heap needs the standard runtime; add --runtime standard"));
         }
         return List.of(JUnitRuntime.STANDARD);
@@ -242,6 +245,31 @@ public final class RuntimeChoice {
     /** Tells which classes the tests may need. Cases are not part of the plain run. */
     private Predicate<String> needed(Optional<PlainResults> plain) {
         return plain.filter(_ -> description.one(Field.CASES).isEmpty()).orElseGet(PlainResults::new)::mayNeed;
+    }
+
+    private SocketUse sockets(JUnitBuild build, Optional<PlainResults> plain) {
+        return new SocketUse(
+                build, plain.filter(_ -> description.one(Field.CASES).isEmpty()));
+    }
+
+    /** Whether Assay has chosen the runtime for tests with sockets, and no option or library rules out the threads runtime. */
+    private boolean mayOfferThreads(Tried last, LabManifest start) {
+        SocketUse sockets = sockets(last.candidate().build, last.plain());
+        boolean hasStandardOptions = !description.all(Field.ALLOW).isEmpty()
+                || description.one(Field.HEAP).isPresent();
+        return !isDecided(start) && !hasStandardOptions && sockets.isInTests() && !sockets.needsStandardRuntime();
+    }
+
+    /** Whether the threads runtime supports every line of the project that the standard one does. Nothing is run. */
+    private boolean fitsThreads(Candidate threads, Candidate last) {
+        List<String> unsupportedAnyway = last.runtime() == JUnitRuntime.STANDARD ? last.unsupportedPlaces() : List.of();
+        return threads.admit(threads.compile(program, compiler), JUnitLinker.of(threads.lab, program, compiler))
+                        .isPresent()
+                && unsupportedAnyway.containsAll(threads.unsupportedPlaces());
+    }
+
+    private boolean isDecided(LabManifest start) {
+        return description.one(Field.RUNTIME).isPresent() || !start.tests().isEmpty();
     }
 
     private static List<JUnitRuntime> possible(List<JUnitRuntime> runtimes, JUnitBuild build) {
@@ -261,6 +289,11 @@ public final class RuntimeChoice {
             LabManifest start,
             Path scratch)
             throws IOException {
+        if (!start.setup().threads().faults().equals(NetworkFaults.NONE) && !runtimes.contains(JUnitRuntime.THREADS)) {
+            throw new InvalidLab(List.of(
+                    "labs/%s/lab.json has networkFaults, which need the threads runtime. Remove them first, or leave out --runtime."
+                            .formatted(start.id())));
+        }
         List<Tried> tried = new ArrayList<>();
         for (JUnitRuntime runtime : runtimes) {
             if (tried.isEmpty() || tried.getLast().mismatches() > 0) {
@@ -279,6 +312,18 @@ public final class RuntimeChoice {
             }
         }
         Tried last = tried.getLast();
+        if (mayOfferThreads(last, start)) {
+            progress.accept("checking whether the sockets also fit the threads runtime");
+            var demand = new LibraryAccess.Demand(JUnitRuntime.THREADS, List.of(), needed(plain), main);
+            try {
+                if (fitsThreads(new Candidate(sources, demand, start, scratch, program, compiler), last.candidate())) {
+                    notes.addCause(SocketUse.ALTERNATIVE);
+                }
+            } catch (InvalidLab | AdmissionCheck.Failure unfit) {
+                // Nobody has asked for that runtime, so this must not end the import.
+                progress.accept("the project cannot be built for the threads runtime");
+            }
+        }
         // A runtime can still win if the last one fails the same test, unless the next try needs the last one anyway.
         tried.replaceAll(one -> !last.needsOptions()
                         && last.failing().stream()

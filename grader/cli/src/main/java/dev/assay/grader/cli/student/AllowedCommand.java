@@ -3,8 +3,9 @@ package dev.assay.grader.cli.student;
 import dev.assay.grader.admit.AllowedPage;
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.update.Edition;
 import dev.assay.grader.update.StudentProject;
 import java.util.List;
@@ -32,20 +33,20 @@ public final class AllowedCommand extends AssayCommand {
     public Integer call() {
         terminal.out().print(junit
                 ? AllowedPage.markdownForJUnitLabs()
-                : setupOfOnlyLab().map(AllowedPage::markdown).orElseGet(AllowedPage::markdown));
+                : onlyJUnitLab().map(AllowedPage::markdown).orElseGet(AllowedPage::markdown));
         return ExitCode.HOLDS;
     }
 
     /** Present in the student project of a JUnit lab. */
-    private Optional<JUnitSetup> setupOfOnlyLab() {
+    private Optional<LabManifest> onlyJUnitLab() {
         LabFolders labs = StudentProject.around(".")
                 .map(project -> new LabFolders(List.of(project.resolve(Edition.HOME).resolve("labs"))))
                 .orElseGet(() -> installation.get().labFolders());
         return labs.ids().size() != 1
                 ? Optional.empty()
                 : labs.validLabs().stream()
-                        .flatMap(lab -> lab.manifest().junit().stream())
-                        .map(settings -> settings.setup())
+                        .map(Lab::manifest)
+                        .filter(lab -> lab.junit().isPresent())
                         .findFirst();
     }
 }

@@ -154,7 +154,7 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
                     .with("offline", one.download());
             handouts.get(one.name()).formulaWarning().ifPresent(warnings::add);
             labPages.put(one.name(), lab.has(Capability.CONTRACT) ? page.with("contract", ApiReference.fileOf(lab.contract()))
-                    : page.with(Layout.ALLOW_LIST, allowLists.get(AllowedPage.markdown(lab.setup())).file()));
+                    : page.with(Layout.ALLOW_LIST, allowLists.get(AllowedPage.markdown(lab)).file()));
         }
         course.ifPresent(all -> all.released()
                 .forEach(one -> labPages.put(one.name(), CoursePages.complete(labPages.get(one.name()), all, one, layout))));
@@ -189,7 +189,7 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
     /** A page for each allow-list of the JUnit labs, by its text. If the site has several lists, their titles name the labs. */
     private static Map<String, MarkdownDocument> allowLists(List<LabManifest> labs, boolean usesSimulator) {
         Map<String, List<LabManifest>> byText = labs.stream().filter(lab -> !lab.has(Capability.CONTRACT))
-                .collect(Collectors.groupingBy(lab -> AllowedPage.markdown(lab.setup()), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(AllowedPage::markdown, LinkedHashMap::new, Collectors.toList()));
         Map<String, MarkdownDocument> pages = new LinkedHashMap<>();
         byText.forEach((text, users) -> {
             boolean isOnly = byText.size() == 1 && !usesSimulator;

@@ -73,6 +73,7 @@ public final class StudentPackage {
     private static final List<String> JUNIT_GUIDES = List.of(UPDATING, "docs/reference/submissions.md");
     private static final String SOME_HIDDEN = "Your score comes from the tests here and from hidden tests.";
     private static final String NONE_HIDDEN = "Your score comes from the tests here.";
+    private static final String FAULTS = " Tests have [network faults](docs/reference/what-you-may-use-junit.md#network-faults).";
     private static final String GOALS = "Your own tests earn points in this lab, as the end of the handout explains.";
     private static final String NO_GOALS = "They give no points, and are never run for your grade.";
 
@@ -219,13 +220,15 @@ public final class StudentPackage {
         tests.jar().sources().forEach((path, text) -> addSource(bundle, TESTS + path, text));
         boolean hidesTests = tests.manifest().tests().stream().anyMatch(LabManifest.Test::isHidden);
         boolean hasGoals = !lab.manifest().goals().isEmpty();
+        boolean hasFaults = tests.manifest().declaredTests().stream()
+                .anyMatch(test -> !lab.manifest().setup().threads().faults().of(test.id()).isEmpty());
         boolean isTesting = lab.manifest().gradesOnlyStudentTests();
         bundle.add("README.md", readme(Resources.text(StudentPackage.class, "junit-README.md.template")
                 .replace("@contents@", isTesting ? "the code to test" : "code to complete, the tests,")
                 .replace("@run@", isTesting ? "your tests" : "them")
                 .replace("@steps@", Resources.text(StudentPackage.class, isTesting ? "testing-steps.md.template" : "junit-steps.md.template"))
                 .replace("@graded@", isTesting ? "`src/test/java`" : hasGoals ? "`src/main/java` and `src/test/java`" : "`src/main/java`")
-                .replace("@points@", isTesting ? GOALS : (hidesTests ? SOME_HIDDEN : NONE_HIDDEN) + (hasGoals ? " " + GOALS : ""))));
+                .replace("@points@", isTesting ? GOALS : (hidesTests ? SOME_HIDDEN : NONE_HIDDEN) + (hasGoals ? " " + GOALS : "") + (hasFaults ? FAULTS : ""))));
         Bundle jar = new Bundle();
         tests.jar().entries().forEach(jar::add);
         addProgram(bundle, tests.manifest(), jar.zipped());
@@ -236,7 +239,7 @@ public final class StudentPackage {
         bundle.add(WRITING_TESTS, Resources.text(StudentPackage.class, "junit-writing-tests.md.template").replace("@worth@", hasGoals ? GOALS + " Tests that you add to a supplied file count too." : NO_GOALS));
         Map<String, String> guides = pages(JUNIT_GUIDES, bundle);
         guides.replaceAll((_, text) -> text.replace("](what-you-may-use.md)", "](what-you-may-use-junit.md)"));
-        guides.put(JUNIT_ALLOWED, AllowedPage.markdown(lab.manifest().setup()));
+        guides.put(JUNIT_ALLOWED, AllowedPage.markdown(tests.manifest()));
         addLinked(bundle, guides);
         List<String> ofMain = ImportRecord.in(sources(), lab.manifest().id()).mainResources();
         tests.jar().resources().forEach((path, bytes) -> {
