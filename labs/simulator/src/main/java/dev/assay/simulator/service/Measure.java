@@ -40,6 +40,12 @@ public record Measure(String what, OptionalLong value, long limit, boolean isCos
         return atMost(what, world.nowMillis() - start, limitMillis);
     }
 
+    /** Also allows the second check to be twice as bad as the first, for a noisy measure or one without a fixed limit. */
+    public Measure orTwiceAsBefore() {
+        long measured = value.orElse(limit);
+        return new Measure(what, value, isCost ? Math.max(limit, 2 * measured) : Math.min(limit, measured / 2), isCost);
+    }
+
     /** The limit for a repetition. If this one has missed its own, that is its value plus a quarter for noise. */
     long nextLimit() {
         long measured = value.orElseThrow();

@@ -117,6 +117,13 @@ final class RecoveryTest {
         assertEquals("Even without faults, there was no result for the time of a get, in ms.", violation.statement());
     }
 
+    @Test
+    void aNoisyMeasureMayBecomeTwiceAsBad() {
+        assertEquals(180, Measure.atMost("calls", 90, 100).orTwiceAsBefore().nextLimit());
+        assertEquals(100, Measure.atMost("calls", 10, 100).orTwiceAsBefore().nextLimit());
+        assertEquals(20, Measure.atLeast("rows", 40, 1_000).orTwiceAsBefore().nextLimit());
+    }
+
     private void run(BooleanSupplier get) {
         Recovery.Work work = () -> {
             Request<Boolean> request = client.begin("get", get::getAsBoolean);
