@@ -6,10 +6,8 @@ import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import dev.assay.grader.score.SensitiveUse;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -102,10 +100,8 @@ public final class Markdown {
                 line("The same failure in:");
                 line("");
             }
-            Set<String> shownHints = new HashSet<>(first.hint().stream().toList());
             for (TestScore test : sameCause.subList(1, sameCause.size())) {
                 line("- " + heading(test));
-                test.hint().filter(shownHints::add).ifPresent(hint -> fenced("Hint: " + Sentences.lines(hint)));
             }
         }
     }

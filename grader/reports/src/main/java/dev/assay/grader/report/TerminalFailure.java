@@ -11,11 +11,9 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import dev.assay.grader.trace.TraceFile;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Writes failed tests to a terminal, in full or on one line, and the output of single tests. */
 final class TerminalFailure {
@@ -51,24 +49,19 @@ final class TerminalFailure {
             inFull(List.of(first));
             for (TestScore test : sameCause.subList(1, sameCause.size())) {
                 heading(test);
-                details(
-                        test,
-                        Optional.of("Same failure as " + first.id() + "."),
-                        test.hint().filter(_ -> !test.hint().equals(first.hint())));
+                details(test, Optional.of("Same failure as " + first.id() + "."), /* hint= */ Optional.empty());
             }
         }
     }
 
-    /** Explains the first of several failures with one cause, and lists the others. */
+    /** Explains the first of several failures with one cause, and lists the others. Their hints are about other bugs. */
     void inFull(List<TestScore> sameCause) {
         TestScore first = sameCause.getFirst();
         heading(first);
         details(first, first.message().map(Finished::withoutCalls), first.hint());
         calls(first);
-        Set<String> shownHints = new HashSet<>(first.hint().stream().toList());
         for (TestScore test : sameCause.subList(1, sameCause.size())) {
             oneLine(test, "same failure as " + safe(first.id()));
-            test.hint().filter(shownHints::add).ifPresent(hint -> page.indented("hint", hint, Colour.YELLOW));
         }
     }
 

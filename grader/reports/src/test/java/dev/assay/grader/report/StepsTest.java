@@ -667,6 +667,28 @@ class StepsTest {
     }
 
     @Test
+    void aRepeatedFailureHasNoHintOfItsOwn() {
+        Scorecard card = Audience.STUDENT.of(
+                card(
+                        LAB,
+                        List.of(),
+                        passed("P1"),
+                        passed("P2"),
+                        passed("P3"),
+                        passed("P4"),
+                        failed("A1", "order"),
+                        failed("A2", "order")),
+                LAB);
+        String text = TerminalCard.render(card, TerminalCard.Style.DEFAULT, List.of(), Map.of());
+        var content = new ReportContent(card, List.of(), Map.of(), Audience.STUDENT, "", Optional.empty());
+        String markdown = new String(Markdown.bytes(content), StandardCharsets.UTF_8);
+        String page = new String(HtmlReport.bytes(card, List.of(), Map.of()), StandardCharsets.UTF_8);
+        for (String report : List.of(text, markdown, page)) {
+            assertTrue(report.contains("Hint of A1.") && !report.contains("Hint of A2."), report);
+        }
+    }
+
+    @Test
     void theFailingStepFollowsTheHint() {
         String text = TerminalCard.render(
                 check(List.of(), failed("P2", "owner")),

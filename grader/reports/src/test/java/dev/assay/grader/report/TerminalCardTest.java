@@ -82,10 +82,11 @@ class TerminalCardTest {
                         SampleOutcomes.SUBMISSION,
                         List.of(), List.of(), UnwrittenCode.NONE,
                         SampleOutcomes.outcomes(
-                                new Outcome("A1", Outcome.Status.SPENT, "FUEL", "Spent.", "A.java", 3, 0, 1, 5, ""),
-                                new Outcome("B1", Outcome.Status.SPENT, "FUEL", "Spent.", "A.java", 3, 0, 1, 5, ""))),
+                                new Outcome("A1", Outcome.Status.FAILED, "M1", "Wrong.", "A.java", 3, 0, 1, 5, ""),
+                                new Outcome("B1", Outcome.Status.FAILED, "M1", "Wrong.", "A.java", 3, 0, 1, 5, ""))),
                 NARROW, List.of(), Map.of());
         assertTrue(card.contains("    why   Same failure as A1.\n"), card);
+        assertTrue(card.contains("Hint of A1.") && !card.contains("Hint of B1."), card);
     }
 
     @Test

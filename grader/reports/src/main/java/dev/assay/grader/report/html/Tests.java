@@ -132,9 +132,8 @@ final class Tests {
         return article;
     }
 
-    /** The later tests with the first one's failure, and the messages and hints that it does not have. */
+    /** The later tests with the first one's failure, and the messages that it does not have. */
     private static Element others(List<TestScore> sameCause) {
-        Set<String> shownHints = new HashSet<>(sameCause.getFirst().hint().stream().toList());
         Set<String> shownMessages = new HashSet<>(sameCause.getFirst().message().map(Finished::withoutCalls).stream().toList());
         Element list = Element.of("ul", "others");
         for (TestScore test : sameCause.subList(1, sameCause.size())) {
@@ -147,7 +146,6 @@ final class Tests {
             }
             test.message().map(Finished::withoutCalls).filter(shownMessages::add)
                     .ifPresent(message -> item.add(Element.of("p", "quiet").add(Element.of("bdi", "said").lines(message))));
-            test.hint().filter(shownHints::add).ifPresent(hint -> item.add(Element.of("span", "hint").lines(hint)));
             list.add(item);
         }
         return list;
