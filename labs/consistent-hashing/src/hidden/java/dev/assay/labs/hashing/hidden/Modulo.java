@@ -43,8 +43,8 @@ final class Modulo {
                         "owner",
                         "The modulo partitioner's owner() did not return the node whose index is the key's unsigned"
                                 + " hash modulo the number of nodes.",
-                        "Among " + nodes.size() + " nodes, the owner of a key that hashes to 0x"
-                                + Long.toHexString(hasher.hash(key)),
+                        "Among " + nodes.size() + " nodes, the owner of a key that hashes to " + hasher.hash(key)
+                                + ", read as unsigned,",
                         nodes.get(index),
                         modulo.owner(key));
             }

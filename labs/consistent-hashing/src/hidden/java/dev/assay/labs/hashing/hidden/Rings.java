@@ -57,8 +57,8 @@ final class Rings {
                     OWNER,
                     "For a key on a point, between points or at an end of the circle, owner() did not return the node"
                             + " of the first point at or after the key. Positions are unsigned and wrap around.",
-                    "With some or all of the nodes A (at 100), B (at 200) and C (at 2^64 - 1), the owner of the key at "
-                            + Long.toUnsignedString(positions[i]),
+                    "With some or all of the nodes A (at 100), B (at 200) and C (at -1), the owner of the key at "
+                            + positions[i],
                     owners[i],
                     ring.owner("at " + positions[i]));
         }

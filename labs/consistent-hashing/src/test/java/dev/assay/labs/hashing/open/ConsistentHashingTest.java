@@ -158,9 +158,9 @@ final class ConsistentHashingTest {
         Partitioner two = solution.modulo(hasher, List.of("B", "A"));
         Partitioner three = solution.modulo(hasher, List.of("B", "A", "C"));
         Require.equal("owner", "With the nodes [B, A, C], owner() of a key with hash 8", "C", three.owner("eight"));
-        Require.equal("owner", "With the nodes [B, A, C], owner() of a key with hash 2^64 - 1", "B",
+        Require.equal("owner", "With the nodes [B, A, C], owner() of a key with hash -1, the largest unsigned value,", "B",
                 three.owner("last"));
-        Require.equal("moved", "moved() for the keys with hashes 6, 8 and 2^64 - 1", 2,
+        Require.equal("moved", "moved() for the keys with hashes 6, 8 and -1, the largest unsigned value,", 2,
                 solution.moved(two, three, List.of("six", "eight", "last")));
     }
 
@@ -170,7 +170,7 @@ final class ConsistentHashingTest {
         Comparison.rendezvous(solution);
         TableHasher bids = new TableHasher().place("A/key", 5).place("B/key", 5).place("C/key", -1);
         Rendezvous rendezvous = solution.rendezvous(bids, List.of("B", "C", "A"));
-        Require.equal("rendezvous", "owner() if A and B bid 5 and C bids 2^64 - 1", "C", rendezvous.owner("key"));
+        Require.equal("rendezvous", "owner() if A and B bid 5 and C bids -1, the largest unsigned value,", "C", rendezvous.owner("key"));
         Require.equal("rendezvous", "The result of top(key, 2)", List.of("C", "A"), rendezvous.top("key", 2));
     }
 
@@ -184,7 +184,7 @@ final class ConsistentHashingTest {
 
     private static void requireOwner(String points, Ring ring, long position, String owner) {
         Require.equal("owner", "The result of owner()",
-                points + ", owner() of the key at " + Long.toUnsignedString(position), owner,
+                points + ", owner() of the key at " + position, owner,
                 ring.owner("at " + position));
     }
 
@@ -199,7 +199,7 @@ final class ConsistentHashingTest {
         TableHasher hasher = new TableHasher().place("A#0", 100).place("B#0", Long.MIN_VALUE).place("C#0", -100);
         Ring ring = solution.ring(withKeys(hasher, 50, 200, -200, -50), 1);
         List.of("C", "A", "B").forEach(ring::add);
-        String points = "With A at 100, B at 2^63 and C at 2^64 - 100";
+        String points = "With A at 100, B at " + Long.MIN_VALUE + " and C at -100";
         requireOwner(points, ring, 50, "A");
         requireOwner(points, ring, 200, "B");
         requireOwner(points, ring, -200, "C");

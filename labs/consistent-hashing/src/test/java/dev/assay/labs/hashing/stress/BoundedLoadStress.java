@@ -227,8 +227,9 @@ final class BoundedLoadStress {
                             && isFree.test(held.get(at))
                             && held.subList(0, at).stream().noneMatch(isFree),
                     "A key was not placed on the first node of its preference list that had room.",
-                    "With " + keys + " keys in all, " + key + " was placed on \"" + node + "\". It must go to the first"
-                            + " node with room in its preference list " + walk + ", whose loads were " + held + ".");
+                    "With " + keys + " keys in all, \"" + key + "\" was placed on \"" + node + "\". It must go to"
+                            + " the first node with room in its preference list " + walk + ", whose loads were " + held
+                            + ".");
             places.put(key, node);
         }
 

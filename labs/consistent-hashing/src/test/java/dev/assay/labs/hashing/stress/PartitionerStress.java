@@ -57,6 +57,13 @@ final class PartitionerStress {
         return made;
     }
 
+    /** The bids as the hasher has returned them, which is how the calls of a report show them. */
+    private static Map<String, Long> asLongs(Map<String, BigInteger> bids) {
+        Map<String, Long> longs = new TreeMap<>();
+        bids.forEach((node, bid) -> longs.put(node, bid.longValue()));
+        return longs;
+    }
+
     private static void requireOwners(Partitioner partitioner, List<String> table, Hasher hasher, List<String> keys) {
         for (String key : keys) {
             BigInteger position = new BigInteger(Long.toUnsignedString(hasher.hash(key)));
@@ -65,7 +72,8 @@ final class PartitionerStress {
                     "owner",
                     "owner() of a modulo partitioner or a Maglev table did not return the entry at the key's unsigned"
                             + " hash modulo the number of entries.",
-                    "owner() of the key at " + position + ", which is entry " + index + " of " + table.size() + ",",
+                    "owner() of the key at " + hasher.hash(key) + ", which read as unsigned is entry " + index + " of "
+                            + table.size() + ",",
                     table.get(index),
                     partitioner.owner(key));
         }
@@ -127,7 +135,7 @@ final class PartitionerStress {
                         "rendezvous",
                         isRight,
                         "The winners were not the highest bidders, best first.",
-                        "With the bids " + bids + ", top(key, " + count
+                        "With the bids " + asLongs(bids) + ", read as unsigned, top(key, " + count
                                 + ") must list the highest bidders, best first, but is " + top + ".");
                 Require.matches(
                         "rendezvous",

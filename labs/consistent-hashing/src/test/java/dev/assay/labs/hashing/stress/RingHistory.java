@@ -158,7 +158,7 @@ final class RingHistory {
     private void lookup(String key, int count, String firstOwner) {
         long position = hasher.hash(key);
         String owner = circle.ownerAt(position);
-        String where = " of \"" + key + "\" at " + Long.toUnsignedString(position);
+        String where = " of \"" + key + "\" at " + position;
         Situation.STALE_ANSWER.reachedIf(subject != Subject.ARCS && !owner.equals(firstOwner));
         if (subject == Subject.OWNERS) {
             Require.matches(

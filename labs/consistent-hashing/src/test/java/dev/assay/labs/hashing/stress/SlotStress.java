@@ -8,6 +8,7 @@ import dev.assay.exam.Work;
 import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.Slots;
 import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.labs.hashing.testbed.Literal;
 import dev.assay.labs.hashing.testbed.Situation;
 import dev.assay.labs.hashing.testbed.SlotLedger;
 import dev.assay.simulator.Draw;
@@ -85,7 +86,7 @@ final class SlotStress {
                         "slot",
                         "slot() did not hash the right part of a key: its tag, or the whole key if the tag is missing"
                                 + " or empty.",
-                        "The slot of \"" + key + "\", of which \"" + hashed + "\" is hashed,",
+                        "The slot of " + Literal.of(key) + ", of which " + Literal.of(hashed) + " is hashed,",
                         checksum(slots, hashed),
                         slots.slot(key));
             }

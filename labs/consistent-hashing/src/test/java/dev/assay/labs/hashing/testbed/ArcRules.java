@@ -55,12 +55,11 @@ public final class ArcRules {
         String problem = problem(here, source, target);
         if (!problem.isEmpty()) {
             String call = joins ? "add()" : "remove()";
-            String unsigned = Long.toUnsignedString(position);
             String required = source.equals(target)
                     ? "Position %s stays with \"%s\", so %s must return no arc that contains it."
-                            .formatted(unsigned, source, call)
+                            .formatted(position, source, call)
                     : "Position %s moves from \"%s\" to \"%s\", so %s must return exactly one arc that says so."
-                            .formatted(unsigned, source, target, call);
+                            .formatted(position, source, target, call);
             String found = here.stream()
                     .map(arc -> shown(arc) + " from \"" + arc.source() + "\" to \"" + arc.target() + "\"")
                     .collect(Collectors.joining(" and "));
@@ -91,9 +90,9 @@ public final class ArcRules {
         return length == 0 || (way != 0 && Long.compareUnsigned(way, length) <= 0);
     }
 
-    /** An arc as an interval of unsigned positions. */
+    /** An arc as an interval. Its ends are signed, as in the calls that a report lists. */
     public static String shown(Arc arc) {
-        return "(" + Long.toUnsignedString(arc.fromExclusive()) + ", " + Long.toUnsignedString(arc.toInclusive()) + "]";
+        return "(" + arc.fromExclusive() + ", " + arc.toInclusive() + "]";
     }
 
     /** Drops repeated arcs if the node's own points collide. That mistake is harmless, and has a test of its own. */

@@ -59,7 +59,7 @@ public record Circle(List<Point> points) {
         return points.size() > 8
                 ? points.size() + " points"
                 : points.stream()
-                        .map(point -> '"' + point.node() + "\" at " + Long.toUnsignedString(point.position()))
+                        .map(point -> '"' + point.node() + "\" at " + point.position())
                         .collect(Collectors.joining(", "));
     }
 }

@@ -23,7 +23,7 @@ public final class TableHasher implements Hasher {
             throw Violation.of("label",
                     "A label was hashed that the contract does not define. Points are labelled node#0, node#1 and so "
                             + "on, and a key is hashed as it is.",
-                    "The hasher was called with \"" + text + "\". In this test, the contract defines only these"
+                    "The hasher was called with " + Literal.of(text) + ". In this test, the contract defines only these"
                             + " strings: " + new TreeSet<>(positions.keySet()) + ".");
         }
         return position;
