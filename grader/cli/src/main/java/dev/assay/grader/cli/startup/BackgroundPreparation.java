@@ -1,6 +1,7 @@
 package dev.assay.grader.cli.startup;
 
 import dev.assay.grader.Grader;
+import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.compile.CompilerPool;
 import dev.assay.grader.lab.Installation;
@@ -12,11 +13,14 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +36,7 @@ public final class BackgroundPreparation {
 
     private static final String SETTING = "ASSAY_CACHES";
     private static final String WAIT = "wait";
+    private static final Duration DEADLINE = Duration.ofMinutes(10);
     private static final Set<ProcessHandle> STARTED = ConcurrentHashMap.newKeySet();
 
     private BackgroundPreparation() {}
@@ -137,6 +142,7 @@ public final class BackgroundPreparation {
      */
     public static void main(String[] arguments) throws IOException {
         FixedDefaults.set();
+        haltAfter(DEADLINE, Terminal.ofThisProcess()::say);
         Installation program = Installation.fromSystemProperties()
                 .with(Stream.of(arguments)
                         .skip(2)
@@ -151,5 +157,15 @@ public final class BackgroundPreparation {
             }
         }
         System.exit(0);
+    }
+
+    /** Kills this process and its descendants after the limit. If it hung, its lock would keep all later builders out. */
+    static void haltAfter(Duration limit, Consumer<String> announce) {
+        var later = CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS);
+        later.execute(() -> {
+            announce.accept("stopped building the start-up caches after %d s".formatted(limit.toSeconds()));
+            ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+            Runtime.getRuntime().halt(ExitCode.TROUBLE);
+        });
     }
 }
