@@ -15,14 +15,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The order of a check that ends early. Tests run in groups: first the given tests, and then each step's other tests,
- * both task by task. No group runs after one with a failure.
+ * The order of a check that ends early. Tests run in groups: the rechecked tests, then the first tests, and then each
+ * step's other tests. The last two run task by task. No group runs after one with a failure. Unknown ids are ignored.
  *
- * @param first ids of the tests that run first; unknown ids are ignored
+ * @param rechecked ids of the tests of finished steps that a change may have broken
+ * @param first ids of the tests that the student is working on
  */
-public record StepwiseOrder(List<String> first) {
-    /** Copies the list. */
+public record StepwiseOrder(List<String> rechecked, List<String> first) {
+    /** Copies the lists. */
     public StepwiseOrder {
+        rechecked = List.copyOf(rechecked);
         first = List.copyOf(first);
     }
 
@@ -72,6 +74,9 @@ public record StepwiseOrder(List<String> first) {
     private record Group(int step, int task) {}
 
     private Group groupOf(Test test, Guidance guidance) {
+        if (rechecked.contains(test.id())) {
+            return new Group(-2, 0);
+        }
         int step = guidance.stepIndex(test);
         int task = step < guidance.steps().size() ? guidance.steps().get(step).taskIndex(test.id()) : 0;
         return new Group(first.contains(test.id()) ? -1 : step, task);

@@ -42,7 +42,7 @@ class StepwiseOrderTest {
     void eachGroupNeedsThePreviousOneAndNoTestThatComesLater() {
         assertEquals(
                 List.of("P4[]", "P2[P4]", "P3[P2, P4]", "P1[P2, P3]", "own.a[P1]"),
-                new StepwiseOrder(List.of("P4", "gone"))
+                new StepwiseOrder(List.of(), List.of("P4", "gone"))
                         .chained(TESTS, STEPS).stream()
                                 .map(test -> test.id() + test.needs())
                                 .toList());
@@ -50,13 +50,24 @@ class StepwiseOrderTest {
 
     @Test
     void aTestThatFailsAgainEndsTheCheck() {
-        assertEquals(List.of("P4"), reached(new StepwiseOrder(List.of("P4")), failed("P4")));
+        assertEquals(List.of("P4"), reached(new StepwiseOrder(List.of(), List.of("P4")), failed("P4")));
+    }
+
+    @Test
+    void recheckedTestsRunFirstAndTogether() {
+        StepwiseOrder order = new StepwiseOrder(List.of("P2", "P1"), List.of("P4"));
+        assertEquals(List.of("P1", "P2"), reached(order, failed("P2"), passed("P1")));
+        assertEquals(List.of("P1", "P2", "P4"), reached(order, passed("P2"), passed("P1"), failed("P4")));
     }
 
     @Test
     void theFirstStepWithAFailureRunsToItsEnd() {
         assertEquals(
                 List.of("P2", "P3", "P4"),
-                reached(new StepwiseOrder(List.of("P4")), passed("P4"), failed("P2"), Outcome.skipped("P3", "P2")));
+                reached(
+                        new StepwiseOrder(List.of(), List.of("P4")),
+                        passed("P4"),
+                        failed("P2"),
+                        Outcome.skipped("P3", "P2")));
     }
 }

@@ -238,6 +238,14 @@ public final class TerminalCard {
         return page.text();
     }
 
+    /** Every failure in full, without the steps and the points. */
+    public static String failures(Scorecard card, Style style, Map<String, TraceFile> traces) {
+        TerminalPage page = new TerminalPage(style);
+        TerminalFailure writer = new TerminalFailure(card, page, traces, Optional.of(Detail.EVERYTHING));
+        new TerminalProgress(card, page).failures(writer, /* showsAll= */ true);
+        return page.text();
+    }
+
     /** Hundredths as people write points: 4, 2.5, 0.25. */
     public static String points(int hundredths) {
         return Points.words(hundredths);

@@ -51,12 +51,13 @@ final class TerminalProgress {
         }
         boolean isNext =
                 card.nextStep().filter(next -> next.id().equals(step.id())).isPresent();
+        boolean showsPoints = known.current(step).isEmpty() && known.notRun(step) == 0;
         return new Row(
                 mark(known.isFinished(step), isNext),
                 safe(step.id()),
                 safe(step.title()),
                 "",
-                known.earlierResult(step) + points(known.current(step).isEmpty() ? known.last(step) : List.of()),
+                known.earlierResult(step) + points(showsPoints ? known.last(step) : List.of()),
                 isNext ? Colour.YELLOW : Colour.DIM);
     }
 

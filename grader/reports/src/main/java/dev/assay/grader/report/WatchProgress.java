@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param lab lists all tests of a complete check
  * @param card the latest check
- * @param known the last result of each test that has run in this session, by id
+ * @param known the last result of each test that has run in this session, by id, unless a save may have changed it
  */
 record WatchProgress(LabManifest lab, Scorecard card, Map<String, TestScore> known) {
     /** The steps that have tests, including those that did not run. */
@@ -45,6 +45,11 @@ record WatchProgress(LabManifest lab, Scorecard card, Map<String, TestScore> kno
         return Stream.concat(current(step).stream(), earlier(step).stream()).toList();
     }
 
+    /** How many tests of a step have no known result. */
+    int notRun(Step step) {
+        return idsOf(step).size() - last(step).size();
+    }
+
     boolean isFinished(Step step) {
         return last(step).stream().filter(WatchProgress::isSettled).count()
                 == idsOf(step).size();
@@ -53,8 +58,7 @@ record WatchProgress(LabManifest lab, Scorecard card, Map<String, TestScore> kno
     /** The result of a step that has {@link #earlier} results, marked as such. */
     String earlierResult(Step step) {
         List<TestScore> tests = last(step);
-        String count = "%d of %d passed"
-                .formatted(count(tests, WatchProgress::hasPassed), idsOf(step).size());
+        String count = StepText.passed(tests) + (notRun(step) == 0 ? "" : ", %d not run".formatted(notRun(step)));
         long waiting = count(tests, TestScore::waits);
         boolean awaitsGrading =
                 !step.parts().isEmpty() && lab.guidance().closed().containsAll(step.parts());

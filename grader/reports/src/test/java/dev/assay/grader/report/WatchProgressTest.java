@@ -110,6 +110,16 @@ class WatchProgressTest {
     }
 
     @Test
+    void aStepWithAForgottenResultHasNoTick() {
+        save(passed("P1"), passed("P2"), passed("P3"));
+        known.remove("P3");
+
+        assertEquals(
+                List.of("> A Title P1 0 of 1 passed", " B Title 1 of 1 passed, 1 not run (earlier)"),
+                save(failed("P1")).lines().limit(2).toList());
+    }
+
+    @Test
     void aTaskIsCalledDoneOnlyIfItsTestsHavePassed() {
         assertTrue(save(failed("P3")).contains("\nNext: B.2 (Fit the limits)"));
         assertTrue(save(passed("P1"), failed("P2")).contains("\nStep A done. Next: B.1 (Copy)"));

@@ -9,11 +9,13 @@ import dev.assay.grader.lab.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -156,6 +158,57 @@ class WatchIT {
         type("p", "for all tests:");
         type("q", "q");
         assertEquals(3, terminal.waitFor());
+    }
+
+    @Test
+    void aSaveThatBreaksAFinishedStepShowsThatFailureFirst() throws Exception {
+        Path reference = Checkout.root().resolve("solutions/consistent-hashing/reference");
+        String modulo = "src/main/java/hashing/ModuloPartitioner.java";
+        String bounded = "src/main/java/hashing/BoundedRing.java";
+        String correct = Files.readString(reference.resolve(modulo));
+        String unfinished = Files.readString(reference.resolve(bounded)).replace("100L + epsilonPercent", "100L");
+        project = StudentProject.copyOf(reference, folder.resolve("hashing")).file(bounded, unfinished);
+        start("stty rows 40 cols 100; exec %s");
+        assertContains("Step E is unfinished", readUntil(MENU));
+
+        project.file(bounded, unfinished + "\n");
+        assertContains("passed (earlier)", row("Modulo", readUntil(MENU)));
+
+        project.file(modulo, correct.replace("nodes.size()));", "1));") + "broken");
+        readUntil(MENU);
+        project.file(bounded, unfinished);
+        readUntil(MENU);
+        project.file(modulo, correct.replace("nodes.size()));", "1));"));
+        assertContains("Step A is unfinished", readUntil(MENU));
+
+        project.file(modulo, correct);
+        assertContains("Step E is unfinished", readUntil(MENU));
+    }
+
+    @Test
+    @Tag("nightly")
+    void aStepLosesItsPointsIfItsGradedTestsRanTheSavedCodeOfALaterStep() throws Exception {
+        assertEquals(0, new Program(folder).run("start", "chat", "chat").exitCode());
+        Path reference = Checkout.root().resolve("solutions/chat/reference/src/main/java/chat");
+        Path sources = folder.resolve("chat/src/main/java/chat");
+        for (String file : List.of("ChatServer.java", "Handset.java")) {
+            Files.writeString(sources.resolve(file), Files.readString(reference.resolve(file)));
+        }
+        start("cd chat; stty rows 40 cols 100; CI=true XDG_CACHE_HOME=$PWD/../cache exec ./assay check --watch");
+        readUntil(MENU);
+
+        Files.writeString(sources.resolve("Ratchet.java"), "\n", StandardOpenOption.APPEND);
+        assertContains("passed (earlier)", row("Receipts", readUntil(MENU)));
+        Files.writeString(sources.resolve("Handset.java"), "\n", StandardOpenOption.APPEND);
+        String row = row("Receipts", readUntil(MENU));
+        assertTrue(row.contains("not run") && !row.contains(" / "), row);
+    }
+
+    private static String row(String title, String screen) {
+        return screen.lines()
+                .filter(line -> line.contains("  " + title + "  "))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

@@ -87,7 +87,7 @@ public final class CheckCommand extends LabCommand {
     @Option(
             names = "--watch",
             description = "Run the tests again whenever you save a source file. In a terminal, a save starts with the"
-                    + " tests that just failed, stops after the first step with a failure, and shows one failure. Type a"
+                    + " public tests of the finished steps that it affects and the tests that just failed, stops after the first step with a failure, and shows one failure. Type a"
                     + " letter and Enter: `h` shows its hint, `r` replays it, `a` shows all failures, `s` runs the stress"
                     + " tests, `d` dismisses their failures, `p` picks a step, `c` runs all selected tests, and `q` quits with the"
                     + " exit code of the last completed check, or with 1 if code that passed has changed since. A save or a command cancels the running tests. After a"

@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.student;
 
+import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.report.PlotTable;
 import dev.assay.grader.report.TerminalCard;
@@ -11,13 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The test results of a check or a stress search, with everything that is needed to print them. */
+/** The test results of a check or a stress search, with all that is needed to print them. Only a check has outcomes. */
 record Findings(
         Scorecard card,
         TerminalCard.Style style,
         List<PlotTable> plots,
         List<SourceFile> sources,
         SortedMap<String, TraceFile> traces,
+        List<Outcome> outcomes,
         Origin origin) {
     /** What has run the tests. */
     enum Origin {
@@ -27,7 +29,7 @@ record Findings(
 
     /** The same findings for a window of this many cells. */
     Findings inWidth(int columns) {
-        return new Findings(card, style.inWidth(columns), plots, sources, traces, origin);
+        return new Findings(card, style.inWidth(columns), plots, sources, traces, outcomes, origin);
     }
 
     String render(Detail detail) {

@@ -17,6 +17,7 @@ import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.lab.Capability;
@@ -118,12 +119,16 @@ record ProjectRuns(
                 if (order.isEmpty() || exitCode(verdict.card(), selection) == ExitCode.HOLDS) {
                     requireNamedTests(verdict.card(), subject.lab(), selection);
                 }
-                List<PlotTable> plots = plots(verdict);
+                List<Outcome> outcomes = outcomes(verdict);
+                List<PlotTable> plots = PlotTable.of(outcomes.stream()
+                        .flatMap(test -> test.observations().series().stream())
+                        .toList());
                 List<SourceFile> sources = new ArrayList<>(verdict.sources());
                 own.sources().forEach(test -> sources.add(SourceFile.of("src/test/java/" + test.path(), test.text())));
                 Scorecard card =
                         verdict.card().asSelectionOf(subject.lab().manifest().withPublicTests());
-                Findings findings = new Findings(card, style, plots, sources, verdict.traces(), Findings.Origin.CHECK);
+                Findings findings =
+                        new Findings(card, style, plots, sources, verdict.traces(), outcomes, Findings.Origin.CHECK);
                 if (!style.hasMenu()) {
                     terminal.out().print(findings.render(selection.detail()));
                 }
@@ -190,11 +195,9 @@ record ProjectRuns(
         return subject.lab().manifest().withStressTests().tests().stream();
     }
 
-    private static List<PlotTable> plots(Graded.Verdict verdict) {
+    private static List<Outcome> outcomes(Graded.Verdict verdict) {
         return verdict.run().examined().orElse(null) instanceof ExaminationResult.Outcomes run
-                ? PlotTable.of(run.outcomes().stream()
-                        .flatMap(test -> test.observations().series().stream())
-                        .toList())
+                ? run.outcomes()
                 : List.of();
     }
 

@@ -48,7 +48,8 @@ record StressedCode(Lab lab, LabManifest selected, SubmissionBuild.Ready build, 
         Scorer scorer = scorer(program, lab, selected);
         Scorecard card =
                 scorer.graded(build.sources(), List.of(), build.admitted().trapped(), unwritten, outcomes);
-        return new Findings(card, style, List.of(), List.of(), scorer.traces(outcomes), Findings.Origin.STRESS);
+        return new Findings(
+                card, style, List.of(), List.of(), scorer.traces(outcomes), List.of(), Findings.Origin.STRESS);
     }
 
     /** A trace carries its own seed, so it names the lab as every other run does. */

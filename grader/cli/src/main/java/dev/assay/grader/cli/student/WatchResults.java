@@ -3,10 +3,14 @@ package dev.assay.grader.cli.student;
 import dev.assay.grader.StepwiseOrder;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Step;
 import dev.assay.grader.report.Failures;
 import dev.assay.grader.report.WatchScreen;
+import dev.assay.grader.score.LaterCode;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.StepProgress;
@@ -15,9 +19,11 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -26,6 +32,11 @@ import java.util.stream.Stream;
 final class WatchResults {
     private final StressFailures stressFailures = new StressFailures();
     private final Map<String, TestScore> known = new HashMap<>();
+    /** By test id, the methods of other steps that a graded test has run in place of the reference solution. */
+    private final Map<String, List<String>> borrowed = new HashMap<>();
+
+    private final Set<String> toRecheck = new HashSet<>();
+    private List<SourceFile> sources = List.of();
     private RunResult lastCheck = RunResult.of(ExitCode.DOES_NOT_HOLD);
     private boolean isCurrent;
     private List<String> justFailed = List.of();
@@ -34,7 +45,7 @@ final class WatchResults {
 
     /** Which tests a check runs. */
     enum Scope {
-        /** Those that just failed, and then the steps up to the first with a failure. */
+        /** Those of affected finished steps, those that just failed, and the steps up to the first with a failure. */
         UNTIL_FAILURE,
         EVERYTHING
     }
@@ -49,7 +60,7 @@ final class WatchResults {
         return notes;
     }
 
-    /** The last result of each test that a check of this session has run, by id. */
+    /** The last result of each test that a check of this session has run, by id, unless a save may have changed it. */
     Map<String, TestScore> known() {
         return Map.copyOf(known);
     }
@@ -66,6 +77,31 @@ final class WatchResults {
     /** The code or the selection has changed. */
     void outdate() {
         isCurrent = false;
+    }
+
+    /** Forgets the results that a save may have changed. The next check starts with the finished steps' public tests. */
+    void forgetAffected(LabManifest lab, List<String> savedPaths) {
+        outdate();
+        SaveImpact impact = new SaveImpact(lab.guidance(), sources, savedPaths);
+        for (Step step : impact.steps()) {
+            List<TestScore> forgotten = lab.entries().stream()
+                    .filter(test -> step.has(test) && known.containsKey(test.id()))
+                    .map(test -> known.remove(test.id()))
+                    .toList();
+            if (!forgotten.isEmpty() && forgotten.stream().noneMatch(WatchResults::holdsUpItsStep)) {
+                toRecheck.addAll(step.tests());
+            }
+        }
+        known.values().removeIf(test -> laterMethods(test).anyMatch(impact::reaches));
+    }
+
+    private Stream<String> laterMethods(TestScore test) {
+        Stream<String> awaited = test.cause().laterCode().map(LaterCode::method).stream();
+        return Stream.concat(awaited, borrowed.getOrDefault(test.id(), List.of()).stream());
+    }
+
+    private static boolean holdsUpItsStep(TestScore test) {
+        return test.status() != Scorecard.TestStatus.PASSED && !test.waits() && !test.isDeferred();
     }
 
     /** That of the last completed check. A success does not count for code that has changed since. */
@@ -93,15 +129,12 @@ final class WatchResults {
                 accept(stress.get(), ofStress, List.of("The steps' tests were not run; type c to run them."));
                 return true;
             }
-            var order = Optional.of(new StepwiseOrder(justFailed)).filter(_ -> scope == Scope.UNTIL_FAILURE);
+            var order = Optional.of(new StepwiseOrder(List.copyOf(toRecheck), justFailed))
+                    .filter(_ -> scope == Scope.UNTIL_FAILURE);
             RunResult check = ofCheck.collectedFrom(printing).checkAgain(selection, order, isCancelled);
             check.findings()
-                    .map(Findings::card)
-                    .filter(card -> card.status() == Scorecard.Status.GRADED)
-                    .ifPresent(card -> {
-                        justFailed = toRunFirst(card, printing.subject().lab().manifest());
-                        card.tests().forEach(test -> known.put(test.id(), test));
-                    });
+                    .filter(found -> found.card().status() == Scorecard.Status.GRADED)
+                    .ifPresent(found -> remember(found, printing.subject().lab().manifest()));
             if (stress.isPresent() && check.exitCode() == ExitCode.HOLDS) {
                 accept(
                         stress.get(),
@@ -121,6 +154,18 @@ final class WatchResults {
         } finally {
             printing.line().clear();
         }
+    }
+
+    private void remember(Findings found, LabManifest lab) {
+        justFailed = toRunFirst(found.card(), lab);
+        found.card().tests().forEach(test -> known.put(test.id(), test));
+        toRecheck.removeAll(known.keySet());
+        for (Outcome test : found.outcomes()) {
+            if (test.status() != Outcome.Status.SKIPPED) {
+                borrowed.put(test.testId(), test.observations().borrowed().methods());
+            }
+        }
+        sources = found.sources();
     }
 
     private void accept(RunResult result, Said ofStress, List<String> others) {

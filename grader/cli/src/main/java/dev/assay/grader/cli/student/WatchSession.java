@@ -191,7 +191,7 @@ final class WatchSession {
                         unless(
                                 findings.isPresent() && (results.isCurrent() || failure.isPresent()),
                                 "there are no results to show"),
-                        () -> terminal.out().print(findings.orElseThrow().render(Detail.EVERYTHING))),
+                        () -> printAll(findings.orElseThrow())),
                 new Item("stress", noStress, this::stress),
                 new Item(
                         "dismiss " + kept.ids(),
@@ -210,6 +210,13 @@ final class WatchSession {
 
     private static Optional<String> unless(boolean isAvailable, String reason) {
         return isAvailable ? Optional.empty() : Optional.of(reason);
+    }
+
+    private void printAll(Findings found) {
+        String report = results.isCurrent()
+                ? found.render(Detail.EVERYTHING)
+                : TerminalCard.failures(found.card(), found.style(), found.traces());
+        terminal.out().print(report);
     }
 
     private void printLeads(Findings found, Scorecard.TestScore failure) {
@@ -280,7 +287,7 @@ final class WatchSession {
 
     private void afterSave(List<String> changed) {
         clearScreen();
-        results.outdate();
+        results.forgetAffected(lab, changed);
         if (checked.isEmpty()) {
             mode = Mode.MENU;
             results.accept(RunResult.of(ExitCode.UNGRADABLE));
