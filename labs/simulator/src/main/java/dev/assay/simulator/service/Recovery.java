@@ -4,6 +4,7 @@ import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -30,6 +31,7 @@ public final class Recovery {
 
     private static final long REST_MILLIS = 60_000;
     private static final long RETRY_MILLIS = 200;
+    private static final String HISTORY = "many outages and a minute without faults";
     private static final String SURVIVAL = "the time from a failed call until a request was served, in ms";
     private static final String HINT = "Look for state that a failure changes and a success does not restore: a pause,"
             + " a counter, a flag, a batch size, a permit or a cached value.";
@@ -129,19 +131,24 @@ public final class Recovery {
             }
         }
         List<Measure> firstOutages =
-                ports.stream().map(this::surviveBriefOutage).toList();
+                ports.stream().map(port -> survive(port, 0, briefMillis, 0)).toList();
         goThroughOutages();
         long since = resumeRecording(OUTAGES + " outages of each port and a minute without faults have passed");
         List<Measure> after;
         try {
             after = check.get();
         } catch (Violation violation) {
-            String circumstances = "after many outages and a minute without faults";
-            throw violation.during(circumstances, circumstances).withHint(HINT).since(since);
+            throw violation
+                    .during("after " + HISTORY, "after " + HISTORY)
+                    .withHint(HINT)
+                    .since(since);
         }
         for (int i = 0; i < before.size(); i++) {
-            requireAsGood(
-                    before.get(i), after.get(i), before.get(i).nextLimit(), "Normal service did not return", since);
+            long limit = before.get(i).nextLimit();
+            if (!after.get(i).meets(limit)) {
+                throw worse("normal service had not returned", before.get(i), after.get(i), limit)
+                        .since(since);
+            }
         }
         for (int i = 0; i < ports.size(); i++) {
             requireQuickSurvival(ports.get(i), firstOutages.get(i));
@@ -151,19 +158,18 @@ public final class Recovery {
     private void goThroughOutages() {
         for (int outage = 1; outage < OUTAGES; outage++) {
             world.chronicle().isSkipping = outage >= RECORDED_OUTAGES;
-            long millis = outage % LONG_OUTAGE_PERIOD == 0 ? longMillis : shortMillis;
+            boolean isLong = outage % LONG_OUTAGE_PERIOD == 0;
+            // The long outages get the first two faults, which are a refusal and a timeout by default.
+            int turn = isLong ? outage / LONG_OUTAGE_PERIOD - 1 : outage;
             for (Port port : ports) {
-                // The long outages get the first two faults, which are a refusal and a timeout by default.
-                int turn = outage % LONG_OUTAGE_PERIOD == 0 ? outage / LONG_OUTAGE_PERIOD - 1 : outage;
-                survive(port, port.faults().get(turn % port.faults().size()), millis, outage);
+                survive(port, turn, isLong ? longMillis : shortMillis, outage);
             }
         }
         world.runFor(REST_MILLIS);
         for (int request = 0; request < UNCHECKED_REQUESTS; request++) {
             for (Port port : ports) {
-                Supplier<Progress> progress = port.work().begin();
-                if (await(progress, PATIENCE_MILLIS) == Progress.RUNNING) {
-                    throw stuck(port, progress, OUTAGES);
+                if (await(port.work().begin(), () -> 0) == Progress.RUNNING) {
+                    throw stuck(port, Progress.RUNNING, OUTAGES);
                 }
                 world.runFor(RETRY_MILLIS);
             }
@@ -172,56 +178,40 @@ public final class Recovery {
 
     private void requireQuickSurvival(Port port, Measure first) {
         long limit = 2 * first.value().orElseThrow() + slackMillis;
-        for (int tries = 1; ; tries++) {
+        String problem = FixedText.of("a brief outage of ", port.name(), " did more harm than at first");
+        for (int tries = 1; tries <= TRIES_OF_LAST_OUTAGE; tries++) {
             long since = resumeRecording("after " + OUTAGES + " outages, " + port.name() + " fails once more");
-            Measure last = survive(port, port.faults().getFirst(), briefMillis, OUTAGES);
-            if (last.meets(limit) || tries == TRIES_OF_LAST_OUTAGE) {
-                requireAsGood(
-                        first,
-                        last,
-                        limit,
-                        FixedText.of("A brief outage of ", port.name(), " did more harm than at first"),
-                        since);
+            Measure last = survive(port, 0, briefMillis, OUTAGES);
+            if (last.meets(limit)) {
                 return;
+            } else if (tries == TRIES_OF_LAST_OUTAGE) {
+                throw worse(problem, first, last, limit).since(since);
             }
         }
     }
 
-    private static void requireAsGood(Measure before, Measure after, long limit, String problem, long sinceMillis) {
-        if (!after.meets(limit)) {
-            String statement = FixedText.of(
-                    problem, " after many outages and a minute without faults. The test measured ", before.what(), ".");
-            String values = " Before the faults: %s. After them: %s. Required: at %s %s."
-                    .formatted(before.valueInWords(), after.valueInWords(), before.isCost() ? "most" : "least", limit);
-            throw Violation.of("recovery", statement, statement + values)
-                    .withHint(HINT)
-                    .since(sinceMillis);
-        }
+    private static Violation worse(String problem, Measure before, Measure after, long limit) {
+        String statement = FixedText.of("After ", HISTORY, ", ", problem, ". The test measured ", before.what(), ".");
+        String values = " Before the faults: %s. After them: %s. Required: at %s %s."
+                .formatted(before.valueInWords(), after.valueInWords(), before.isCost() ? "most" : "least", limit);
+        return Violation.of("recovery", statement, statement + values).withHint(HINT);
     }
 
-    private Measure surviveBriefOutage(Port port) {
-        return survive(port, port.faults().getFirst(), briefMillis, 0);
-    }
-
-    /** Makes requests until one is served after a call has failed. The outage waits for that call, so it cannot be missed. */
-    private Measure survive(Port port, Fault fault, long millis, int earlierOutages) {
+    /** Makes requests until one is served after a call has failed. The outage waits for that call, so it always strikes. */
+    private Measure survive(Port port, int turn, long millis, int earlierOutages) {
+        long start = world.nowMillis();
         long[] began = {-1};
-        world.outages()
-                .begin(
-                        call -> {
-                            if (!port.calls().test(call)) {
-                                return false;
-                            }
-                            began[0] = began[0] < 0 ? world.nowMillis() : began[0];
-                            return world.nowMillis() < began[0] + millis;
-                        },
-                        fault,
-                        Integer.MAX_VALUE);
-        long deadline = world.nowMillis() + millis + PATIENCE_MILLIS;
+        Predicate<PortCall> isDuringOutage = _ -> {
+            began[0] = began[0] < 0 ? world.nowMillis() : began[0];
+            return world.nowMillis() < began[0] + millis;
+        };
+        Fault fault = port.faults().get(turn % port.faults().size());
+        world.outages().begin(port.calls().and(isDuringOutage), fault, Integer.MAX_VALUE);
+        LongSupplier deadline = () -> Math.max(start, began[0]) + millis + PATIENCE_MILLIS;
         Supplier<Progress> progress = port.work().begin();
-        while (await(progress, millis + PATIENCE_MILLIS) != Progress.SERVED || began[0] < 0) {
-            if (world.nowMillis() >= deadline) {
-                throw stuck(port, progress, earlierOutages);
+        while (await(progress, deadline) != Progress.SERVED || began[0] < 0) {
+            if (world.nowMillis() >= deadline.getAsLong()) {
+                throw stuck(port, progress.get(), earlierOutages);
             }
             world.runFor(RETRY_MILLIS);
             progress = port.work().begin();
@@ -232,36 +222,32 @@ public final class Recovery {
         return Measure.atMost(SURVIVAL, survivalMillis, Long.MAX_VALUE);
     }
 
-    private Progress await(Supplier<Progress> progress, long maxMillis) {
+    /** Waits for two minutes, or until the deadline if that is later. */
+    private Progress await(Supplier<Progress> progress, LongSupplier deadlineMillis) {
         long start = world.nowMillis();
-        while (progress.get() == Progress.RUNNING && world.nowMillis() < start + maxMillis) {
+        while (progress.get() == Progress.RUNNING
+                && world.nowMillis() < Math.max(start + PATIENCE_MILLIS, deadlineMillis.getAsLong())) {
             world.runFor(Math.max(5, (world.nowMillis() - start) / 8));
         }
         return progress.get();
     }
 
     /** Records a little more of the run, so that the replay shows what the system does instead of serving. */
-    private Violation stuck(Port port, Supplier<Progress> progress, int earlierOutages) {
+    private Violation stuck(Port port, Progress last, int earlierOutages) {
         world.outages().end();
         long since = resumeRecording(port.name() + " has been working for two minutes");
-        Progress last = progress.get();
         if (last != Progress.RUNNING) {
             port.work().begin();
         }
         world.runFor(2_000);
-        String statement = FixedText.of(
-                "Although ",
-                port.name(),
-                " had been working for two minutes, ",
-                switch (last) {
-                    case RUNNING -> "a request that needs it had not finished.";
-                    case FAILED -> "requests that need it were still not served normally.";
-                    case SERVED -> "requests that need it did not call it.";
-                });
-        String details = " Outages of it that the system had survived before: ";
-        return Violation.of("recovery", statement, statement + details + earlierOutages + ".")
-                .withHint(HINT)
-                .since(since);
+        String problem = switch (last) {
+            case RUNNING -> "a request that needs it had not finished.";
+            case FAILED -> "requests that need it were still not served normally.";
+            case SERVED -> "requests that need it did not call it.";
+        };
+        String statement = FixedText.of("Although ", port.name(), " had been working for two minutes, ", problem);
+        String details = statement + " Before that, the system had survived " + earlierOutages + " outages of it.";
+        return Violation.of("recovery", statement, details).withHint(HINT).since(since);
     }
 
     private long resumeRecording(String mention) {

@@ -54,7 +54,7 @@ final class RecoveryTest {
     @Test
     void aBackoffThatIsNeverResetFailsAtTheLastOutage() {
         Violation violation = assertThrows(Violation.class, () -> run(this::retryWithBackoff));
-        assertTrue(violation.statement().startsWith("A brief outage of store did more harm"), violation.sentence());
+        assertTrue(violation.statement().contains("a brief outage of store did more harm"), violation.sentence());
         assertTrue(
                 violation.sentence().matches(".* Before the faults: 1\\d\\d\\. After them: 5\\d{3}\\. .*"),
                 violation.sentence());
@@ -108,7 +108,7 @@ final class RecoveryTest {
     void aServiceThatWasSlowMustNotBecomeMuchSlower() {
         Violation violation =
                 assertThrows(Violation.class, () -> run(() -> sleep(failures > 100 ? 600 : 300) && call()));
-        assertTrue(violation.statement().startsWith("Normal service did not return"), violation.sentence());
+        assertTrue(violation.statement().contains("normal service had not returned"), violation.sentence());
     }
 
     @Test
@@ -122,6 +122,17 @@ final class RecoveryTest {
         assertEquals(180, Measure.atMost("calls", 90, 100).orTwiceAsBefore().nextLimit());
         assertEquals(100, Measure.atMost("calls", 10, 100).orTwiceAsBefore().nextLimit());
         assertEquals(20, Measure.atLeast("rows", 40, 1_000).orTwiceAsBefore().nextLimit());
+    }
+
+    @Test
+    void patienceIsCountedFromTheEndOfTheOutage() {
+        run(() -> {
+            do {
+                sleep(90_000);
+            } while (!call());
+            return true;
+        });
+        assertEquals(121, failures);
     }
 
     private void run(BooleanSupplier get) {
