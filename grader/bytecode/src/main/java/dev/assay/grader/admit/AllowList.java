@@ -100,7 +100,7 @@ final class AllowList {
     static AllowList of(JUnitRuntime runtime) {
         return switch (runtime) {
             case DETERMINISTIC -> forJUnitLabs();
-            case THREADS -> forJUnitLabs().and("allow-list-threads.txt");
+            case THREADS -> forJUnitLabs().and("allow-list-threads.txt").and("allow-list-sockets.txt");
             case STANDARD -> forJUnitLabs().and("allow-list-threads.txt").and("allow-list-standard.txt")
                     .and("allow-list-exceptions.txt");
         };

@@ -51,6 +51,8 @@ import dev.assay.grader.weave.relocation.Relocation;
 import dev.assay.grader.weave.relocation.Substitutes;
 import dev.assay.grader.weave.threads.PrintStreamCalls;
 import dev.assay.grader.weave.threads.ShadowFields;
+import dev.assay.grader.weave.threads.SocketCalls;
+import dev.assay.grader.weave.threads.StreamMethods;
 import dev.assay.grader.weave.threads.ThreadClasses;
 import dev.assay.grader.weave.threads.ThreadHooks;
 import java.lang.classfile.ClassFile;
@@ -157,6 +159,7 @@ record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
         add(hooks, library, FreeInitializers::new);
         hooks.add(MethodEntryExit::new);
         hooks.add(plan -> new MonitorCalls(plan, hasThreads ? ThreadHooks.locks(plan) : MonitorCalls.areKept(plan)));
+        add(hooks, hasThreads && library, StreamMethods::new);
         hooks.add(Handlers::new);
         hooks.add(Allocations::new);
         hooks.add(_ -> new Remainders());
@@ -165,6 +168,7 @@ record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
         // Calls. A substitute is preferred to a metered copy, and a metered copy to a price.
         add(hooks, submission, _ -> new PrintStatements());
         add(hooks, hasThreads, PrintStreamCalls::new);
+        add(hooks, hasThreads && !library, SocketCalls::new);
         hooks.add(Clones::new);
         add(hooks, library, _ -> new MachineCalls());
         add(hooks, junit, _ -> new CustomLevels());

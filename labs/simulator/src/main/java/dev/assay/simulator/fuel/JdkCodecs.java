@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
@@ -11,6 +12,10 @@ public final class JdkCodecs {
     private static final int STEPS = 200;
     private static final int BUFFER_BYTES = 8_192;
 
+    private interface Call<T> {
+        T make() throws IOException;
+    }
+
     private JdkCodecs() {}
 
     /** The JDK's {@code InputStreamReader}. Its caller charges for reading. */
@@ -18,6 +23,39 @@ public final class JdkCodecs {
         public Decoder(InputStream in, Charset charset) {
             super(in, charset);
             Fuel.charge(STEPS, BUFFER_BYTES);
+        }
+
+        @Override
+        public int read() throws IOException {
+            return locked(super::read);
+        }
+
+        @Override
+        public int read(char[] into, int offset, int length) throws IOException {
+            return locked(() -> super.read(into, offset, length));
+        }
+
+        @Override
+        public boolean ready() throws IOException {
+            return locked(super::ready);
+        }
+
+        @Override
+        public void close() throws IOException {
+            locked(() -> {
+                super.close();
+                return null;
+            });
+        }
+
+        /** No thread may wait for the real monitor, which the JDK holds while the stream behind this reader blocks. */
+        private <T> T locked(Call<T> call) throws IOException {
+            Monitors.inStream(this, true);
+            try {
+                return call.make();
+            } finally {
+                Monitors.inStream(this, false);
+            }
         }
     }
 

@@ -28,6 +28,9 @@ public final class Monitors {
         /** Wakes one fiber, or all, that wait for the object. */
         default void wake(Object object, boolean all) {}
 
+        /** Takes or gives back the lock of a stream that the JDK really locks, if a fiber can wait inside it. */
+        default void inStream(Object object, boolean enters) {}
+
         /** Virtual nanoseconds since some moment. */
         default long nanoTime() {
             return 0;
@@ -101,6 +104,13 @@ public final class Monitors {
         Objects.requireNonNull(object);
         if (locks != null) {
             locks.wake(object, all);
+        }
+    }
+
+    /** See {@link Locks#inStream}. */
+    static void inStream(Object object, boolean enters) {
+        if (locks != null) {
+            locks.inStream(object, enters);
         }
     }
 

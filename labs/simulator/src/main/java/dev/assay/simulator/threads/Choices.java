@@ -19,6 +19,15 @@ public final class Choices {
     private static final int NUMBER_BITS = 18;
     private static final int CHOICE_BITS = 27;
 
+    /** Marks the keys of faults. They are counted apart, so that a fault stays in its place when a switch is removed. */
+    private static final int FAULT_KEY = 1 << (CHOICE_BITS - 1);
+
+    /** A run takes one in so many chances of a network fault, or none. */
+    private static final List<Integer> FAULT_RARITIES = List.of(0, 2, 2, 4, 8, 16, 32, 128);
+
+    /** Half of the faults are among this many first or last numbers, where a message has its length or its end mark. */
+    private static final int FAULT_EDGE = 8;
+
     /** One in this many minor points is treated as a scheduling point. */
     private static final int MINOR_RARITY = 16;
 
@@ -50,6 +59,11 @@ public final class Choices {
     private final SplittableRandom random;
     private final int rarity;
     private final boolean hasSpuriousWakeups;
+
+    /** A stream of its own, so that faults do not change which threads are drawn. */
+    private final SplittableRandom faults;
+
+    private final int faultRarity;
     private final Map<Long, Integer> planned = new HashMap<>();
     private final List<Long> deviations = new ArrayList<>();
     private Strategy strategy;
@@ -60,6 +74,8 @@ public final class Choices {
         strategy = replays ? Strategy.REPLAY : MIX.get(random.nextInt(MIX.size()));
         rarity = strategy == Strategy.RANDOM_WALK ? 1 << random.nextInt(3) : 4 << random.nextInt(5);
         hasSpuriousWakeups = !replays && random.nextInt(4) == 0;
+        faults = new SplittableRandom(~seed);
+        faultRarity = replays ? 0 : FAULT_RARITIES.get(faults.nextInt(FAULT_RARITIES.size()));
     }
 
     /** Random decisions, by a strategy that the seed selects. */
@@ -115,9 +131,28 @@ public final class Choices {
         long key = nextKey(current);
         boolean wakes = planned.containsKey(key) || (hasSpuriousWakeups && random.nextInt(4) != 0);
         if (wakes) {
-            record(key, current);
+            record(key, current.number);
         }
         return wakes;
+    }
+
+    /** Returns 0 for no network fault, or one of the numbers from 1 to the bound. */
+    int fault(ScheduledThread current, int bound) {
+        long key = (long) current.number << CHOICE_BITS | FAULT_KEY | current.faultChoices++;
+        int limit = Math.min(bound, (1 << NUMBER_BITS) - 1);
+        int fault = Math.min(planned.getOrDefault(key, 0), limit);
+        if (faultRarity > 0 && faults.nextInt(faultRarity) == 0) {
+            int nearEdge = faults.nextInt(Math.min(limit, FAULT_EDGE));
+            fault = switch (faults.nextInt(4)) {
+                case 0 -> 1 + nearEdge;
+                case 1 -> limit - nearEdge;
+                default -> 1 + faults.nextInt(limit);
+            };
+        }
+        if (fault > 0) {
+            record(key, fault);
+        }
+        return fault;
     }
 
     void demote(ScheduledThread thread) {
@@ -153,7 +188,7 @@ public final class Choices {
                             .orElse(usual);
         }
         if (chosen != usual) {
-            record(key, chosen);
+            record(key, chosen.number);
         }
         return chosen;
     }
@@ -163,9 +198,9 @@ public final class Choices {
         return (long) current.number << CHOICE_BITS | current.choices++;
     }
 
-    private void record(long key, ScheduledThread chosen) {
+    private void record(long key, int number) {
         if (deviations.size() <= MAX_DEVIATIONS) {
-            deviations.add((key << NUMBER_BITS | chosen.number) & Long.MAX_VALUE);
+            deviations.add((key << NUMBER_BITS | number) & Long.MAX_VALUE);
         }
     }
 }

@@ -31,16 +31,20 @@ final class Deadlocks {
         return Optional.empty();
     }
 
-    /** Describes waiting threads, those in the submission first. */
+    /** Describes waiting threads: first those in the submission, and last the servers that only wait for a client. */
     static ThreadFailure.Deadlock of(List<ScheduledThread> waiting) {
         List<ScheduledThread> shown = waiting.stream()
-                .sorted(Comparator.comparing(one -> Site.isTest(one.site)))
+                .sorted(Comparator.comparing(Deadlocks::isIdleServer).thenComparing(one -> Site.isTest(one.site)))
                 .limit(MAX_LINES)
                 .toList();
         String more = waiting.size() > MAX_LINES ? "\n  and " + (waiting.size() - MAX_LINES) + " more" : "";
         return new ThreadFailure.Deadlock(
                 shown.stream().map(Deadlocks::line).collect(Collectors.joining("\n")) + more,
                 Site.parse(shown.getFirst().site));
+    }
+
+    private static boolean isIdleServer(ScheduledThread thread) {
+        return thread.wait == ScheduledThread.Wait.CLIENT && thread.number > 0;
     }
 
     static String waitOf(ScheduledThread thread) {
@@ -51,6 +55,7 @@ final class Deadlocks {
         return switch (thread.wait) {
             case JOIN -> "waits for the end of " + thread.joined.clock.name;
             case PARK -> callee.isEmpty() ? "waits" : "waits for " + callee + " to return";
+            case SOCKET, CLIENT -> "waits in " + thread.socketCall;
             default -> thread.wait.text;
         };
     }

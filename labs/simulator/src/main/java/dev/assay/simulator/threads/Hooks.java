@@ -72,14 +72,14 @@ public final class Hooks {
     public static void field(Object object, String name, boolean isWrite) {
         Scheduler run = Scheduler.active;
         if (isChecked(run, isWrite)) {
-            record(run, name, isWrite);
+            recordPlain(run, name, isWrite);
             run.races.field(run.current.clock, object, name, isWrite, run.current.site);
         }
     }
 
     public static void volatileField(Object object, String name, boolean isWrite) {
         Scheduler run = Scheduler.active;
-        if (run.hasStartedThreads()) {
+        if (run.hasChoices()) {
             run.point(false);
             run.pace.hasChanged |= isWrite;
             record(run, name, isWrite);
@@ -97,7 +97,7 @@ public final class Hooks {
     public static void element(Object array, int index, boolean isWrite) {
         Scheduler run = Scheduler.active;
         if (array != null && isChecked(run, isWrite)) {
-            record(run, "an array element", isWrite);
+            recordPlain(run, "an array element", isWrite);
             run.races.element(run.current.clock, array, index, isWrite, run.current.site);
         }
     }
@@ -116,7 +116,7 @@ public final class Hooks {
             run.streamedArray = array;
             run.streamedFrom = from;
             if (isChecked(run, false)) {
-                record(run, "an array element", false);
+                recordPlain(run, "an array element", false);
             }
         }
     }
@@ -174,16 +174,27 @@ public final class Hooks {
         Scheduler.active.endOptimisticReads();
     }
 
-    /** A block in a copy of {@code java.io} begins or ends. Its monitor orders accesses, but excludes no thread. */
+    /** A block in a copy of {@code java.io} begins or ends. Until a thread can wait inside, it only orders accesses. */
     public static void streamMonitor(Object lock, boolean enters) {
-        if (lock instanceof Shadowed) {
+        if (Scheduler.active.sockets.areUsed) {
+            socketStreamMonitor(lock, enters);
+        } else if (lock instanceof Shadowed) {
             ordered(lock, 0, enters, !enters);
+        }
+    }
+
+    /** A lock of a stream that matters only once a thread can wait for a socket while it holds the lock. */
+    public static void socketStreamMonitor(Object lock, boolean enters) {
+        if (Scheduler.active.sockets.areUsed && Scheduler.active.tracksOrder()) {
+            writerMonitor(lock, enters);
         }
     }
 
     /** Like {@link #streamMonitor}, but excludes other threads, which can run while a writer calls a {@code toString}. */
     public static void writerMonitor(Object lock, boolean enters) {
-        if (enters) {
+        if (enters && Scheduler.active.sockets.areUsed) {
+            Monitor.of(lock).enterInStream(Scheduler.active);
+        } else if (enters) {
             Monitor.of(lock).enter(Scheduler.active);
         } else {
             new Monitor.Locks().exit(lock);
@@ -233,6 +244,13 @@ public final class Hooks {
             run.point(!isWrite && !run.current.isNewCall);
         }
         return !mayRace;
+    }
+
+    /** Plain accesses would bury a conversation between sockets, and explain nothing unless threads switch at them. */
+    private static void recordPlain(Scheduler run, String name, boolean isWrite) {
+        if (!run.sockets.areUsed || run.policy == RacePolicy.ADVICE) {
+            record(run, name, isWrite);
+        }
     }
 
     private static void record(Scheduler run, String name, boolean isWrite) {

@@ -13,9 +13,13 @@ import java.util.Optional;
 /** The monitor of an object. For the library's exclusive locks, it only records the owner. */
 final class Monitor {
     private static final int BYTES = 100;
+    private static final int STREAM_STEPS = 10;
 
     ScheduledThread owner;
     HeldLock held;
+
+    /** Whether a stream has taken it in a run with sockets. Traces and reports of races then leave it out. */
+    boolean isInStream;
 
     private final Shadow shadow;
     private final Class<?> type;
@@ -59,6 +63,11 @@ final class Monitor {
             } else {
                 wakeOne(run, waiters);
             }
+        }
+
+        @Override
+        public void inStream(Object object, boolean enters) {
+            Hooks.socketStreamMonitor(object, enters);
         }
 
         @Override
@@ -111,6 +120,18 @@ final class Monitor {
     void enter(Scheduler run) {
         if (owner != run.current) {
             acquire(run);
+        }
+        holds++;
+    }
+
+    /** Like {@link #enter}, for the lock inside a stream. */
+    void enterInStream(Scheduler run) {
+        if (owner != run.current) {
+            awaitRelease(run);
+            Fuel.charge(STREAM_STEPS);
+            owner = run.current;
+            held = new HeldLock(number, type, owner.site);
+            isInStream = true;
         }
         holds++;
     }
@@ -171,6 +192,11 @@ final class Monitor {
     }
 
     private void acquire(Scheduler run) {
+        awaitRelease(run);
+        setOwner(run.current);
+    }
+
+    private void awaitRelease(Scheduler run) {
         ScheduledThread self = run.current;
         while (owner != null) {
             entrants.add(self);
@@ -178,13 +204,17 @@ final class Monitor {
             run.block(ScheduledThread.Wait.MONITOR, Scheduler.FOREVER);
         }
         self.clock.acquire(shadow);
-        setOwner(self);
     }
 
     private void release(Scheduler run) {
         owner.clock.release(shadow);
         holds = 0;
-        setOwner(null);
+        if (isInStream) {
+            isInStream = false;
+            owner = null;
+        } else {
+            setOwner(null);
+        }
         wakeOne(run, entrants);
     }
 

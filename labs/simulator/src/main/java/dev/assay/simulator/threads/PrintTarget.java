@@ -42,7 +42,10 @@ public final class PrintTarget extends OutputStream {
     public static void awaitTurn(Object receiver) {
         if (receiver instanceof PrintStream && Scheduler.active.isConcurrent()) {
             Monitor monitor = (Monitor) Scheduler.active.races.shadows.of(receiver).monitor;
-            if (monitor != null && monitor.owner != null) {
+            if (monitor != null && monitor.isInStream) {
+                Hooks.writerMonitor(receiver, true);
+                Hooks.writerMonitor(receiver, false);
+            } else if (monitor != null && monitor.owner != null) {
                 monitor.enterAndExit(Scheduler.active);
             }
         }

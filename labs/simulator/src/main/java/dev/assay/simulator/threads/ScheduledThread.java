@@ -15,6 +15,8 @@ final class ScheduledThread {
         NOTIFY("waits for notify"),
         JOIN("waits for a thread to end"),
         PARK("waits"),
+        SOCKET("waits in a socket call"),
+        CLIENT("waits for a client"),
         SLEEP("sleeps");
 
         final String text;
@@ -41,6 +43,9 @@ final class ScheduledThread {
     /** The monitor on which it has called {@code wait}, until it owns it again. */
     Monitor awaited;
 
+    /** Such as "accept on port 8080"; null until its latest socket call has had to wait. */
+    String socketCall;
+
     ScheduledThread joined;
     boolean hasTimeout;
     long deadlineNanos = Scheduler.FOREVER;
@@ -60,6 +65,7 @@ final class ScheduledThread {
     boolean readsOptimistically;
 
     int choices;
+    int faultChoices;
     int forcedSwitches;
     int pollsUntilChoice;
     int chargedDepth;
@@ -71,5 +77,9 @@ final class ScheduledThread {
     ScheduledThread(int number, ThreadClock clock) {
         this.number = number;
         this.clock = clock;
+    }
+
+    boolean waitsForSocket() {
+        return wait == Wait.SOCKET || wait == Wait.CLIENT;
     }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** One run of a test. The test's own thread stays on the JVM thread that JUnit uses, and resumes the fibers of all others. */
+/** One run of a test. Whenever the test's own thread is suspended, the JVM thread under it resumes the others. */
 public final class Scheduler {
     /** How many threads may be alive at once. */
     public static final int MAX_THREADS = 4_000;
@@ -63,6 +63,8 @@ public final class Scheduler {
     final Pace pace;
     final RaceDetector races = new RaceDetector(this::found);
     final LibraryState library = new LibraryState();
+    final SocketWaits sockets = new SocketWaits(this);
+    final TestFiber testFiber = new TestFiber();
     ScheduledThread current = new ScheduledThread(0, RaceDetector.first());
 
     /** How many class initializers are running. They are neither preempted nor checked for races. */
@@ -194,6 +196,13 @@ public final class Scheduler {
                 : Optional.of(Deadlocks.of(waiting));
     }
 
+    /** Whether the run was stopped because its threads kept waiting, for good or beside a periodic timer. */
+    public boolean isHanging() {
+        return failure instanceof ThreadFailure.Deadlock
+                || failure instanceof ThreadFailure.Overdue
+                || (failure == null && main.wait != null && wasMostlyIdle());
+    }
+
     /** Whether every thread was waiting for most of the virtual time, as is the case beside a periodic timer. */
     public boolean wasMostlyIdle() {
         return idleNanos > busyNanos;
@@ -233,8 +242,17 @@ public final class Scheduler {
         return wokeSpuriously;
     }
 
-    public boolean hasStartedThreads() {
-        return started > 0;
+    /** Whether the run has started a thread or used a socket, so that another schedule could end differently. */
+    public boolean hasChoices() {
+        return started > 0 || sockets.areUsed;
+    }
+
+    public SocketWaits sockets() {
+        return sockets;
+    }
+
+    public boolean hasUsedSockets() {
+        return sockets.areUsed;
     }
 
     /** Whether the next run needs freshly loaded classes. */
@@ -244,12 +262,17 @@ public final class Scheduler {
 
     /** Whether accesses and scheduling points matter now. */
     boolean isConcurrent() {
-        return started > 0 && initializers == 0 && !isStopped;
+        return hasChoices() && initializers == 0 && !isStopped;
+    }
+
+    /** Whether another thread could run now. */
+    boolean canSwitch() {
+        return isConcurrent() && runnable.size() > 1;
     }
 
     /** Whether synchronization creates happens-before edges now. */
     boolean tracksOrder() {
-        return started > 0 && libraryInitializers == 0 && !isStopped;
+        return hasChoices() && libraryInitializers == 0 && !isStopped;
     }
 
     int platformThreads(SimulatedThreadGroup group) {
@@ -408,7 +431,10 @@ public final class Scheduler {
         current.wait = reason;
         current.hasTimeout = nanos != FOREVER;
         if (isRecording()) {
-            record(Deadlocks.waitOf(current));
+            boolean waitsInStream = current.wanted != null && current.wanted.isInStream;
+            if (!waitsInStream && !current.waitsForSocket()) {
+                record(Deadlocks.waitOf(current));
+            }
             // Too slow for every run. The message of a failure comes from its recorded run.
             current.testLines = current == main ? TestLines.of(new Throwable().getStackTrace()) : Optional.empty();
         }
@@ -430,14 +456,17 @@ public final class Scheduler {
     }
 
     private void wakeDue() {
+        sockets.runIdleActions(false);
         while (!timed.isEmpty() && timed.first().deadlineNanos <= VirtualClock.elapsedNanos()) {
             busyPoints = 0;
-            hasTestTimedOut |= timed.first() == main && main.wait != ScheduledThread.Wait.SLEEP;
+            hasTestTimedOut |=
+                    timed.first() == main && main.wait != ScheduledThread.Wait.SLEEP && !main.waitsForSocket();
             wake(timed.pollFirst());
         }
     }
 
     private ScheduledThread successor() {
+        sockets.runIdleActions(runnable.isEmpty());
         if (runnable.isEmpty()) {
             if (timed.isEmpty()) {
                 throw fail(lockCycle().orElseGet(() -> Deadlocks.of(alive)));
@@ -464,14 +493,19 @@ public final class Scheduler {
         self.chargedDepth = Math.max(depth, self.chargedDepth);
         turnPoints = 0;
         current = next;
-        if (self != main) {
+        if (self == main) {
+            testFiber.outside(this::resumeOthers);
+        } else {
             fibers.park();
-        }
-        while (self == main && current != main) {
-            current.fiber.resume();
         }
         Fuel.restore(depth);
         Fuel.check();
+    }
+
+    private void resumeOthers() {
+        while (current != main) {
+            current.fiber.resume();
+        }
     }
 
     /** Reports the race, if any, of reads that the current thread did not validate after all. */

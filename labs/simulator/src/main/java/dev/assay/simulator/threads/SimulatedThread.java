@@ -282,6 +282,7 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
                         : Thread.State.RUNNABLE;
             case MONITOR -> Thread.State.BLOCKED;
             case SLEEP -> Thread.State.TIMED_WAITING;
+            case SOCKET, CLIENT -> isVirtual ? Thread.State.WAITING : Thread.State.RUNNABLE;
             default -> scheduled.hasTimeout ? Thread.State.TIMED_WAITING : Thread.State.WAITING;
         };
     }

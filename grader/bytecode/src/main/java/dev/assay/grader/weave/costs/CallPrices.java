@@ -116,6 +116,7 @@ public record CallPrices(ClassOwnership ownership) {
             case "java/text/DecimalFormat", "java/text/NumberFormat", "java/text/Format" -> List.of("NumberCosts$Format");
             case "java/time/format/DateTimeFormatter", "java/time/format/DateTimeFormatterBuilder" -> List.of("DateFormatCosts");
             case "java/util/Locale" -> List.of("LocaleCosts");
+            case "java/net/DatagramPacket" -> List.of("PacketCosts");
             case "java/io/PrintStream" -> List.of("StreamCosts$Printing", "RangeCosts");
             case "java/io/OutputStream", "java/io/FilterOutputStream" -> List.of("StreamCosts");
             case "java/lang/Boolean" -> List.of("NumberCosts$Truth");

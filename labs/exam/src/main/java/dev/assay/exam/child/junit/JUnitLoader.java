@@ -34,6 +34,7 @@ final class JUnitLoader extends ClassLoader {
     private static final String EXTENSIONS = "META-INF/services/org.junit.jupiter.api.extension.Extension";
     private static final String CLASS = ".class";
 
+    final StartUpCost startUp = new StartUpCost();
     private final SortedMap<String, byte[]> entries;
     private final List<String> prefixes;
     private final Optional<PrivateFolder> folder;
@@ -81,7 +82,9 @@ final class JUnitLoader extends ClassLoader {
         if (bytes.isPresent()) {
             byte[] code =
                     folder.flatMap(_ -> ChannelStreams.redirected(bytes.get())).orElse(bytes.get());
-            return defineClass(name, code, 0, code.length);
+            Class<?> defined = defineClass(name, code, 0, code.length);
+            startUp.defined(defined, code.length);
+            return defined;
         }
         boolean isCalledByRewrittenCode = name.startsWith(TIMEOUTS)
                 || name.equals(UnsupportedCall.class.getName())

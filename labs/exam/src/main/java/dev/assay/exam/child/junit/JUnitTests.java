@@ -17,6 +17,7 @@ import dev.assay.simulator.fuel.HeapLimit;
 import dev.assay.simulator.fuel.junit.CoverageProbes;
 import dev.assay.simulator.fuel.junit.RunningTest;
 import dev.assay.simulator.text.PrintLog;
+import dev.assay.simulator.threads.TestFiber;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -234,7 +235,11 @@ public final class JUnitTests {
 
         Properties properties = (Properties) System.getProperties().clone();
         try {
-            launch(test, listener, loader.get());
+            if (test.threads().isPresent()) {
+                TestFiber.run(() -> launch(test, listener, loader.get()));
+            } else {
+                launch(test, listener, loader.get());
+            }
         } catch (Throwable thrown) {
             if (thrown instanceof OutOfMemoryError) {
                 releaseClasses();

@@ -37,12 +37,16 @@ record NetworkReport(Loopback loopback) {
     /** Explains a failure's timeout, which code may have wrapped or caught, and names the ports that it has missed. */
     Finished withCauses(Finished result, boolean threwTimeout) {
         String timeout = loopback.stallAtTimeout()
-                .filter(stall -> threwTimeout
-                        || stall.threadId() == Thread.currentThread().threadId())
+                .filter(stall -> threwTimeout || loopback.isOfTestThread(stall))
                 .map(stall -> explain(stall, true, " when a read timed out"))
                 .orElseGet(() -> threwTimeout ? explain(loopback.stall(), true, "") : "");
         String causes = lines(loopback.missedPorts()) + (result.status() == Finished.Status.FAILED ? timeout : "");
         return result.status() == Finished.Status.PASSED ? result : result.saying(result.message() + causes);
+    }
+
+    /** For a run of the threads runtime that hangs. The scheduler has listed the waiting threads already. */
+    Finished withCausesOfHang(Finished result) {
+        return result.saying(result.message() + lines(loopback.stall().causes()) + lines(loopback.missedPorts()));
     }
 
     private static String explain(Stall stall, boolean withCauses, String when) {

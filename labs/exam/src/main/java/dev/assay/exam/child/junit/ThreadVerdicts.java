@@ -20,13 +20,17 @@ final class ThreadVerdicts {
     private static final String RACE =
             "Two threads used the same variable without synchronization, and at least one of them wrote it.";
 
+    private static final String SOCKET_HINT =
+            "Check that each message is complete and flushed, that a thread reads it, that a"
+                    + " datagram without a reply is sent again, and that no thread waits for a socket while it holds a lock.";
+
     private ThreadVerdicts() {}
 
     static Finished of(Finished result, Scheduler run, boolean isHidden, DeclaredStatements statements) {
         Optional<ThreadFailure> failure =
                 run.failure().or(() -> result.status() == Finished.Status.PASSED ? Optional.empty() : run.lockCycle());
         Finished decided = failure.map(
-                        one -> TestResult.failed(result.testId(), verdict(one, statements), result.fuelSpent()))
+                        one -> TestResult.failed(result.testId(), verdict(one, run, statements), result.fuelSpent()))
                 .orElseGet(() -> withUnfinishedWaits(result, run));
         if (decided.status() == Finished.Status.PASSED) {
             return result.observing(seen -> seen.tolerating(run.toleratedRace()
@@ -78,7 +82,7 @@ final class ThreadVerdicts {
                 result.fuelSpent());
     }
 
-    private static Verdict verdict(ThreadFailure failure, DeclaredStatements statements) {
+    private static Verdict verdict(ThreadFailure failure, Scheduler run, DeclaredStatements statements) {
         return switch (failure) {
             case ThreadFailure.DataRace(Race race) ->
                 at(race.site(), ExaminationOrder.Threads.DATA_RACE, race.message())
@@ -91,7 +95,9 @@ final class ThreadVerdicts {
                 at(site, "DEADLOCK", "These threads wait forever:\n" + waits)
                         .stating(
                                 "Threads waited forever, because no other thread could wake them.",
-                                "Check that every wait is ended by a signal on every path, and that locks are always released and taken in one order.");
+                                run.hasUsedSockets()
+                                        ? SOCKET_HINT
+                                        : "Check that every wait is ended by a signal on every path, and that locks are always released and taken in one order.");
             case ThreadFailure.Overdue(ThreadFailure.Deadlock(String waits, Site site)) -> {
                 String text = "The test was still waiting long after its timeout.";
                 yield at(site, FaultAttribution.ASSERTION, text + " These threads were waiting:\n" + waits)

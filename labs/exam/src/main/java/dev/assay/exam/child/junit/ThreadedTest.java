@@ -31,6 +31,14 @@ public final class ThreadedTest {
     private static final int MIN_SCHEDULES = 20;
     private static final int MAX_SHRINK_RUNS = 150;
 
+    /** The same two budgets for the class files of libraries, which each schedule starts again. */
+    private static final long SEARCH_START_UP_BYTES = 20_000_000;
+
+    private static final long MAX_SEARCH_START_UP_BYTES = 100_000_000;
+
+    /** Starting so many bytes of class files may take as long as one event of a simulation. */
+    private static final int START_UP_BYTES_PER_EVENT = 10;
+
     /** JUnit's own work in one run, which the CPU-time backstop has to know about. */
     private static final int EVENTS_PER_RUN = 6_000;
 
@@ -50,6 +58,7 @@ public final class ThreadedTest {
     private JUnitLoader loader;
 
     private long spent;
+    private long startUpBytes;
 
     /**
      * What is needed to repeat a run.
@@ -78,7 +87,7 @@ public final class ThreadedTest {
     }
 
     /** One run. It is inconclusive if the scheduler could not continue it. */
-    private record Run(Finished result, Plan plan, boolean hasThreads, boolean isInconclusive, long busyNanos) {
+    private record Run(Finished result, Plan plan, boolean hasChoices, boolean isInconclusive, long busyNanos) {
         boolean hasPassed() {
             return result.status() == Finished.Status.PASSED;
         }
@@ -110,10 +119,7 @@ public final class ThreadedTest {
         List<Run> passed = new ArrayList<>();
         List<Run> inconclusive = new ArrayList<>();
         long slowSteps = 0;
-        for (int index = 0;
-                index < schedules
-                        && spent / order.seedFactor() < (index < MIN_SCHEDULES ? MAX_SEARCH_FUEL : SEARCH_FUEL);
-                index++) {
+        for (int index = 0; index < schedules && canAffordSchedule(index); index++) {
             Run run = confirmed(once(
                     new Plan(Mix.of(order.rootSeedOf(test), test.id(), index), FROM_SEED, slowSteps),
                     Optional.empty()));
@@ -122,7 +128,7 @@ public final class ThreadedTest {
                 return failed(run, index);
             }
             (run.hasPassed() ? passed : inconclusive).add(run);
-            if (!run.hasThreads()) {
+            if (!run.hasChoices()) {
                 break;
             }
         }
@@ -142,7 +148,7 @@ public final class ThreadedTest {
             Reach reach = new Reach(CountedWork.steps() - workBefore, List.of(), List.of());
             result = result.observing(seen -> seen.exploring(reach));
         }
-        if (order.traces() == Tracing.ALL && passed.getFirst().hasThreads()) {
+        if (order.traces() == Tracing.ALL && passed.getFirst().hasChoices()) {
             TestResult shown = recorded(passed.getFirst().plan(), 0);
             if (shown.finished().status() == Finished.Status.PASSED) {
                 return new TestResult(
@@ -152,10 +158,21 @@ public final class ThreadedTest {
         return new TestResult(result, Optional.empty());
     }
 
+    private boolean canAffordSchedule(int index) {
+        boolean isAmongFirst = index < MIN_SCHEDULES;
+        long maxFuel = isAmongFirst ? MAX_SEARCH_FUEL : SEARCH_FUEL;
+        long maxBytes = isAmongFirst ? MAX_SEARCH_START_UP_BYTES : SEARCH_START_UP_BYTES;
+        return spent / order.seedFactor() < maxFuel && startUpBytes / order.seedFactor() < maxBytes;
+    }
+
+    private boolean canAffordShrinking() {
+        return spent < SEARCH_FUEL && startUpBytes < MAX_SEARCH_START_UP_BYTES;
+    }
+
     /** Repeats a failed run with the slow clock if the fast one may have caused the failure. */
     private Run confirmed(Run fast) {
         if (fast.result().status() != Finished.Status.FAILED
-                || !fast.hasThreads()
+                || !fast.hasChoices()
                 || fast.isInconclusive()
                 || fast.plan().slowSteps() > 0
                 || fast.busyNanos() < NEGLIGIBLE_NANOS) {
@@ -171,7 +188,7 @@ public final class ThreadedTest {
 
     private TestResult failed(Run run, int index) {
         tests.charge(run.result(), budget);
-        if (!run.hasThreads()) {
+        if (!run.hasChoices()) {
             return new TestResult(run.result(), Optional.empty());
         }
         boolean wantsTrace = order.withTraces() && !ReachedStubs.isOnlyUnwritten(order.traces());
@@ -193,10 +210,11 @@ public final class ThreadedTest {
     private Plan shrunk(Run failed) {
         Plan best = failed.plan();
         spent = 0;
+        startUpBytes = 0;
         int runs = 0;
         for (int size = best.deviations().size(); size > 0; size /= 2) {
             int from = 0;
-            while (from < best.deviations().size() && runs++ < MAX_SHRINK_RUNS && spent < SEARCH_FUEL) {
+            while (from < best.deviations().size() && runs++ < MAX_SHRINK_RUNS && canAffordShrinking()) {
                 List<Long> fewer = new ArrayList<>(best.deviations());
                 fewer.subList(from, Math.min(from + size, fewer.size())).clear();
                 Run run = once(best.with(fewer), Optional.empty());
@@ -227,18 +245,23 @@ public final class ThreadedTest {
         PrintLog.beginTest();
         trace.ifPresent(one -> PrintLog.beginSystem(text -> one.printed(scheduler.runningThread(), text)));
         try {
-            Finished result = ThreadVerdicts.of(
-                            tests.run(test, budget, plan.seed(), () -> classes, scheduler::stop),
-                            scheduler,
-                            test.isHidden(),
-                            tests.statements())
-                    .printing(TestOutputs.current());
+            ScheduledSockets sockets = ScheduledSockets.begin(
+                    scheduler, test.threads().orElseThrow().faults());
+            Finished verdict = ThreadVerdicts.of(
+                    tests.run(test, budget, plan.seed(), () -> classes, scheduler::stop),
+                    scheduler,
+                    test.isHidden(),
+                    tests.statements());
+            Finished result = sockets.explain(verdict, tests.threwTimeout()).printing(TestOutputs.current());
             spent += result.fuelSpent();
+            long startedBytes = classes.startUp.takeBytes();
+            startUpBytes += startedBytes;
+            CountedWork.events((int) (startedBytes / START_UP_BYTES_PER_EVENT));
             loader = scheduler.hasUsedStatics() || result.status() == Finished.Status.SPENT ? null : classes;
             return new Run(
                     ConsoleRun.described(result),
                     plan.with(choices.deviations().orElse(FROM_SEED)),
-                    scheduler.hasStartedThreads(),
+                    scheduler.hasChoices(),
                     scheduler.failure().orElse(null) instanceof ThreadFailure.WaitInInitializer,
                     scheduler.busyNanos());
         } finally {

@@ -52,6 +52,7 @@ final class Addresses {
     }
 
     private static InetAddress loopbackFor(InetSocketAddress address) {
-        return address.getAddress() instanceof Inet6Address ? IPV6 : IPV4;
+        // An address remembers its name once it was asked for it, so a shared one would tell a test about earlier ones.
+        return InetAddress.ofLiteral(address.getAddress() instanceof Inet6Address ? "::1" : "127.0.0.1");
     }
 }

@@ -44,13 +44,19 @@ final class ByteQueue {
         sources.forEach(source -> move(source, free));
     }
 
-    /** Returns how many bytes the targets have taken. */
-    int moveTo(List<ByteBuffer> targets) {
-        int before = size();
+    /** Some of the bytes, as a trace shows them. */
+    String show(int from, int count) {
+        return ShownBytes.of(bytes.slice(bytes.position() + from, count));
+    }
+
+    /** Moves as many of the first {@code count} bytes as the targets take. */
+    void moveTo(List<ByteBuffer> targets, int count) {
+        int end = bytes.limit();
+        bytes.limit(bytes.position() + count);
         targets.forEach(target -> move(bytes, target));
+        bytes.limit(end);
         if (size() == 0) {
             bytes = bytes.capacity() > MAX_IDLE_BYTES ? ByteBuffer.allocate(0) : bytes.limit(0);
         }
-        return before - size();
     }
 }

@@ -10,10 +10,11 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.Queue;
+import java.util.function.Supplier;
 
 /** One end of a TCP connection. What it sends is in the peer's buffer at once, and it ends as Linux's does. */
 final class Connection extends Endpoint {
@@ -31,8 +32,20 @@ final class Connection extends Endpoint {
         RESET
     }
 
+    /** The bytes from this position in the stream on do not arrive before this time. */
+    private record LateData(long position, long dueNanos) {}
+
     /** Keeps the writes of several threads from interleaving while they wait for room. */
-    private final Lock writing = new ReentrantLock();
+    private final Threading.Mutex writing = network.threading.newMutex();
+
+    /** Each orders one kind of call on this end before the peer's calls that see its effect. */
+    final Witness.Order connecting = network.witness.newOrder();
+
+    private final Witness.Order sending = network.witness.newOrder();
+    private final Witness.Order ending = network.witness.newOrder();
+
+    /** The parts of {@link #unread} that a fault has delayed, oldest first. */
+    private final Queue<LateData> late = new ArrayDeque<>(0);
 
     private State state = State.NEW;
     private boolean hasPeerFinished;
@@ -79,12 +92,13 @@ final class Connection extends Endpoint {
             requireOpen();
             remote = to;
             state = State.CONNECTING;
+            connecting.publish();
             if (tryConnect()) {
                 return;
             }
         }
         // A server that starts listening during this look is found below.
-        boolean mayBeStarting = network.startingServers.isAnotherThreadActive();
+        boolean mayBeStarting = network.threading.mayBeStartingServer();
         synchronized (network) {
             if (!isClosed && !tryConnect() && !(mayBeStarting && network.startingServers.hold(this))) {
                 refuse();
@@ -104,6 +118,7 @@ final class Connection extends Endpoint {
             peer.isServerEnd = true;
             peer.local = Addresses.unnamed(remote);
             peer.remote = Addresses.source(from, remote);
+            network.witness.record(() -> "opens connection " + number + " to port " + remote.getPort());
         }
         return listener.isPresent();
     }
@@ -138,48 +153,91 @@ final class Connection extends Endpoint {
         Network.Attempt<State> attempt = () -> state == State.CONNECTING ? Optional.empty() : Optional.of(state);
         State reached = await(wait, "connect", SelectionKey.OP_CONNECT, attempt)
                 .orElse(wait.blocks() ? State.REFUSED : State.CONNECTING);
-        if (reached == State.REFUSED) {
-            synchronized (network) {
+        if (reached == State.CONNECTING) {
+            return false;
+        }
+        synchronized (network) {
+            network.tcp.changesOf(remote.getPort()).observe();
+            if (reached == State.REFUSED) {
                 network.tcp.missed(remote, "A connection to port %d was refused. Listening ports at that time: %s.");
+                network.witness.record(() -> "finds no listener on port " + remote.getPort());
+                throw new ConnectException("Connection refused");
             }
-            throw new ConnectException("Connection refused");
-        }
-        if (reached != State.CONNECTING) {
             local = peer.remote;
+            ownChanges.publish();
         }
-        return reached != State.CONNECTING;
+        return true;
     }
 
     /** Returns the number of bytes, -1 at the end of the input, or empty if none has arrived in time. */
     Optional<Integer> read(List<ByteBuffer> targets, Wait wait) throws IOException {
         Optional<Integer> result = await(wait, "read", SelectionKey.OP_READ, () -> {
             if (hasReadReset) {
+                peer.ending.observe();
                 throw new SocketException("Connection reset");
             } else if (isInputShut) {
                 return Optional.of(-1);
-            } else if (unread.size() > 0 || ByteQueue.remaining(targets) == 0) {
-                int count = unread.moveTo(targets);
-                peer.changed.fire();
-                network.atTimeout = network.atTimeout.filter(
-                        stall -> stall.threadId() != Thread.currentThread().threadId());
-                return Optional.of(count);
-            } else if (isResetUnreported) {
+            } else if (arrivedBytes() > 0 || ByteQueue.remaining(targets) == 0) {
+                return Optional.of(take(targets));
+            } else if (unread.size() > 0 || !(hasPeerFinished || state == State.RESET)) {
+                return Optional.empty();
+            }
+            peer.ending.observe();
+            if (isResetUnreported) {
                 isResetUnreported = false;
                 hasReadReset = true;
                 throw new SocketException("Connection reset");
             }
-            return hasPeerFinished || state == State.RESET ? Optional.of(-1) : Optional.empty();
+            return Optional.of(-1);
         });
         if (result.isEmpty() && wait.blocks()) {
             network.readTimedOut(this);
+        } else if (result.orElse(0) < 0) {
+            network.witness.record(() -> "reads the end of the stream from " + label());
         }
         return result;
     }
 
+    private int take(List<ByteBuffer> targets) {
+        int count = (int) Math.min(arrivedBytes(), ByteQueue.remaining(targets));
+        network.witness.record(() -> "reads " + unread.show(0, count) + " from " + label());
+        unread.moveTo(targets, count);
+        peer.sending.observe();
+        peer.changed.fire();
+        network.atTimeout = network.atTimeout.filter(stall -> stall.threadId() != network.threading.threadId());
+        return count;
+    }
+
+    /** How many of the unread bytes a read can get now. */
+    private int arrivedBytes() {
+        while (!late.isEmpty()) {
+            long leftNanos = late.peek().dueNanos() - network.threading.nanoTime();
+            if (leftNanos > 0) {
+                changed.retryNanos = leftNanos;
+                return (int) (unread.size() - (peer.sentBytes - late.peek().position()));
+            }
+            late.remove();
+        }
+        return unread.size();
+    }
+
+    private String label() {
+        return "connection " + number;
+    }
+
     int available() throws SocketException {
+        boolean isDirect = network.witness.beginCall();
         synchronized (network) {
+            ownChanges.observe();
             requireOpen();
-            return isInputShut ? 0 : unread.size();
+            int count = isInputShut ? 0 : arrivedBytes();
+            if (count > 0) {
+                peer.sending.observe();
+            }
+            if (isDirect) {
+                network.witness.record(() -> "finds " + count + " bytes available on " + label());
+            }
+            return count;
         }
     }
 
@@ -202,6 +260,9 @@ final class Connection extends Endpoint {
     /** Returns how many bytes are left, or empty if there is no room. */
     private Optional<Long> send(List<ByteBuffer> sources) throws SocketException {
         if (isOutputShut || state == State.RESET) {
+            if (state == State.RESET) {
+                peer.ending.observe();
+            }
             String message = isResetUnreported ? "Connection reset by peer" : "Broken pipe";
             isResetUnreported = false;
             throw new SocketException(message);
@@ -210,18 +271,33 @@ final class Connection extends Endpoint {
         if (count <= 0) {
             return Optional.empty();
         }
+        network.witness.charge(0, count);
         if (peer.isClosed || (peer.isInputShut && peer.isOutputShut)) {
             // This write succeeds, and the peer answers it with a reset.
-            new ByteQueue().add(sources, Math.min(count, SEGMENT_BYTES));
+            ByteQueue lost = new ByteQueue();
+            lost.add(sources, Math.min(count, SEGMENT_BYTES));
+            network.witness.record(() -> "writes " + lost.show(0, lost.size()) + " to the closed " + label());
             peer.reset();
             reset();
         } else {
             peer.unread.add(sources, count);
             sentBytes += count;
+            publishWrite(count);
             hasUnfinishedLine = Byte.toUnsignedInt(peer.unread.last()) >= ' ';
             peer.changed.fire();
         }
         return Optional.of(ByteQueue.remaining(sources));
+    }
+
+    private void publishWrite(int count) {
+        sending.publish();
+        Supplier<String> data = () -> peer.unread.show(peer.unread.size() - count, count);
+        network.witness.record(() -> "writes " + data.get() + " to " + label());
+        Witness.Split split = network.witness.split(count, data);
+        if (split.lateBytes() > 0) {
+            peer.late.add(
+                    new LateData(sentBytes - split.lateBytes(), network.threading.nanoTime() + split.delayNanos()));
+        }
     }
 
     /** Linux doubles the sizes that a program asks for. */
@@ -233,13 +309,22 @@ final class Connection extends Endpoint {
     void shutInput() {
         synchronized (network) {
             isInputShut = true;
+            ownChanges.publish();
+            ending.publish();
             changed.fire();
         }
     }
 
     void shutOutput() {
+        network.witness.record(() -> "ends its output on " + label());
+        endOutput();
+    }
+
+    private void endOutput() {
         synchronized (network) {
             isOutputShut = true;
+            ownChanges.publish();
+            ending.publish();
             changed.fire();
             if (state == State.ESTABLISHED) {
                 finish();
@@ -256,7 +341,7 @@ final class Connection extends Endpoint {
     void shutAndClose() {
         synchronized (network) {
             if (options.value(SO_LINGER) != 0) {
-                shutOutput();
+                endOutput();
             }
             close();
         }
@@ -277,6 +362,7 @@ final class Connection extends Endpoint {
 
     @Override
     void release() {
+        ending.publish();
         if (state == State.CONNECTING) {
             network.startingServers.withdraw(this);
         } else if (state == State.ESTABLISHED && (unread.size() > 0 || options.value(SO_LINGER) == 0)) {
@@ -285,6 +371,7 @@ final class Connection extends Endpoint {
             finish();
         }
         unread = new ByteQueue();
+        late.clear();
     }
 
     @Override

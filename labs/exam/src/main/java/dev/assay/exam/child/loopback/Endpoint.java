@@ -1,6 +1,8 @@
 package dev.assay.exam.child.loopback;
 
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
@@ -10,9 +12,16 @@ import java.util.Optional;
 
 /** What the kernel keeps for a socket of any kind. */
 abstract sealed class Endpoint permits Connection, Listener, Mailbox {
+    private static final int STEPS = 3_000;
+    private static final int BYTES = 2_000;
+
     final Network network;
     final Options options;
     final Signal changed = new Signal();
+
+    /** Orders a bind, connect, shutdown or close before the later calls on this same socket. */
+    final Witness.Order ownChanges;
+
     private final Ports ports;
 
     /** Null until the socket is bound, as in the JDK's getters. */
@@ -23,9 +32,14 @@ abstract sealed class Endpoint permits Connection, Listener, Mailbox {
 
     volatile boolean isClosed;
 
+    /** The JDK's object, if this class has to close it after an interrupt. The JDK sees only those of real threads. */
+    Optional<Closeable> socket = Optional.empty();
+
     Endpoint(Network network, Ports ports, Map<SocketOption<?>, Object> defaults) {
         this.network = network;
         this.ports = ports;
+        network.witness.charge(STEPS, BYTES);
+        ownChanges = network.witness.newOrder();
         options = new Options(network, defaults);
         synchronized (network) {
             network.openSockets++;
@@ -51,6 +65,7 @@ abstract sealed class Endpoint permits Connection, Listener, Mailbox {
                 throw new SocketException("Already bound");
             }
             local = ports.bind(this, address);
+            ownChanges.publish();
         }
     }
 
@@ -58,6 +73,8 @@ abstract sealed class Endpoint permits Connection, Listener, Mailbox {
         synchronized (network) {
             if (!isClosed) {
                 isClosed = true;
+                ownChanges.publish();
+                network.witness.record(() -> "closes " + name());
                 network.openSockets--;
                 ports.release(this);
                 release();
@@ -73,10 +90,29 @@ abstract sealed class Endpoint permits Connection, Listener, Mailbox {
     }
 
     final <T> Optional<T> await(Wait wait, String call, int ops, Network.Attempt<T> attempt) throws IOException {
-        return network.await(wait, changed, call, () -> Map.of(this, ops), () -> {
-            requireOpen();
-            return attempt.make();
-        });
+        try {
+            Optional<T> result = network.await(wait, changed, call, () -> Map.of(this, ops), () -> {
+                ownChanges.observe();
+                requireOpen();
+                return attempt.make();
+            });
+            if (result.isEmpty()) {
+                network.witness.record(() -> "times out in " + call + " on " + name());
+            }
+            return result;
+        } catch (IOException e) {
+            boolean mustClose = e instanceof InterruptedIOException && socket.isPresent();
+            IOException failure = mustClose ? new SocketException("Closed by interrupt") : e;
+            if (mustClose) {
+                socket.get().close();
+            }
+            network.witness.record(() -> "fails in " + call + " on " + name() + ": " + reason(failure));
+            throw failure;
+        }
+    }
+
+    private static String reason(IOException e) {
+        return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     }
 
     final Object getOption(int id) throws SocketException {

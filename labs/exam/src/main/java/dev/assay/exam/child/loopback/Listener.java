@@ -32,6 +32,7 @@ final class Listener extends Endpoint {
     void bind(InetSocketAddress address) throws SocketException {
         synchronized (network) {
             super.bind(address);
+            network.witness.record(() -> "listens on " + name());
             network.startingServers.listening(local.getPort());
         }
     }
@@ -47,8 +48,13 @@ final class Listener extends Endpoint {
 
     Optional<Connection> accept(Wait wait) throws IOException {
         return await(wait, "accept", SelectionKey.OP_ACCEPT, () -> {
-            hasAccepted |= !backlog.isEmpty();
-            return Optional.ofNullable(backlog.poll());
+            Connection end = backlog.poll();
+            if (end != null) {
+                hasAccepted = true;
+                end.peer.connecting.observe();
+                network.witness.record(() -> "accepts connection " + end.number + " on " + name());
+            }
+            return Optional.ofNullable(end);
         });
     }
 

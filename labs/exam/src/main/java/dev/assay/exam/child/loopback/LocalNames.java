@@ -6,16 +6,24 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.spi.InetAddressResolver;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Knows the usual names of the loopback and this machine's own name, and never asks a name server. */
+/** Knows the usual names of the loopback and optionally this machine's own name. It never asks a name server. */
 final class LocalNames implements InetAddressResolver {
     private static final String IPV6_NAME = "ip6-localhost";
+    private static final Pattern LOCALHOST = Pattern.compile("(.+\\.)?localhost\\.?|localhost\\.localdomain");
+
+    private final boolean knowsMachine;
+
+    private LocalNames(boolean knowsMachine) {
+        this.knowsMachine = knowsMachine;
+    }
 
     /** A service provider would be the supported way, but every JVM with this jar would then get it. */
-    static void install() {
+    static void install(boolean knowsMachine) {
         try {
-            field("resolver").set(null, new LocalNames());
+            field("resolver").set(null, new LocalNames(knowsMachine));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this JDK does not let Assay replace its name resolver", e);
         }
@@ -43,8 +51,8 @@ final class LocalNames implements InetAddressResolver {
         if (host.equalsIgnoreCase(IPV6_NAME)) {
             return Stream.of(InetAddress.getByAddress(host, Addresses.IPV6.getAddress()));
         }
-        boolean isLocalhost = host.toLowerCase(Locale.ROOT).matches("(.+\\.)?localhost\\.?|localhost\\.localdomain");
-        if (!isLocalhost && !host.equalsIgnoreCase(machineName())) {
+        boolean isLocalhost = LOCALHOST.matcher(host.toLowerCase(Locale.ROOT)).matches();
+        if (!isLocalhost && !(knowsMachine && host.equalsIgnoreCase(machineName()))) {
             throw new UnknownHostException(host + ": a test can reach only localhost");
         }
         return Stream.of(InetAddress.getByAddress(host, Addresses.IPV4.getAddress()));

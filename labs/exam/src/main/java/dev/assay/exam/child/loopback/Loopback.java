@@ -1,11 +1,13 @@
 package dev.assay.exam.child.loopback;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.channels.spi.AsynchronousChannelProvider;
 import java.nio.channels.spi.SelectorProvider;
+import java.security.Security;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,14 +33,11 @@ public final class Loopback {
      * @param hasTime whether the running test can afford to wait for a server that is starting
      * @throws IOException if the JVM already has other socket factories
      */
-    @SuppressWarnings("deprecation") // The factories have no successor.
     public static Loopback install(Predicate<Thread> isOfTest, BooleanSupplier hasTime) throws IOException {
-        Network network = new Network(isOfTest, hasTime);
+        Network network = new Network(new RealThreading(new BusyThreads(isOfTest, hasTime)), Witness.NONE);
         installed = network;
-        Socket.setSocketImplFactory(new LoopbackSocket.Factory(network, false));
-        ServerSocket.setSocketFactory(new LoopbackSocket.Factory(network, true));
-        DatagramSocket.setDatagramSocketImplFactory(new LoopbackDatagramSocket.Factory(network));
-        LocalNames.install();
+        replaceSockets();
+        LocalNames.install(true);
         System.setProperty(SelectorProvider.class.getName(), LoopbackProvider.class.getName());
         System.setProperty(AsynchronousChannelProvider.class.getName(), RefusingProvider.class.getName());
         // The JDK loads providers with the system class loader, which each test replaces.
@@ -50,6 +49,48 @@ public final class Loopback {
             throw new IOException("channels were used before the loopback was installed");
         }
         return new Loopback(network);
+    }
+
+    /**
+     * Gives one schedule an empty network, with blocking sockets only. It is the same on every machine. The JVM must
+     * open {@code java.net} to this class, and must not use {@link #install}.
+     *
+     * @throws IOException if the JVM already has other socket factories
+     */
+    public static Loopback forSchedule(Threading threading, Witness witness) throws IOException {
+        if (installed == null) {
+            // A cached failure has another message, and caches expire in real time.
+            Security.setProperty("networkaddress.cache.ttl", "0");
+            Security.setProperty("networkaddress.cache.negative.ttl", "0");
+            replaceSockets();
+            LocalNames.install(false);
+        }
+        Network network = new Network(threading, witness);
+        installed = network;
+        network.beginTest();
+        return new Loopback(network);
+    }
+
+    @SuppressWarnings("deprecation") // The factories have no successor.
+    private static void replaceSockets() throws IOException {
+        Socket.setSocketImplFactory(new LoopbackSocket.Factory(false));
+        ServerSocket.setSocketFactory(new LoopbackSocket.Factory(true));
+        DatagramSocket.setDatagramSocketImplFactory(new LoopbackDatagramSocket.Factory());
+    }
+
+    /** In a schedule, must precede each call on a {@code Socket}, {@code ServerSocket} or {@code DatagramSocket}. */
+    public static void beforeCall(Object socket) {
+        SocketAccess.endpoint(socket).ifPresent(endpoint -> {
+            endpoint.socket = Optional.of((Closeable) socket);
+            endpoint.ownChanges.observe();
+        });
+    }
+
+    /** Whether it is the test's own thread whose wait the stall explains. */
+    public boolean isOfTestThread(Stall stall) {
+        synchronized (network) {
+            return stall.threadId() == network.testThreadId;
+        }
     }
 
     static Network installed() {

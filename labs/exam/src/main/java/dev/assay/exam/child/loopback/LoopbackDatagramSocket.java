@@ -20,16 +20,16 @@ import java.util.function.Consumer;
 
 /** What {@code DatagramSocket} delegates to. Before each receive, it is handed that socket; see {@link DatagramAccess}. */
 final class LoopbackDatagramSocket extends DatagramSocketImpl implements Consumer<DatagramSocket> {
-    private final Mailbox mailbox;
+    final Mailbox mailbox;
     private volatile Runnable closeSocket = this::close;
 
     /** The JDK closes this object when a bind fails, although the socket stays open and can be bound again. */
     private volatile boolean ignoresNextClose;
 
-    record Factory(Network network) implements DatagramSocketImplFactory {
+    record Factory() implements DatagramSocketImplFactory {
         @Override
         public DatagramSocketImpl createDatagramSocketImpl() {
-            return new LoopbackDatagramSocket(new Mailbox(network));
+            return new LoopbackDatagramSocket(new Mailbox(Loopback.installed()));
         }
     }
 
@@ -85,14 +85,18 @@ final class LoopbackDatagramSocket extends DatagramSocketImpl implements Consume
     @Override
     protected void receive(DatagramPacket packet) throws IOException {
         ByteBuffer target = ByteBuffer.wrap(packet.getData(), packet.getOffset(), DatagramAccess.capacity(packet));
+        mailbox.network.witness.holds(packet, true);
         try {
-            packet.setSocketAddress(mailbox.receive(List.of(target), Wait.ofSocket(mailbox.options.timeoutMillis()))
-                    .orElseThrow(() -> new SocketTimeoutException("Receive timed out")));
+            packet.setSocketAddress(
+                    mailbox.receive(List.of(target), Wait.ofSocket(mailbox, mailbox.options.timeoutMillis()))
+                            .orElseThrow(() -> new SocketTimeoutException("Receive timed out")));
         } catch (SocketTimeoutException e) {
             throw e;
         } catch (InterruptedIOException e) {
             closeSocket.run();
             throw new SocketException("Closed by interrupt", e);
+        } finally {
+            mailbox.network.witness.holds(packet, false);
         }
         DatagramAccess.setReceivedLength(packet, target.position() - packet.getOffset());
     }

@@ -23,13 +23,14 @@ final class LoopbackSocket extends SocketImpl {
     private final Supplier<Endpoint> source;
 
     /** Null until the socket is first used or accepted. */
-    private volatile Endpoint endpoint;
+    volatile Endpoint endpoint;
 
     private volatile boolean hasReadEnd;
 
-    record Factory(Network network, boolean isServer) implements SocketImplFactory {
+    record Factory(boolean isServer) implements SocketImplFactory {
         @Override
         public SocketImpl createSocketImpl() {
+            Network network = Loopback.installed();
             return new LoopbackSocket(() -> isServer ? new Listener(network) : new Connection(network));
         }
     }
@@ -65,7 +66,7 @@ final class LoopbackSocket extends SocketImpl {
         }
         try {
             connection().beginConnect(to);
-            connection().finishConnect(Wait.ofSocket(timeoutMillis));
+            connection().finishConnect(Wait.ofSocket(endpoint, timeoutMillis));
         } catch (InterruptedIOException e) {
             throw new SocketException("Closed by interrupt", e);
         }
@@ -85,7 +86,7 @@ final class LoopbackSocket extends SocketImpl {
     @Override
     protected void accept(SocketImpl into) throws IOException {
         ((LoopbackSocket) into).endpoint = ((Listener) endpoint)
-                .accept(Wait.ofSocket(endpoint.options.timeoutMillis()))
+                .accept(Wait.ofSocket(endpoint, endpoint.options.timeoutMillis()))
                 .orElseThrow(() -> new SocketTimeoutException("Accept timed out"));
     }
 
@@ -172,7 +173,7 @@ final class LoopbackSocket extends SocketImpl {
             @Override
             int read(ByteBuffer target) throws IOException {
                 // Like the JDK's stream, this reports the end again even after the socket is closed.
-                int count = hasReadEnd ? -1 : read(target, Wait.ofSocket(endpoint.options.timeoutMillis()));
+                int count = hasReadEnd ? -1 : read(target, Wait.ofSocket(endpoint, endpoint.options.timeoutMillis()));
                 hasReadEnd = count < 0;
                 return count;
             }
@@ -189,7 +190,7 @@ final class LoopbackSocket extends SocketImpl {
 
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
-                connection().write(List.of(ByteBuffer.wrap(bytes, offset, length)), Wait.ofSocket(0));
+                connection().write(List.of(ByteBuffer.wrap(bytes, offset, length)), Wait.ofSocket(endpoint, 0));
             }
         };
     }

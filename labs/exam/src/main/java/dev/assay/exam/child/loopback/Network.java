@@ -12,8 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** What all sockets share. Its monitor guards their state, and is never held while a call waits or a test's code runs. */
@@ -21,8 +19,12 @@ final class Network {
     /** With more sockets, explaining every timeout would slow down code that polls. */
     private static final int MAX_EXPLAINED_SOCKETS = 100;
 
-    final Ports tcp = new Ports();
-    final Ports udp = new Ports();
+    private static final int STEPS_TO_EXPLAIN_SOCKET = 1_000;
+
+    final Threading threading;
+    final Witness witness;
+    final Ports tcp;
+    final Ports udp;
     final StartingServers startingServers;
     final Set<String> unsupportedCalls = new CopyOnWriteArraySet<>();
     final Set<BlockedCall> blockedCalls = ConcurrentHashMap.newKeySet();
@@ -39,18 +41,23 @@ final class Network {
         Optional<T> make() throws IOException;
     }
 
-    Network(Predicate<Thread> isOfTest, BooleanSupplier hasTime) {
-        startingServers = new StartingServers(this, isOfTest, hasTime);
+    Network(Threading threading, Witness witness) {
+        this.threading = threading;
+        this.witness = witness;
+        tcp = new Ports(witness);
+        udp = new Ports(witness);
+        startingServers = new StartingServers(this);
     }
 
     synchronized void beginTest() {
         wasUsed = false;
         connections = 0;
-        testThreadId = Thread.currentThread().threadId();
+        testThreadId = threading.threadId();
         atTimeout = Optional.empty();
         tcp.miss = udp.miss = Optional.empty();
         unsupportedCalls.clear();
         startingServers.beginTest();
+        threading.beginTest();
     }
 
     SocketException unsupported(String call) {
@@ -60,11 +67,12 @@ final class Network {
 
     /** Servers often poll with a timeout, so only the test's thread and, after it, other clients are explained. */
     synchronized void readTimedOut(Connection end) {
-        long threadId = Thread.currentThread().threadId();
+        long threadId = threading.threadId();
         boolean hasTestTimedOut =
                 atTimeout.filter(stall -> stall.threadId() == testThreadId).isPresent();
         boolean matters = threadId == testThreadId || (!end.isServerEnd && !hasTestTimedOut);
         if (matters && openSockets <= MAX_EXPLAINED_SOCKETS) {
+            witness.charge(STEPS_TO_EXPLAIN_SOCKET * openSockets, 0);
             List<BlockedCall> calls = new ArrayList<>(blockedCalls);
             calls.add(new BlockedCall("read", () -> Map.of(end, SelectionKey.OP_READ), threadId, new Throwable()));
             atTimeout = Optional.of(Stall.of(calls, tcp, threadId));
@@ -81,37 +89,39 @@ final class Network {
     <T> Optional<T> await(
             Wait wait, Signal signal, String name, Supplier<Map<Endpoint, Integer>> interests, Attempt<T> attempt)
             throws IOException {
-        long start = System.nanoTime();
+        witness.beginCall();
+        long start = threading.nanoTime();
         boolean wasInterrupted = false;
         try {
             while (true) {
                 long leftNanos = wait.timeoutMillis() == 0
                         ? Long.MAX_VALUE
-                        : TimeUnit.MILLISECONDS.toNanos(wait.timeoutMillis()) - (System.nanoTime() - start);
-                Signal.Waiter waiter = new Signal.Waiter();
+                        : TimeUnit.MILLISECONDS.toNanos(wait.timeoutMillis()) - (threading.nanoTime() - start);
+                Threading.Waiter waiter = threading.newWaiter();
                 synchronized (this) {
+                    signal.retryNanos = Long.MAX_VALUE;
                     Optional<T> result = attempt.make();
                     if (result.isPresent() || !wait.blocks() || leftNanos <= 0) {
                         return result;
                     }
                     signal.add(waiter);
+                    leftNanos = Math.min(leftNanos, signal.retryNanos);
                 }
-                BlockedCall blocked =
-                        new BlockedCall(name, interests, Thread.currentThread().threadId(), new Throwable());
+                BlockedCall blocked = new BlockedCall(name, interests, threading.threadId(), new Throwable());
                 blockedCalls.add(blocked);
-                waiter.park(leftNanos);
+                waiter.park(leftNanos, () -> Stall.describe(blocked));
                 blockedCalls.remove(blocked);
                 synchronized (this) {
                     signal.remove(waiter);
                 }
-                wasInterrupted |= Thread.interrupted();
+                wasInterrupted |= threading.takeInterrupt();
                 if (wasInterrupted && wait.isInterruptible()) {
                     throw new InterruptedIOException();
                 }
             }
         } finally {
             if (wasInterrupted) {
-                Thread.currentThread().interrupt();
+                threading.restoreInterrupt();
             }
         }
     }

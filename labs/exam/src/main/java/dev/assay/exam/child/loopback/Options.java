@@ -111,7 +111,7 @@ final class Options {
         boolean isOutOfRange = value instanceof Integer number
                 && ((number < 0 && !isLinger) || (number > 255 && option.equals(IP_TOS)));
         if (!option.type().isInstance(value) || isOutOfRange) {
-            throw new IllegalArgumentException("Invalid value '" + value + "'");
+            throw new IllegalArgumentException("Invalid value" + (value instanceof Integer ? " '" + value + "'" : ""));
         }
         values.put(option, isLinger ? Math.clamp((Integer) value, -1, 65_535) : value);
     }

@@ -28,11 +28,22 @@ final class Ports {
     private static final int MAX_NAMED_PORTS = 8;
 
     private final Map<Integer, List<Endpoint>> bound = new HashMap<>();
+    private final Map<Integer, Witness.Order> changes = new HashMap<>();
+    private final Witness witness;
     private int last;
     private int missedPort;
 
     /** Names the first port that the test has addressed in vain and never reached since, and the open ones. */
     Optional<String> miss = Optional.empty();
+
+    Ports(Witness witness) {
+        this.witness = witness;
+    }
+
+    /** Orders the binds and closes on a port before the calls that find it taken or free. */
+    Witness.Order changesOf(int port) {
+        return changes.computeIfAbsent(port, _ -> witness.newOrder());
+    }
 
     /** Returns the address with its port, which is a free one if 0 was wanted. */
     InetSocketAddress bind(Endpoint socket, InetSocketAddress wanted) throws BindException {
@@ -41,10 +52,12 @@ final class Ports {
             throw new BindException("Cannot assign requested address");
         }
         InetSocketAddress address = wanted.getPort() == 0 ? new InetSocketAddress(host, freePort()) : wanted;
+        changesOf(address.getPort()).observe();
         if (at(address).anyMatch(other -> !canShare(other, socket))) {
             throw new BindException("Address already in use");
         }
         bound.computeIfAbsent(address.getPort(), _ -> new ArrayList<>()).addFirst(socket);
+        changesOf(address.getPort()).publish();
         return Addresses.unnamed(address);
     }
 
@@ -99,8 +112,9 @@ final class Ports {
 
     void release(Endpoint socket) {
         List<Endpoint> all = socket.local == null ? null : bound.get(socket.local.getPort());
-        if (all != null && all.remove(socket) && all.isEmpty()) {
-            bound.remove(socket.local.getPort());
+        if (all != null && all.remove(socket)) {
+            changesOf(socket.local.getPort()).publish();
+            bound.remove(socket.local.getPort(), List.of());
         }
     }
 }

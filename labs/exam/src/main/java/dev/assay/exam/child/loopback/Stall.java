@@ -55,7 +55,7 @@ public record Stall(long threadId, List<Call> calls, List<String> causes) {
         return new Stall(threadId, blocked.stream().map(Stall::describe).toList(), causes);
     }
 
-    private static Call describe(BlockedCall call) {
+    static Call describe(BlockedCall call) {
         Map<Endpoint, Integer> interests = call.interests().get();
         List<String> names = interests.keySet().stream()
                 .sorted(ORDER)

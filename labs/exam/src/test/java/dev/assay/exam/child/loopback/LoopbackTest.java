@@ -131,11 +131,11 @@ class LoopbackTest {
     void aSignalSurvivesALockThatUsesUpItsPermit() throws Exception {
         Thread thread = Thread.ofPlatform().daemon().start(() -> {
             Signal signal = new Signal();
-            Signal.Waiter waiter = new Signal.Waiter();
+            Threading.Waiter waiter = new RealThreading(new BusyThreads(_ -> false, () -> true)).newWaiter();
             signal.add(waiter);
             signal.fire();
             LockSupport.parkNanos(1);
-            waiter.park(Long.MAX_VALUE);
+            waiter.park(Long.MAX_VALUE, () -> new Stall.Call("read", false, 1, new Throwable()));
         });
 
         assertTrue(thread.join(Duration.ofMinutes(1)), "the waiter was never woken");

@@ -21,7 +21,8 @@ class StallTest {
     private static final long TEST = 1;
     private static final long OTHER = 2;
 
-    private final Network network = new Network(_ -> false, () -> true);
+    private final Network network =
+            new Network(new RealThreading(new BusyThreads(_ -> false, () -> true)), Witness.NONE);
     private final Listener listener = new Listener(network);
     private final List<BlockedCall> calls = new ArrayList<>();
 
