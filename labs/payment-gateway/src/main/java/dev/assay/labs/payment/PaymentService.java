@@ -25,6 +25,13 @@ import dev.assay.kit.port.Service;
  * {@code findTransfer} before a late retry. Orders and payouts share the provider's keys, and an order may have the
  * same name as a payout, so their keys must differ.
  *
+ * <p><b>Recovery.</b> After a failed call, posting sales and sending dead letters may pause for up to 5 s, as a backoff
+ * or behind a circuit breaker. All other work must try its database, and the waits above leave no room for a circuit
+ * breaker in front of the provider. Once no call has failed for 60 s and three further requests have been made, every
+ * rule for runs without faults applies again, however many faults came before. Sales, events, dead letters and payouts
+ * must then be handled within 10 s, or in twice the time that a new instance needs. A brief outage may delay them at
+ * most twice as long as on a new instance, plus 2 s.
+ *
  * <p>Limits: Every stored order is SUCCESS, FAILED, PENDING or NEEDS_REVIEW at most 5 min after the last fault, even if
  * no client ever comes back. Attempt n + 1 starts no earlier than w / 2 after attempt n started.
  *

@@ -15,6 +15,7 @@ import dev.assay.labs.payment.PaymentSolution;
 import dev.assay.labs.payment.Schema;
 import dev.assay.labs.payment.testbed.Cards;
 import dev.assay.labs.payment.testbed.Refusal;
+import dev.assay.labs.payment.testbed.SaleRecovery;
 import dev.assay.labs.payment.testbed.Shop;
 import dev.assay.labs.payment.testbed.Trouble;
 import dev.assay.simulator.RandomStream;
@@ -351,7 +352,7 @@ final class Charging {
     @Check(
             id = "B4",
             title = "The provider is unavailable, loses requests and responses, and acts late",
-            points = 5,
+            points = 3,
             schedules = 14,
             keeps = "the only test in which the provider fails in all its ways at once, for many buyers")
     void unknown(PaymentSolution solution, Schedules schedules) {
@@ -504,4 +505,10 @@ final class Charging {
             schedules = 0)
     @AlsoRuns(stress = "Races#checkouts", schedules = 200, submitted = "service")
     void races() {}
+
+    @Test
+    @Check(id = "B10", title = "Charging and booking are back to normal after many outages", points = 2)
+    void afterOutages(PaymentSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> SaleRecovery.run(solution, Orders.reference(), schedule));
+    }
 }

@@ -14,6 +14,7 @@ import dev.assay.labs.payment.PayoutStatus;
 import dev.assay.labs.payment.Schema;
 import dev.assay.labs.payment.testbed.Backoff;
 import dev.assay.labs.payment.testbed.Cards;
+import dev.assay.labs.payment.testbed.PayoutRecovery;
 import dev.assay.labs.payment.testbed.Refusal;
 import dev.assay.labs.payment.testbed.Shop;
 import dev.assay.labs.payment.testbed.Trouble;
@@ -495,7 +496,7 @@ final class Posting {
     @Check(
             id = "E7",
             title = "No money is lost or paid out twice in races and after outages",
-            points = 4,
+            points = 2,
             schedules = 0)
     @AlsoRuns(stress = "Outages#transfers", schedules = 120, submitted = "service")
     @AlsoRuns(stress = "Races#payouts", schedules = 210, submitted = "service")
@@ -503,4 +504,10 @@ final class Posting {
     @AlsoRuns(stress = "Outages#backlog", schedules = 5, submitted = "service")
     @AlsoRuns(stress = "FullPages#payouts", schedules = 1, submitted = "service")
     void recovery() {}
+
+    @Test
+    @Check(id = "E8", title = "Payouts are back to normal after many outages", points = 2)
+    void afterOutages(PaymentSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> PayoutRecovery.run(solution, Orders.reference(), schedule));
+    }
 }

@@ -17,6 +17,7 @@ import dev.assay.labs.payment.PaymentSolution;
 import dev.assay.labs.payment.Schema;
 import dev.assay.labs.payment.testbed.Backoff;
 import dev.assay.labs.payment.testbed.Cards;
+import dev.assay.labs.payment.testbed.MessageRecovery;
 import dev.assay.labs.payment.testbed.Shop;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -45,7 +46,7 @@ final class Retrying {
     @Check(
             id = "D1",
             title = "The provider does not respond for twenty minutes",
-            points = 3,
+            points = 2,
             keeps = "an outage of the log that lasts minutes",
             schedules = 1,
             hint = "An order gets exactly maxAttempts calls of create. Store the count before each call.",
@@ -286,11 +287,17 @@ final class Retrying {
     @Check(
             id = "D6",
             title = "No charge is lost or repeated after an outage or during the last attempt",
-            points = 4,
+            points = 3,
             schedules = 0)
     @AlsoRuns(stress = "Outages#charges", schedules = 140, submitted = "service")
     @AlsoRuns(stress = "Races#lastAttempts", schedules = 250, submitted = "service")
     @AlsoRuns(stress = "Outages#backlog", schedules = 5, submitted = "service")
     @AlsoRuns(stress = "FullPages#orders", schedules = 1, submitted = "service")
     void recovery() {}
+
+    @Test
+    @Check(id = "D7", title = "Events and dead letters are back to normal after many outages", points = 2)
+    void afterOutages(PaymentSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> MessageRecovery.run(solution, Orders.reference(), schedule));
+    }
 }
