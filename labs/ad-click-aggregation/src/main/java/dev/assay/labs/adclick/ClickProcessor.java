@@ -16,6 +16,11 @@ package dev.assay.labs.adclick;
  *   <li>Without faults an impression is appended once, however many requests come one after another, to any instance.
  * </ul>
  *
+ * <p>Recovery: It may back off between the attempts of one request, but must try the log for every click. After three
+ * cache calls in a row have failed, a circuit breaker may bypass the cache for up to 5 s. Once no call has failed for
+ * 60 s and three further requests have been made, every rule for runs without faults applies again, however many faults
+ * came before. A brief outage must then disturb it at most twice as long as it disturbs a new instance, plus 2 s.
+ *
  * <p>Conventions: The response comes within 2,000 ms, after at most three attempts to append. An impression stays in
  * the cache for as long as its token is valid.
  */

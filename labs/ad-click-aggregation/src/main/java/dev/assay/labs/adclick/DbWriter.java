@@ -5,6 +5,11 @@ package dev.assay.labs.adclick;
  * highest tier
  * and that tier's count. A stored row never goes back to a lower tier, not for a moment, even when a write takes effect
  * late or two writers run at once.
+ *
+ * <p>Recovery: After a failed call it may pause for up to 5 s, as a backoff or behind a circuit breaker. Once no call
+ * has failed for 60 s and three further rows have arrived, it must be as good as new, however many faults came before.
+ * It may need at most twice the port calls of a new writer, and 10 s or twice its time. A brief outage must then delay
+ * a row at most twice as long as with a new writer, plus 2 s.
  */
 public interface DbWriter {
     /**

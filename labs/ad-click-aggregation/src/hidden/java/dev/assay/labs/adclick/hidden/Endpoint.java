@@ -13,6 +13,7 @@ import dev.assay.labs.adclick.ClickProcessor;
 import dev.assay.labs.adclick.ClickRequest;
 import dev.assay.labs.adclick.ClickResponse;
 import dev.assay.labs.adclick.Topics;
+import dev.assay.labs.adclick.testbed.EndpointRecovery;
 import dev.assay.labs.adclick.testbed.Entrance;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
@@ -54,7 +55,7 @@ final class Endpoint {
     @Check(
             id = "D1",
             title = "A fault at any port call, with and without the cache",
-            points = 3,
+            points = 2,
             hint = "Report tracked only if an append succeeded or the cache has the impression. Add to the cache only"
                     + " after a successful append, retry a failed append, and ignore failures of the cache.",
             hintFor = "tracked")
@@ -436,10 +437,16 @@ final class Endpoint {
     @Check(
             id = "D4",
             title = "Exactly the valid clicks are tracked among overlapping requests and faults",
-            points = 4,
+            points = 3,
             schedules = 0,
             keeps = "rival requests together with faults")
     @AlsoRuns(stress = "Browsers#clicks", schedules = 14)
     @AlsoRuns(stress = "Browsers#overlaps", schedules = 150)
     void randomClicks() {}
+
+    @Test
+    @Check(id = "D5", title = "An endpoint is back to normal after many outages", points = 2)
+    void afterOutages(AdClickSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> EndpointRecovery.run(solution, schedule));
+    }
 }

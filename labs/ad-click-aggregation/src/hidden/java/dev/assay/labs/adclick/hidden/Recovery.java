@@ -13,6 +13,7 @@ import dev.assay.labs.adclick.testbed.Ledger;
 import dev.assay.labs.adclick.testbed.Oracle;
 import dev.assay.labs.adclick.testbed.Owner;
 import dev.assay.labs.adclick.testbed.Site;
+import dev.assay.labs.adclick.testbed.WorkerRecovery;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -215,4 +216,10 @@ final class Recovery {
             keeps = "faults during recovery, and the offset of every checkpoint")
     @AlsoRuns(stress = "Storms#workers", schedules = 150, submitted = "worker")
     void storms() {}
+
+    @Test
+    @Check(id = "C9", title = "A worker is back to normal after many outages", points = 2)
+    void afterOutages(AdClickSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> WorkerRecovery.run(solution, schedule));
+    }
 }

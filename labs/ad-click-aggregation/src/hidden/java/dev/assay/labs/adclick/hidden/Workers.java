@@ -31,7 +31,7 @@ final class Workers {
     @Check(
             id = "C1",
             title = "A crash before or after any port call",
-            points = 5,
+            points = 3,
             hint = "Commit the results and the offset together, and save a checkpoint only after its commit. After a"
                     + " restart, reread the records since the checkpoint and suppress the results that were already"
                     + " committed.",

@@ -25,6 +25,7 @@ import dev.assay.labs.adclick.WriterPorts;
 import dev.assay.labs.adclick.testbed.Entrance;
 import dev.assay.labs.adclick.testbed.Oracle;
 import dev.assay.labs.adclick.testbed.Site;
+import dev.assay.labs.adclick.testbed.WriterRecovery;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -356,7 +357,7 @@ final class Writers {
     @Check(
             id = "W3",
             title = "No row is lost or lowered by racing writers under repeated faults",
-            points = 4,
+            points = 2,
             schedules = 0,
             keeps = "several faults at one row, and two partitions")
     @AlsoRuns(stress = "Storms#writers", schedules = 220, submitted = "writer")
@@ -371,5 +372,11 @@ final class Writers {
             store(new World(setup(solution, schedule)), solution, 1);
             refusals(solution, setup(solution, schedule));
         });
+    }
+
+    @Test
+    @Check(id = "W5", title = "A writer is back to normal after many outages", points = 2)
+    void afterOutages(AdClickSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> WriterRecovery.run(solution, schedule));
     }
 }

@@ -27,6 +27,7 @@ public final class Owner {
     private long readAgain;
     private int largestBatch;
     private int saves;
+    private int saveAttempts;
     private long entriesRead;
     private long firstOffsetRead = -1;
     private int callsWhenFenced = -1;
@@ -113,6 +114,11 @@ public final class Owner {
         return saves;
     }
 
+    /** How often it called save, with or without success. */
+    int saveAttempts() {
+        return saveAttempts;
+    }
+
     Log seeing(Log log) {
         return new SeenLog(log);
     }
@@ -132,6 +138,7 @@ public final class Owner {
 
             @Override
             public long save(String key, long expectedVersion, Record state) {
+                saveAttempts++;
                 long version = checkpoints.save(key, expectedVersion, state);
                 listener.accept(key, new Versioned<>(version, state));
                 saves++;

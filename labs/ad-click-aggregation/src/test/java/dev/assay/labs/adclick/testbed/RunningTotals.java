@@ -22,7 +22,7 @@ import java.util.List;
 public final class RunningTotals implements Aggregators {
     private record State(long lastOffset, long records) {}
 
-    private RunningTotals() {}
+    RunningTotals() {}
 
     /** The given aggregators, unless their {@code accept} is unwritten. */
     public static Aggregators unlessWritten(Aggregators own) {
