@@ -29,6 +29,13 @@ import java.util.OptionalInt;
  *
  * <p>There can be more room types, reservations and payments than one scan returns, whatever its limit.
  *
+ * <p><b>Recovery.</b> After a store call has failed, {@link #tick} may back off for up to 4 s, but a request must always
+ * try the store. After a provider call has failed, {@code tick} may leave payments alone for up to 10 s. After three
+ * such failures in a row, a circuit breaker may keep requests from the provider for that long too. Once no call has
+ * failed for 60 s and three further requests have been made, every rule for runs without faults applies again, however
+ * many faults came before. A request may then take 1 s, or twice as long as on a new instance. A brief outage may delay
+ * work at most twice as long as on a new instance, plus 2 s.
+ *
  * <p>Limits: In a rush for one night, a hold makes at most {@code 10 * (capacity + 2)} store calls.
  *
  * <p>Conventions: Holds expire at most 10 s after their end. A payment is at rest at most 120 s after the last fault.

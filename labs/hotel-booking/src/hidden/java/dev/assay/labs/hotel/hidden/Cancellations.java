@@ -54,7 +54,7 @@ final class Cancellations {
     @Check(
             id = "D5",
             title = "The guest cancels at any step of the payment",
-            points = 4)
+            points = 3)
     void cancelMeetsPayment(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             canceledBy(1, schedule, trigger -> opened(solution, schedule, trigger, LOST_CAPTURE), stage ->

@@ -11,6 +11,7 @@ import dev.assay.labs.hotel.HoldRequest;
 import dev.assay.labs.hotel.HotelSolution;
 import dev.assay.labs.hotel.NightRow;
 import dev.assay.labs.hotel.Status;
+import dev.assay.labs.hotel.testbed.HoldRecovery;
 import dev.assay.labs.hotel.testbed.Hotel;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.service.Client.Conversation;
@@ -34,7 +35,7 @@ final class Holds {
     @Check(
             id = "B2",
             title = "More guests than rooms: the night is sold exactly to its capacity",
-            points = 5,
+            points = 3,
             schedules = 40,
             hint = "Read the nights of a stay once per attempt. One scan can return them all.",
             hintFor = "cost")
@@ -314,5 +315,11 @@ final class Holds {
     void crowds(HotelSolution solution) {
         // The workloads would charge an unwritten hold() to another part, and this test would pass.
         Payments.held(Scenes.withoutLatency(solution, Faults.none(), 3).open(), "r1");
+    }
+
+    @Test
+    @Check(id = "B13", title = "Holds and their expiry are back to normal after many outages", points = 2)
+    void afterOutages(HotelSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> HoldRecovery.run(solution, Scenes.stays(), schedule));
     }
 }

@@ -16,6 +16,7 @@ import dev.assay.labs.hotel.Schema;
 import dev.assay.labs.hotel.Status;
 import dev.assay.labs.hotel.testbed.CardBank;
 import dev.assay.labs.hotel.testbed.Hotel;
+import dev.assay.labs.hotel.testbed.PaymentRecovery;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
@@ -295,10 +296,16 @@ final class Recoveries {
     @Check(
             id = "D11",
             title = "Many payments and refunds with similar ids finish after an outage",
-            points = 4,
+            points = 3,
             schedules = 0,
             keeps = "more unfinished payments than one page, and keys that collide")
     @AlsoRuns(stress = "LargeChains#backlog", schedules = 5, submitted = "booking")
     @AlsoRuns(stress = "FullPages#payment", schedules = 1, submitted = "booking")
     void backlog() {}
+
+    @Test
+    @Check(id = "D12", title = "Payments and refunds are back to normal after many outages", points = 2)
+    void afterOutages(HotelSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> PaymentRecovery.run(solution, Scenes.stays(), schedule));
+    }
 }
