@@ -46,7 +46,7 @@ class OpenStepsIT {
     void aTestWaitsOnlyForCodeThatGradingTakesFromTheReference() throws Exception {
         expect(0, "start file-storage work");
         write("FixedChunker", "CdcChunker", "Parts", "ChunkUploader");
-        expect(0, "check work --part B", "passed, 2 waiting 11 / 14", "B3 B4 wait for step C (Metadata.missing)");
+        expect(0, "check work --part B", "passed, 2 waiting 12 / 14", "B3 B4 wait for step C (Metadata.missing)");
         expect(1, "check work --test B3", "0 of 1 tests passed, and 1 waits");
 
         // The uploader itself calls a later stub, which would fail in grading too.

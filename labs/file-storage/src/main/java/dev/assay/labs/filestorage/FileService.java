@@ -4,11 +4,20 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Metadata of files. Keeps no state in memory. Several instances and many concurrent requests work on the same tables.
+ * Metadata of files. Keeps no data in memory. Several instances and many concurrent requests work on the same tables.
  *
  * <p><b>Unknown outcomes.</b> A failed port call may still have taken effect, so the service checks the current state
  * and retries. If calls keep failing, it lets the {@link dev.assay.kit.port.PortException} propagate. Losing a race
  * against another request is not such a failure: the request continues.
+ *
+ * <p><b>Recovery.</b> The service may pause for up to 1 s between attempts. It may also use a circuit breaker, whose
+ * state it keeps in memory: after three requests in a row have given up, it may fail requests at once for up to 5 s.
+ * After three failures in a row to publish, it may skip publishing for up to 5 s.
+ * {@link FileStorageSolution} says when normal service must be back.
+ *
+ * <p><b>Sizes.</b> A chunk has up to 1 GiB. A file, a user's usage and the quota have up to 2^50 bytes, which is more
+ * than an {@code int} holds. The service trusts the chunk lengths in a manifest, and must not compare them with the
+ * stored chunks.
  *
  * <p><b>Misuse.</b> A {@code null} where none is allowed, or a number out of range, is an
  * {@link IllegalArgumentException}.

@@ -10,6 +10,12 @@ import dev.assay.kit.port.Time;
 /**
  * The entry point through which the tests reach a solution. Every method returns a new object; no constructor may call
  * a port.
+ *
+ * <p><b>Recovery.</b> The uploader, the service, the sync engine, the agent and the collector live through many faults.
+ * Once no call has failed for 60 s and three further requests have been made, every rule for runs without faults
+ * applies again, however many faults came before. The same work may then take at most twice as much time, and twice as
+ * many calls of each kind, as on a new instance. A brief outage must then delay a request at most twice as long as it
+ * did on a new instance, plus 1 s. Each of these interfaces says whether it may back off or use a circuit breaker.
  */
 @Entry("filestorage.Solution")
 public interface FileStorageSolution {

@@ -15,6 +15,9 @@ package dev.assay.labs.filestorage;
  *   <li>Any table and the list of chunks can be longer than one page, whatever limit the collector asks for.
  * </ul>
  *
+ * <p><b>Recovery.</b> After three collections in a row have failed, a circuit breaker may fail further ones at once
+ * for up to 5 s. {@link FileStorageSolution} says when normal service must be back.
+ *
  * <p>Limits: Two collections that delete 250 of 500 chunks, with 250 files and uploads, take at most 600 calls.
  *
  * <p>Conventions: Pages of lists and scans have at most 100 entries. Without faults, a collection tries to delete each

@@ -24,6 +24,9 @@ package dev.assay.labs.filestorage;
  *       repeated. A file that the engine wrote just before a crash is not a local edit, even if the remote version has
  *       changed again since: it must not become a conflict copy.
  * </ul>
+ *
+ * <p><b>Recovery.</b> Backing off is the agent's job, so the engine uses no circuit breaker: every sync tries the
+ * service. {@link FileStorageSolution} says when normal service must be back.
  */
 public interface SyncEngine {
     /**

@@ -3,6 +3,9 @@ package dev.assay.labs.filestorage;
 /**
  * Uploads a file's chunks.
  *
+ * <p><b>Recovery.</b> An uploader has no clock, so it neither backs off nor uses a circuit breaker. Earlier failures
+ * must not change what a later upload does.
+ *
  * <p>Conventions: A failing call is attempted three times in total.
  */
 public interface Uploader {

@@ -23,6 +23,7 @@ import dev.assay.labs.filestorage.Schema;
 import dev.assay.labs.filestorage.UploadRow;
 import dev.assay.labs.filestorage.UploadState;
 import dev.assay.labs.filestorage.testbed.Cloud;
+import dev.assay.labs.filestorage.testbed.CollectorRecovery;
 import dev.assay.labs.filestorage.testbed.Device;
 import dev.assay.labs.filestorage.testbed.Garbage;
 import dev.assay.labs.filestorage.testbed.Office;
@@ -116,7 +117,7 @@ final class Collecting {
     @Check(
             id = "E1",
             title = "An upload pauses during collections, and a collection pauses during uploads",
-            points = 4,
+            points = 3,
             hint = "An upload can pause for minutes between any two calls. Abort old uploads before you read the"
                     + " files, respect graceMs, and delete only the generation that you listed.",
             hintFor = "J1")
@@ -264,7 +265,7 @@ final class Collecting {
     @Check(
             id = "E3",
             title = "Three devices that pause and save old contents again, with a collection every half minute",
-            points = 2,
+            points = 1,
             schedules = 3,
             hint = "Keep every chunk of every current file. A chunk that is garbage now may be in use again a second"
                     + " later.",
@@ -535,4 +536,10 @@ final class Collecting {
             keeps = "random inputs, which find mistakes that no fixed example anticipates")
     @AlsoRuns(stress = "ServiceStress#collections", schedules = 4, submitted = "garbageCollector")
     void randomSettings() {}
+
+    @Test
+    @Check(id = "E8", title = "The collector is as good as new after many outages", points = 2)
+    void recovery(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> CollectorRecovery.run(solution, schedule));
+    }
 }

@@ -31,7 +31,9 @@ import dev.assay.labs.filestorage.ShareRow;
 import dev.assay.labs.filestorage.UploadRow;
 import dev.assay.labs.filestorage.UploadState;
 import dev.assay.labs.filestorage.testbed.Cloud;
+import dev.assay.labs.filestorage.testbed.LargeFiles;
 import dev.assay.labs.filestorage.testbed.Office;
+import dev.assay.labs.filestorage.testbed.ServiceRecovery;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -91,7 +93,7 @@ final class Commits {
     @Check(
             id = "C1",
             title = "The result of a commit in each case",
-            points = 3,
+            points = 2,
             hint = "Compare this case with the Javadoc of FileService and CommitResult. Look for an earlier commit with this opId before you refuse a request.",
             hintFor = "commit")
     void table(FileStorageSolution solution) {
@@ -254,7 +256,7 @@ final class Commits {
     @Check(
             id = "C2",
             title = "Four instances commit to two files at the same time",
-            points = 3,
+            points = 2,
             schedules = 12,
             hint = "Anything that you have read may change before you write. Check all of it in the transaction that"
                     + " writes.",
@@ -655,4 +657,22 @@ final class Commits {
     @AlsoRuns(stress = "ServiceStress#histories", schedules = 330, submitted = "fileService")
     @AlsoRuns(stress = "LargeStores#commit", schedules = 1, submitted = "fileService")
     void histories() {}
+
+    @Test
+    @Check(
+            id = "C10",
+            title = "The quota is enforced for files of many GiB",
+            points = 1,
+            hint = "An int overflows at 2 GiB. Keep sizes, the usage and their sums in a long.",
+            hintFor = {"commit", "J5"})
+    void largeFiles(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule ->
+                LargeFiles.check(solution, schedule, 9 + schedule.stream("quota").nextInt(24)));
+    }
+
+    @Test
+    @Check(id = "C11", title = "The service is as good as new after many outages", points = 2)
+    void recovery(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> ServiceRecovery.run(solution, schedule));
+    }
 }

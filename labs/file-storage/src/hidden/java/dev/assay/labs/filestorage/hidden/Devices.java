@@ -7,8 +7,10 @@ import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.labs.filestorage.FileStorageSolution;
+import dev.assay.labs.filestorage.testbed.AgentRecovery;
 import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Device;
+import dev.assay.labs.filestorage.testbed.EngineRecovery;
 import dev.assay.labs.filestorage.testbed.Household;
 import dev.assay.labs.filestorage.testbed.Office;
 import dev.assay.simulator.FixedText;
@@ -160,7 +162,7 @@ final class Devices {
     @Check(
             id = "D3",
             title = "Devices edit the same files while they crash and responses are lost",
-            points = 4,
+            points = 3,
             schedules = 8)
     void hostile(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> together(solution, schedule, Trouble.of(schedule, 10, 10)));
@@ -246,7 +248,7 @@ final class Devices {
     @Check(
             id = "D5",
             title = "The user saves or deletes at any moment of a download or an upload",
-            points = 4,
+            points = 3,
             hint = "The user can save between any two calls. Use the revision that came with the content that you"
                     + " read, and let an edit win against a deletion.",
             hintFor = {"J2", "J3"})
@@ -403,4 +405,13 @@ final class Devices {
     @AlsoRuns(stress = "SyncScenarios#twoNamespaces", schedules = 1, submitted = "syncEngine")
     @AlsoRuns(stress = "SyncScenarios#overQuota", schedules = 1, submitted = "syncEngine")
     void histories() {}
+
+    @Test
+    @Check(id = "D12", title = "The sync engine and the agent are as good as new after many outages", points = 2)
+    void recovery(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+EngineRecovery.run(solution, Submission.reference(FileStorageSolution.class), schedule);
+AgentRecovery.run(solution, schedule);
+});
+    }
 }

@@ -23,6 +23,7 @@ import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Cuts;
 import dev.assay.labs.filestorage.testbed.Line;
 import dev.assay.labs.filestorage.testbed.Plans;
+import dev.assay.labs.filestorage.testbed.UploaderRecovery;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -263,7 +264,7 @@ final class Transfer {
     @Check(
             id = "B3",
             title = "A resumed upload sends only the chunks that had not arrived",
-            points = 2,
+            points = 1,
             keeps = "It is the only test in this part that injects every common fault at every call.",
             hint = "Ask which chunks are missing before you send any.",
             hintFor = "J7")
@@ -451,7 +452,7 @@ final class Transfer {
     @Check(
             id = "B7",
             title = "Plans for random files are right under tight limits",
-            points = 4,
+            points = 3,
             schedules = 0,
             keeps = "random inputs, which find mistakes that no fixed example anticipates")
     @AlsoRuns(stress = "TransferStress#plans", schedules = 1000, submitted = "partPlanner")
@@ -465,4 +466,10 @@ final class Transfer {
             schedules = 0)
     @AlsoRuns(stress = "TransferStress#uploads", schedules = 40, submitted = "uploader")
     void randomUploads() {}
+
+    @Test
+    @Check(id = "B9", title = "The uploader is as good as new after many outages", points = 2)
+    void recovery(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> UploaderRecovery.run(solution, Submission.reference(FileStorageSolution.class), schedule));
+    }
 }

@@ -38,7 +38,7 @@ final class UnknownOutcomes {
     @Check(
             id = "C3",
             title = "A commit takes effect once, even when it is retried after any fault",
-            points = 4,
+            points = 3,
             hint = "A call that timed out may or may not have taken effect. Retry from the reads, and read the row of"
                     + " the opId last, because an earlier attempt can take effect while you read the others.",
             hintFor = "commit")

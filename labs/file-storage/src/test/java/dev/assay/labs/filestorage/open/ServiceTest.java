@@ -32,6 +32,7 @@ import dev.assay.labs.filestorage.UploadRow;
 import dev.assay.labs.filestorage.UploadState;
 import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Garbage;
+import dev.assay.labs.filestorage.testbed.LargeFiles;
 import dev.assay.labs.filestorage.testbed.Office;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
@@ -481,5 +482,15 @@ final class ServiceTest {
             office.cloud().collector(solution, machine).collect();
             return null;
         }));
+    }
+
+    @Test
+    @Check(
+            id = "P33",
+            title = "Files of several GiB fill a quota of 15 GiB",
+            hint = "An int overflows at 2 GiB. Keep sizes, the usage and their sums in a long.",
+            hintFor = {"commit", "J5"})
+    void largeFiles(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> LargeFiles.check(solution, schedule, 15));
     }
 }
