@@ -15,6 +15,13 @@ import java.util.List;
  * <p>A user has at most 100 devices. A user's conversations and a group's current and former members can be more than
  * one scan returns, whatever its limit.
  *
+ * <p><b>Recovery.</b> {@code fanout} may back off for up to 2 s after a failure. After five failures in a row, a
+ * circuit breaker may stop calling a port, and fail the requests that need it, for up to 2 s. Once no call has failed
+ * for 60 s and three further requests have been made, every rule for runs without faults applies again, however many
+ * faults came before. The same work may then take at most twice as much time, and twice as many calls of each kind, as
+ * on a new server. A brief outage must then delay a request or a push at most twice as long as it did on a new server,
+ * plus 1 s.
+ *
  * <p>Conventions: A rejection gives the first listed reason that applies. A repeated request gets the original time,
  * and adding a member or removing a non-member gets {@code Done}. A page has at most {@link ChatConfig#pageSize}
  * messages, and promises more only if there are more. A user who was never a member gets an empty page up to

@@ -15,6 +15,7 @@ import dev.assay.labs.chat.Presence;
 import dev.assay.labs.chat.Reply;
 import dev.assay.labs.chat.Request;
 import dev.assay.labs.chat.Tick;
+import dev.assay.labs.chat.testbed.DeviceRecovery;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
 import dev.assay.labs.chat.testbed.Tolerances;
@@ -97,7 +98,7 @@ final class Devices {
     @Check(
             id = "B1",
             title = "Devices disconnect and reconnect three times, half of the time without notice",
-            points = 4,
+            points = 3,
             schedules = 12,
             hint = "Report what was shown and read within 2,000 ms, and repeat it after a reconnect. New events must"
                     + " not postpone a timer that is already running.",
@@ -351,7 +352,7 @@ final class Devices {
     @Check(
             id = "B4",
             title = "Devices crash at any step, and the network loses a tenth of the traffic",
-            points = 4,
+            points = 3,
             schedules = 16,
             hint = "Repeat an acknowledgement until a server has answered it, also after a lost request or a restart.",
             hintFor = "ack")
@@ -788,4 +789,10 @@ final class Devices {
             schedules = 0)
     @AlsoRuns(stress = "EndToEndStress#arguments", schedules = 1, submitted = "device")
     void arguments() {}
+
+    @Test
+    @Check(id = "B11", title = "A device is as good as new after many outages", points = 2)
+    void recovery(ChatSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> DeviceRecovery.run(solution, schedule));
+    }
 }

@@ -15,8 +15,10 @@ import dev.assay.labs.chat.Frame;
 import dev.assay.labs.chat.Kind;
 import dev.assay.labs.chat.Message;
 import dev.assay.labs.chat.Reply;
+import dev.assay.labs.chat.testbed.FanOutRecovery;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
+import dev.assay.labs.chat.testbed.ServerRecovery;
 import dev.assay.labs.chat.testbed.Tolerances;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
@@ -68,7 +70,7 @@ final class Groups {
     @Check(
             id = "C1",
             title = "Users join, leave and rejoin while others write, and see only the messages of their stays",
-            points = 4,
+            points = 3,
             schedules = 16,
             hint = "A head reports the newest message that the user may see. For a former member, that is the LEFT of"
                     + " the last stay.",
@@ -383,7 +385,7 @@ final class Groups {
             id = "C2",
             title = "Sixty members: send, fanout and sync stay within their call limits, and all connections get the"
                     + " push",
-            points = 3,
+            points = 2,
             schedules = 2,
             hint = "The Javadoc of ChatService gives each limit. Leave the pushing to fanout, and read a"
                     + " range of rows with one scan.",
@@ -813,5 +815,14 @@ final class Groups {
         Messenger messenger = new Messenger(setup(solution), Schedule.of(5));
         String g = messenger.conversation("g", "u0");
         reply(messenger, "The reply to add of a new member", new Reply.Done(), service -> service.add("u0", g, "u1"));
+    }
+
+    @Test
+    @Check(id = "C5", title = "A server and its fan-out are as good as new after many outages", points = 2)
+    void recovery(ChatSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+ServerRecovery.run(solution, schedule);
+FanOutRecovery.run(solution, schedule);
+});
     }
 }

@@ -225,7 +225,7 @@ public final class DeviceBench {
     }
 
     private long shown(Chat chat) {
-        return Users.lastShown(phone, chat.name);
+        return phone.lastShown(chat.name);
     }
 
     private void called(Request request, Consumer<Reply> back) {

@@ -95,6 +95,12 @@ public final class Phone {
         return List.copyOf(histories.getOrDefault(conversation, List.of()));
     }
 
+    /** The seq of the last message of a conversation that the device has shown; 0 if there is none. */
+    long lastShown(String conversation) {
+        List<Shown> history = histories.get(conversation);
+        return history == null ? 0 : history.getLast().message().seq();
+    }
+
     /** What the user wrote and this phone took, in order. */
     public List<Typed> typed() {
         return List.copyOf(typed);
@@ -415,9 +421,7 @@ public final class Phone {
         public long shown(String conversation) {
             mine.require();
             require(conversation != null, "a conversation is null");
-            List<Shown> history = histories.get(conversation);
-            long last = history == null ? 0 : history.getLast().message().seq();
-            return shownAfterDeath.getOrDefault(conversation, last);
+            return shownAfterDeath.getOrDefault(conversation, lastShown(conversation));
         }
 
         @Override

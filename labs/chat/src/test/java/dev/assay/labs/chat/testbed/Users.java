@@ -123,7 +123,7 @@ public final class Users {
             write(someWriter(), conversation);
             messenger.world().runFor(200 + random.nextInt(500));
             for (Phone phone : messenger.phones()) {
-                long shown = lastShown(phone, conversation);
+                long shown = phone.lastShown(conversation);
                 long read = random.chance(600) ? read(phone, conversation) : 0;
                 messenger.world().after(TELL_MILLIS, () -> awaitTold(phone, conversation, shown, read));
             }
@@ -152,7 +152,7 @@ public final class Users {
 
     /** The user reads the last two messages on the screen, and this returns the last one's seq. */
     private long read(Phone phone, String conversation) {
-        long upTo = phone.isAlive() ? lastShown(phone, conversation) : 0;
+        long upTo = phone.isAlive() ? phone.lastShown(conversation) : 0;
         readings.add(new Reading(phone, phone.lives(), conversation, upTo));
         phone.reads(conversation, Math.max(0, upTo - 1));
         phone.reads(conversation, upTo);
@@ -203,7 +203,7 @@ public final class Users {
                 known = Math.max(known, message.seq());
             }
         }
-        long shown = lastShown(phone, conversation);
+        long shown = phone.lastShown(conversation);
         for (Message message : transcript) {
             long seq = message.seq();
             if (shown < seq && seq <= known && messenger.audit().maySee(phone.user(), seq, transcript)) {
@@ -274,10 +274,5 @@ public final class Users {
                                     + " ms; beatMillis is " + interval + ".");
             last = Math.max(last, time);
         }
-    }
-
-    static long lastShown(Phone phone, String conversation) {
-        List<Phone.Shown> history = phone.history(conversation);
-        return history.isEmpty() ? 0 : history.getLast().message().seq();
     }
 }
