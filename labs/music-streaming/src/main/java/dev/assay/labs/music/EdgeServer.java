@@ -28,6 +28,9 @@ import java.util.Optional;
  * <p>Every request is answered, whatever happens to the origin. No answer may depend on whether the cache keeps an
  * entry that it was given.
  *
+ * <p><b>Recovery.</b> An edge fetches again for the next request after a failure, so it neither backs off nor uses a
+ * circuit breaker. Earlier failures must not change what a later request does.
+ *
  * <p>Conventions: Refusals and errors have exactly the status codes above, and each response has the stated
  * {@link CacheStatus}.
  */

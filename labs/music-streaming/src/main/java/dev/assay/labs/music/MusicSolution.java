@@ -10,7 +10,15 @@ import dev.assay.kit.port.Store;
 import dev.assay.kit.port.Time;
 import java.util.List;
 
-/** How the tests reach a solution. Every method returns a new object. */
+/**
+ * How the tests reach a solution. Every method returns a new object.
+ *
+ * <p><b>Recovery.</b> Workers, players, edges and playlist services live through many faults. Once no call has failed
+ * for 60 s and three further requests have been made, every rule for runs without faults applies again, however many
+ * faults came before. The same work may then take at most twice as much time, and twice as many calls, as on a new
+ * instance. A brief outage must then delay a request at most twice as long as it did on a new instance, plus 1 s. Each
+ * of these interfaces says whether it may back off or use a circuit breaker.
+ */
 @Entry("music.Solution")
 public interface MusicSolution {
     /** Plans segments and writes playlists. */

@@ -21,6 +21,9 @@ package dev.assay.labs.music;
  *   <li>The player fetches whenever these rules allow it.
  * </ul>
  *
+ * <p><b>Recovery.</b> The wait below is the player's backoff. A circuit breaker is allowed only if its waits follow the
+ * same rules. {@link MusicSolution} says when normal service must be back.
+ *
  * <p>Conventions: A fetch needs {@code bufferedMs + segmentMs <= maxBufferMs}, and starts within a second of being
  * allowed. The wait is at least 500 ms, no shorter than the wait before, at least 4 s from the fifth failure on, and at
  * most 8 s. The lowest rendition is used from the second failure on. {@link Abr#abandon} is asked every 500 ms, counted

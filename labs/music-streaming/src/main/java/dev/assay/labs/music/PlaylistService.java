@@ -6,6 +6,10 @@ import java.util.List;
  * Playlists that several devices edit and many people read. A port's exception may escape; the client then retries. A
  * playlist remembers the ids of its last {@link #MOST_RECENT_OPS} edits.
  *
+ * <p><b>Recovery.</b> The service has no clock, so it does not back off. After a replica has failed five times in a
+ * row, a circuit breaker may give every other one of its turns to another replica. Once the replica answers, it gets
+ * all its turns again. {@link MusicSolution} says when normal service must be back.
+ *
  * <p>Conventions: {@link Playlist#recentOps} has exactly the last 50 ids, oldest first.
  */
 public interface PlaylistService {

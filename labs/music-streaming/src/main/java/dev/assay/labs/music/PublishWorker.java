@@ -18,6 +18,9 @@ package dev.assay.labs.music;
  *
  * <p>In this lab, a blob is never damaged when it is read, so a source that the encoder rejects stays bad.
  *
+ * <p><b>Recovery.</b> A worker has no clock, so it neither backs off nor uses a circuit breaker. Earlier failures must
+ * not change what a later job does.
+ *
  * <p>Conventions: A job for an unknown song, or for a revision up to the ready one, stores no blobs.
  */
 public interface PublishWorker {

@@ -85,7 +85,7 @@ final class Caching {
     @Check(
             id = "C2",
             title = "The cache keeps frequently requested entries",
-            points = 4,
+            points = 3,
             hint = "Keep the entries that were used recently or often, and let a newly popular entry in. Every get"
                     + " counts as a use.",
             hintFor = "hits",

@@ -15,6 +15,7 @@ import dev.assay.labs.music.MusicSolution;
 import dev.assay.labs.music.OriginResponse;
 import dev.assay.labs.music.SegmentCache;
 import dev.assay.labs.music.SignedCookie;
+import dev.assay.labs.music.testbed.EdgeRecovery;
 import dev.assay.labs.music.testbed.EdgeSite;
 import dev.assay.labs.music.testbed.ScriptedOrigin;
 import dev.assay.labs.music.testbed.Signatures;
@@ -110,7 +111,7 @@ final class Edges {
     @Check(
             id = "C5",
             title = "A thundering herd causes one fetch per path",
-            points = 3,
+            points = 2,
             schedules = 8,
             hint = "Give waiting requests the response itself, marked as COALESCED, because the cache may not have"
                     + " kept it.",
@@ -646,4 +647,10 @@ final class Edges {
             schedules = 0)
     @AlsoRuns(stress = "ServiceStress#traffic", schedules = 30, submitted = "edge")
     void traffic() {}
+
+    @Test
+    @Check(id = "C13", title = "An edge is as good as new after many outages", points = 2)
+    void recovery(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> EdgeRecovery.run(solution, Submission.reference(MusicSolution.class).cache(10_000_000), schedule));
+    }
 }

@@ -18,6 +18,7 @@ import dev.assay.labs.music.Session;
 import dev.assay.labs.music.Shuffle;
 import dev.assay.labs.music.Tables;
 import dev.assay.labs.music.testbed.Fairness;
+import dev.assay.labs.music.testbed.PlaylistRecovery;
 import dev.assay.labs.music.testbed.PlaylistSite;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
@@ -97,7 +98,7 @@ final class Editing {
     @Check(
             id = "D2",
             title = "An answer is lost, or an effect comes late, at every single call",
-            points = 4,
+            points = 3,
             keeps = "every single lost answer in turn, before chance chooses several")
     void everyCall(MusicSolution solution) {
         List<Fault> faults = new ArrayList<>(Fault.COMMON);
@@ -396,7 +397,7 @@ final class Editing {
     @Check(
             id = "D6",
             title = "Every order is as likely as any other",
-            points = 2,
+            points = 1,
             hint = "Swap each position with a random one of the positions that remain, itself included.",
             hintFor = "fair")
     void fair(MusicSolution solution) {
@@ -499,4 +500,10 @@ final class Editing {
     @AlsoRuns(stress = "Races#playlists", schedules = 150, submitted = "playlists")
     @AlsoRuns(stress = "Races#unluckyEdit", schedules = 5, submitted = "playlists")
     void races() {}
+
+    @Test
+    @Check(id = "D10", title = "The playlist service is as good as new after many outages", points = 2)
+    void recovery(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> PlaylistRecovery.run(solution, schedule));
+    }
 }

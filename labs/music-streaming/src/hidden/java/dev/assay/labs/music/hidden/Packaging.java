@@ -16,6 +16,7 @@ import dev.assay.labs.music.TranscodeJob;
 import dev.assay.labs.music.Variant;
 import dev.assay.labs.music.testbed.StrictPlaylist;
 import dev.assay.labs.music.testbed.Studio;
+import dev.assay.labs.music.testbed.WorkerRecovery;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -250,7 +251,7 @@ final class Packaging {
     @Check(
             id = "A3",
             title = "A worker dies, or an answer is lost, at every single call",
-            points = 3)
+            points = 2)
     void everyCall(MusicSolution solution) {
         List<Fault> faults = new ArrayList<>(Fault.COMMON);
         faults.add(new Fault.LateEffect(40_000)); // when the job has come again and is done
@@ -287,7 +288,7 @@ final class Packaging {
     @Check(
             id = "A4",
             title = "A worker pauses at every call while others continue",
-            points = 3)
+            points = 2)
     void pausedWorkers(MusicSolution solution) {
         Studio[] now = new Studio[1];
         TranscodeJob[] job = new TranscodeJob[1];
@@ -497,4 +498,10 @@ final class Packaging {
     @AlsoRuns(stress = "Races#unluckyWorker", schedules = 5, submitted = "publishWorker")
     @AlsoRuns(stress = "Races#longSong", schedules = 1, submitted = "publishWorker")
     void races() {}
+
+    @Test
+    @Check(id = "A10", title = "A worker is as good as new after many outages", points = 2)
+    void workerRecovery(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> WorkerRecovery.run(solution, Submission.reference(MusicSolution.class).hlsWriter(), schedule));
+    }
 }

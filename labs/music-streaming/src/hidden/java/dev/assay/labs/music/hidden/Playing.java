@@ -17,6 +17,7 @@ import dev.assay.labs.music.testbed.Device.Trouble;
 import dev.assay.labs.music.testbed.Device.Weather;
 import dev.assay.labs.music.testbed.Listening;
 import dev.assay.labs.music.testbed.Networks;
+import dev.assay.labs.music.testbed.PlayerRecovery;
 import dev.assay.simulator.Mix;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Trial;
@@ -151,7 +152,7 @@ final class Playing {
     @Check(
             id = "B2",
             title = "The listener seeks, pauses and seeks again at every moment",
-            points = 3)
+            points = 2)
     void jumps(MusicSolution solution) {
         int segments = 9;
         for (BandwidthTrace trace : List.of(BandwidthTrace.steady(300), Networks.of(6, 3))) {
@@ -247,7 +248,7 @@ final class Playing {
     @Check(
             id = "B3",
             title = "Missing segments, an outage, and an abandoned fetch",
-            points = 3)
+            points = 2)
     void trouble(MusicSolution solution) {
         for (int missing = 0; missing < 3; missing++) {
             int gone = missing;
@@ -647,4 +648,10 @@ final class Playing {
             schedules = 0)
     @AlsoRuns(stress = "PlayerStress#bitRates", schedules = 16)
     void unusualRenditions() {}
+
+    @Test
+    @Check(id = "B12", title = "The player is as good as new after many outages", points = 2)
+    void recovery(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> PlayerRecovery.run(solution, schedule));
+    }
 }
