@@ -15,6 +15,11 @@ public interface KeyValueSolution {
      * A client of the store, which retries until it has an answer, however long that takes. It pauses between
      * attempts, and asks the server for every read.
      *
+     * <p>Recovery: It may back off, or wait behind a circuit breaker, as long as it tries again within 1,000 ms. Once no
+     * call has failed for 60 s and three further operations have been made, it is as fast and makes as few calls as a
+     * new clerk, however many faults came before. One failed call then delays it at most twice as long as it can delay a
+     * new clerk, plus 200 ms.
+     *
      * <p>Conventions: Between two attempts it sleeps 10 to 1,000 ms; after a timeout it may skip the sleep. If its first
      * call gets a reply, each of its methods calls the server once. Sleeping longer gains nothing: the calls of a clerk
      * that does so can arrive more than a second late.

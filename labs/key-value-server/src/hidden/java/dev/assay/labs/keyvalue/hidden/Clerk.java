@@ -11,6 +11,7 @@ import dev.assay.kit.port.KeyValues;
 import dev.assay.kit.port.PutResult;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.keyvalue.KeyValueSolution;
+import dev.assay.labs.keyvalue.testbed.AfterOutages;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.LateAttempt;
 import dev.assay.labs.keyvalue.testbed.StartingState;
@@ -178,7 +179,7 @@ final class Clerk {
     }
 
     @Test
-    @Check(id = "B5", title = "Five clients, two keys, and one call in five is lost", points = 8, schedules = 30,
+    @Check(id = "B5", title = "Five clients, two keys, and one call in five is lost", points = 6, schedules = 30,
             keeps = "Only here do many clerks meet while several calls of one operation are lost.")
     @AlsoRuns(stress = "ClientStress#clerks", schedules = 30, submitted = "clerk")
     @AlsoRuns(stress = "RetryStress#clerk", schedules = 1, submitted = "clerk")
@@ -198,5 +199,12 @@ final class Clerk {
                     }
                     system.await(120_000);
                 }));
+    }
+
+    @Test
+    @Check(id = "B6", title = "After many outages, a clerk is as good as new", points = 2)
+    void recovery(KeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule ->
+                AfterOutages.clerks(schedule, Submission.reference(KeyValueSolution.class), solution));
     }
 }

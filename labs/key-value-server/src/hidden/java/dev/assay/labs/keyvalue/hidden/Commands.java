@@ -8,6 +8,7 @@ import dev.assay.exam.Schedules;
 import dev.assay.labs.keyvalue.Command;
 import dev.assay.labs.keyvalue.CommandServer;
 import dev.assay.labs.keyvalue.KeyValueSolution;
+import dev.assay.labs.keyvalue.testbed.AfterOutages;
 import dev.assay.labs.keyvalue.testbed.CommandSystem;
 import dev.assay.labs.keyvalue.testbed.Inputs;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
@@ -132,7 +133,7 @@ final class Commands {
 
     @Test
     @Check(id = "D4", title = "Four clients, lost calls, and duplicate commands that arrive long after the reply",
-            points = 8, schedules = 30,
+            points = 6, schedules = 30,
             keeps = "Only here do commands arrive long after their answer, while others are on their way.")
     @AlsoRuns(stress = "ServerStress#commands", schedules = 20, submitted = {"onceOnly", "session"})
     @AlsoRuns(stress = "ClientStress#sessions", schedules = 20, submitted = {"onceOnly", "session"})
@@ -147,5 +148,11 @@ final class Commands {
                     }
                     system.await(120_000);
                 }));
+    }
+
+    @Test
+    @Check(id = "D5", title = "After many outages, a session is as good as new", points = 2)
+    void recovery(KeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> AfterOutages.sessions(schedule, solution));
     }
 }

@@ -7,6 +7,7 @@ import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.Lock;
+import dev.assay.labs.keyvalue.testbed.AfterOutages;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.LockHolder;
 import dev.assay.labs.keyvalue.testbed.LockScenarios;
@@ -93,7 +94,7 @@ final class Locks {
     }
 
     @Test
-    @Check(id = "C2", title = "Two clients take turns, and each call in turn is lost, late or unanswered", points = 10,
+    @Check(id = "C2", title = "Two clients take turns, and each call in turn is lost, late or unanswered", points = 8,
             hint = "acquire or release never returned. Check that acquire recognizes its own name after MAYBE,"
                     + " that release writes the value that means free over the version that the key had after"
                     + " acquire, and that each lock uses its own key.",
@@ -202,5 +203,12 @@ final class Locks {
         schedules.forEach(schedule -> new Explorer(KeyValueSystem.setup(solution, schedule))
                 .everyCallOf(call -> call.instance().equals("a"), Trouble.LOSSES, world -> LockScenarios.handOver(
                         system(world, schedule), solution, StartingState.drawShort(schedule), 6_000)));
+    }
+
+    @Test
+    @Check(id = "C7", title = "After many outages, a lock is as good as new", points = 2)
+    void recovery(KeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule ->
+                AfterOutages.lock(schedule, Submission.reference(KeyValueSolution.class), solution));
     }
 }

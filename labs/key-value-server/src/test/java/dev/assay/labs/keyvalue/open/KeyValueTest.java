@@ -12,6 +12,7 @@ import dev.assay.labs.keyvalue.CommandServer;
 import dev.assay.labs.keyvalue.KeyValueServer;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.Lock;
+import dev.assay.labs.keyvalue.testbed.AfterOutages;
 import dev.assay.labs.keyvalue.testbed.CommandSystem;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.LockHolder;
@@ -341,5 +342,23 @@ final class KeyValueTest {
             system.begin("a", 1);
             system.await(30_000);
         });
+    }
+
+    @Test
+    @Check(id = "P19", title = "After many outages, a clerk is as good as new")
+    void clerkRecovery(KeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> AfterOutages.clerks(schedule, solution, solution));
+    }
+
+    @Test
+    @Check(id = "P20", title = "After many outages, a lock is as good as new")
+    void lockRecovery(KeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> AfterOutages.lock(schedule, solution, solution));
+    }
+
+    @Test
+    @Check(id = "P21", title = "After many outages, a session is as good as new")
+    void sessionRecovery(KeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> AfterOutages.sessions(schedule, solution));
     }
 }

@@ -148,9 +148,7 @@ public final class KeyValueSystem {
 
     static void requireEnded(World world, Request<?> request, long mostMillis) {
         if (request.state() == Request.State.RUNNING) {
-            throw Violation.of("ends", "A client was still waiting long after its operation should have finished.",
-                    "A client should have finished \"" + request.what() + "\", but was still waiting or retrying after "
-                            + mostMillis + " ms." + world.waiting());
+            throw stillWaiting(world, request.what(), mostMillis);
         }
         if (request.failure() != null) {
             throw Violation.of("gives up",
@@ -159,6 +157,12 @@ public final class KeyValueSystem {
                     "A clerk or session must retry until the server answers, but it threw "
                             + request.failure().getClass().getSimpleName() + " during \"" + request.what() + "\".");
         }
+    }
+
+    static Violation stillWaiting(World world, String what, long mostMillis) {
+        return Violation.of("ends", "A client was still waiting long after its operation should have finished.",
+                "A client should have finished \"" + what + "\", but was still waiting or retrying after "
+                        + mostMillis + " ms." + world.waiting());
     }
 
     /** Writes the next version of a key, whatever the present one is, and says what has come of it. */
