@@ -18,6 +18,9 @@ import java.util.List;
  *   <li>Every key expires, even if machines crash.
  * </ul>
  *
+ * <p>Recovery: It neither backs off nor uses a circuit breaker, because a request that skips the store is not limited.
+ * However many calls have failed, the next check asks the store, and is exact if the store answers.
+ *
  * <p>Conventions: Two windows after the last request, nothing is left in the store.
  */
 public interface DistributedLimiter {

@@ -6,6 +6,9 @@ import java.util.Optional;
 /**
  * Caches the rules, so that no request waits for them.
  *
+ * <p>Recovery: It neither backs off nor uses a circuit breaker. However many loads have failed, the next one comes after
+ * the usual interval.
+ *
  * <p>Conventions: It loads the rules at most once per refresh interval.
  */
 public interface RuleCache {

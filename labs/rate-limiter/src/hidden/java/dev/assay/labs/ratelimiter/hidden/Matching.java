@@ -12,6 +12,7 @@ import dev.assay.labs.ratelimiter.RateLimiterSolution;
 import dev.assay.labs.ratelimiter.Request;
 import dev.assay.labs.ratelimiter.Rule;
 import dev.assay.labs.ratelimiter.RuleMatcher;
+import dev.assay.labs.ratelimiter.testbed.AfterOutages;
 import dev.assay.labs.ratelimiter.testbed.Describe;
 import dev.assay.labs.ratelimiter.testbed.RunningCache;
 import dev.assay.simulator.RandomStream;
@@ -397,7 +398,7 @@ final class Matching {
     @Check(
             id = "B6",
             title = "Similar callers and rules get different counters",
-            points = 4,
+            points = 2,
             schedules = 0)
     @AlsoRuns(stress = "RuleStress#counterKeys", schedules = 40)
     @AlsoRuns(stress = "SimilarRules#counterKeys", schedules = 1)
@@ -413,4 +414,10 @@ final class Matching {
     @AlsoRuns(stress = "SimilarRules#cache", schedules = 30, submitted = "ruleCache")
     @AlsoRuns(stress = "RuleStress#slowLoads", schedules = 2, submitted = "ruleCache")
     void changingSource() {}
+
+    @Test
+    @Check(id = "B8", title = "After many outages, the rule cache is as good as new", points = 2)
+    void recovery(RateLimiterSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> AfterOutages.ruleCache(solution, matcher(), schedule));
+    }
 }

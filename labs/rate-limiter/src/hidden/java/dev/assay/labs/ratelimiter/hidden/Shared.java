@@ -14,6 +14,7 @@ import dev.assay.labs.ratelimiter.Request;
 import dev.assay.labs.ratelimiter.Rule;
 import dev.assay.labs.ratelimiter.RuleMatcher;
 import dev.assay.labs.ratelimiter.Verdict;
+import dev.assay.labs.ratelimiter.testbed.AfterOutages;
 import dev.assay.labs.ratelimiter.testbed.Asked;
 import dev.assay.labs.ratelimiter.testbed.Describe;
 import dev.assay.labs.ratelimiter.testbed.Fleet;
@@ -60,7 +61,7 @@ final class Shared {
     @Check(
             id = "D1",
             title = "Exactly as many requests as the limit allows pass, however machines interleave",
-            points = 4,
+            points = 3,
             schedules = 30,
             keeps = "the race by itself, at one limit and in one window")
     void exactlyTheLimit(RateLimiterSolution solution, Schedules schedules) {
@@ -403,7 +404,7 @@ final class Shared {
     @Check(
             id = "D9",
             title = "Similar callers share a store through timeouts, restarts and rerun scripts",
-            points = 4,
+            points = 3,
             schedules = 0)
     @AlsoRuns(stress = "FleetStress#histories", schedules = 70, submitted = "distributed")
     void histories() {}
@@ -412,4 +413,10 @@ final class Shared {
     @Check(id = "D10", title = "Shared verdicts are exact for large times and windows", points = 1, schedules = 0)
     @AlsoRuns(stress = "FleetStress#oneByOne", schedules = 40, submitted = "distributed")
     void wholeRange() {}
+
+    @Test
+    @Check(id = "D11", title = "After many outages, a shared limiter is as good as new", points = 2)
+    void recovery(RateLimiterSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> AfterOutages.sharedLimiter(solution, rules(), schedule));
+    }
 }

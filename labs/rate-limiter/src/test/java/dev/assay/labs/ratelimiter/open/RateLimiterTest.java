@@ -23,6 +23,7 @@ import dev.assay.labs.ratelimiter.Rule;
 import dev.assay.labs.ratelimiter.RuleMatcher;
 import dev.assay.labs.ratelimiter.Scheduled;
 import dev.assay.labs.ratelimiter.Verdict;
+import dev.assay.labs.ratelimiter.testbed.AfterOutages;
 import dev.assay.labs.ratelimiter.testbed.Definition;
 import dev.assay.labs.ratelimiter.testbed.Departures;
 import dev.assay.labs.ratelimiter.testbed.Describe;
@@ -506,5 +507,11 @@ final class RateLimiterTest {
         respond(solution, rule, new Verdict(false, 0, Rejected.NEVER, false),
                 new Response(429, Map.of("X-RateLimit-Limit", "10", "X-RateLimit-Remaining", "0")),
                 "a retry can never succeed");
+    }
+
+    @Test
+    @Check(id = "P23", title = "After many outages, the rule cache is as good as new")
+    void cacheRecovery(RateLimiterSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> AfterOutages.ruleCache(solution, solution.rules(), schedule));
     }
 }

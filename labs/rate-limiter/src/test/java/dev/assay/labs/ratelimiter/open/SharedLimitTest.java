@@ -10,6 +10,7 @@ import dev.assay.labs.ratelimiter.Rejected;
 import dev.assay.labs.ratelimiter.Request;
 import dev.assay.labs.ratelimiter.Rule;
 import dev.assay.labs.ratelimiter.Verdict;
+import dev.assay.labs.ratelimiter.testbed.AfterOutages;
 import dev.assay.labs.ratelimiter.testbed.Asked;
 import dev.assay.labs.ratelimiter.testbed.Describe;
 import dev.assay.labs.ratelimiter.testbed.Fleet;
@@ -165,5 +166,11 @@ final class SharedLimitTest {
             new Caller(fleet, WINDOW, "ann")
                     .expect(1_000, 0, 1, allowed(2), "the store answers again, and a new window has begun");
         });
+    }
+
+    @Test
+    @Check(id = "P24", title = "After many outages, a shared limiter is as good as new")
+    void recovery(RateLimiterSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> AfterOutages.sharedLimiter(solution, solution.rules(), schedule));
     }
 }
