@@ -37,6 +37,12 @@ import java.util.Set;
  *       the clock. The board of a period without wins is empty.
  * </ul>
  *
+ * <p>Recovery: You may back off from a port that fails, or stop calling it for a while (a circuit breaker), if
+ * {@link #consume} tries again within 3 s and {@link #publish} within the throttle + 1 s. Once no call has failed for
+ * 60 s and three further events or changes have been served, every rule for runs without faults applies again, however
+ * many faults came before. A brief outage then delays an event or a push at most twice as long as it did on a new
+ * instance, plus 1 s.
+ *
  * <p>Limits: A page has at most 1,000 rows, and at most 300 entries are read again after a start. A query refuses
  * {@code null} and negative numbers with an {@link IllegalArgumentException}.
  *

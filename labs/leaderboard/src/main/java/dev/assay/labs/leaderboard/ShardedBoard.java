@@ -14,6 +14,9 @@ import java.util.List;
  * <p><b>Failures.</b> The port's exceptions propagate. The caller of {@link #move} then retries with the same arguments
  * until it succeeds, and makes no other move of that user in the meantime.
  *
+ * <p>Recovery: A board neither backs off nor uses a circuit breaker; that is left to its caller. However many calls have
+ * failed, it works like a new board as soon as its shards answer.
+ *
  * <p>Limits: An {@link IllegalArgumentException} refuses a name that {@link RankedSet} would reject, a new or queried
  * total outside 0 to 2^53, an old total outside -1 to 2^53, and a negative k. No shard is called then.
  *

@@ -12,6 +12,7 @@ import dev.assay.labs.leaderboard.LeaderboardService;
 import dev.assay.labs.leaderboard.LeaderboardSolution;
 import dev.assay.labs.leaderboard.Ranked;
 import dev.assay.labs.leaderboard.ScoreEvent;
+import dev.assay.labs.leaderboard.testbed.AfterOutages;
 import dev.assay.labs.leaderboard.testbed.Arena;
 import dev.assay.labs.leaderboard.testbed.Misuse;
 import dev.assay.labs.leaderboard.testbed.Truth;
@@ -498,7 +499,7 @@ final class Counting {
     @Check(
             id = "C9",
             title = "Random events count once on every instance, with and without faults",
-            points = 4,
+            points = 2,
             schedules = 0,
             keeps = "generated inputs find what the scripted tests miss, as assay stress does")
     @AlsoRuns(stress = "LiveBoards#counting", schedules = 16, submitted = "service")
@@ -532,4 +533,11 @@ final class Counting {
     @AlsoRuns(stress = "LiveBoards#counting", schedules = 16, submitted = "service")
     @AlsoRuns(stress = "LiveBoards#repeatedQueries", schedules = 8, submitted = "service")
     void randomQueries() {}
+
+    @Test
+    @Check(id = "C13", title = "After many outages, the consumers are as good as new", points = 2)
+    void recovery(LeaderboardSolution solution, Schedules schedules) {
+        schedules.forEach(schedule ->
+                AfterOutages.counting(solution, Submission.reference(LeaderboardSolution.class), schedule));
+    }
 }

@@ -21,6 +21,7 @@ import dev.assay.labs.leaderboard.Ranked;
 import dev.assay.labs.leaderboard.Schema;
 import dev.assay.labs.leaderboard.Snapshot;
 import dev.assay.labs.leaderboard.UserRow;
+import dev.assay.labs.leaderboard.testbed.AfterOutages;
 import dev.assay.labs.leaderboard.testbed.Arena;
 import dev.assay.labs.leaderboard.testbed.Truth;
 import dev.assay.simulator.RandomStream;
@@ -65,7 +66,7 @@ final class Publishing {
     @Check(
             id = "D1",
             title = "Under load, pushes are throttled, are never repeated, and keep up with the board",
-            points = 3,
+            points = 2,
             schedules = 5)
     void load(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -280,7 +281,7 @@ final class Publishing {
     @Check(
             id = "D5",
             title = "After a crash at any moment, the publisher pushes again and versions keep increasing",
-            points = 3)
+            points = 2)
     void crashes(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             List<PortCall> calls = crashing(solution, schedule, Faults.none(), 0, "Without a crash");
@@ -374,4 +375,11 @@ final class Publishing {
     @AlsoRuns(stress = "Publishers#pairs", schedules = 14, submitted = "service")
     @AlsoRuns(stress = "Publishers#longRuns", schedules = 6, submitted = "service")
     void disturbed() {}
+
+    @Test
+    @Check(id = "D8", title = "After many outages, the publisher is as good as new", points = 2)
+    void recovery(LeaderboardSolution solution, Schedules schedules) {
+        schedules.forEach(schedule ->
+                AfterOutages.publishing(solution, Submission.reference(LeaderboardSolution.class), schedule));
+    }
 }

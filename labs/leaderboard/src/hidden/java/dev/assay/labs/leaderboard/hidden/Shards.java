@@ -12,6 +12,7 @@ import dev.assay.labs.leaderboard.Ranked;
 import dev.assay.labs.leaderboard.ShardedBoard;
 import dev.assay.labs.leaderboard.testbed.Misuse;
 import dev.assay.labs.leaderboard.testbed.ShardBench;
+import dev.assay.labs.leaderboard.testbed.ShardsAfterOutages;
 import dev.assay.labs.leaderboard.testbed.SortedList;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -127,7 +128,7 @@ final class Shards {
     @Check(
             id = "E1",
             title = "Bands: contents, top k, ranks and call counts, with concurrent readers",
-            points = 3,
+            points = 2,
             schedules = 25)
     void bands(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> moves(solution, schedule, false));
@@ -137,7 +138,7 @@ final class Shards {
     @Check(
             id = "E2",
             title = "Hash: contents, top k, ranks and call counts, with concurrent readers",
-            points = 3,
+            points = 2,
             schedules = 40,
             keeps = "a board by the book; the tests after it show the same mistakes later, among faults")
     void hashed(LeaderboardSolution solution, Schedules schedules) {
@@ -333,4 +334,13 @@ final class Shards {
             keeps = "the only test in which several moves overlap or stay unfinished")
     @AlsoRuns(stress = "ShardedBoards#interrupted", schedules = 40, submitted = {"bands", "hashed"})
     void interrupted() {}
+
+    @Test
+    @Check(id = "E8", title = "After many outages, both boards are as good as new", points = 2)
+    void recovery(LeaderboardSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            ShardsAfterOutages.check(solution, schedule, false);
+            ShardsAfterOutages.check(solution, schedule, true);
+        });
+    }
 }

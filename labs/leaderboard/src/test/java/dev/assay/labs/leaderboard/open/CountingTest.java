@@ -9,6 +9,7 @@ import dev.assay.labs.leaderboard.LeaderboardService;
 import dev.assay.labs.leaderboard.LeaderboardSolution;
 import dev.assay.labs.leaderboard.Ranked;
 import dev.assay.labs.leaderboard.ScoreEvent;
+import dev.assay.labs.leaderboard.testbed.AfterOutages;
 import dev.assay.labs.leaderboard.testbed.Arena;
 import dev.assay.labs.leaderboard.testbed.Misuse;
 import dev.assay.labs.leaderboard.testbed.Truth;
@@ -217,5 +218,11 @@ final class CountingTest {
             place = "the store call \"" + call.operation() + "\"";
             return fault;
         }
+    }
+
+    @Test
+    @Check(id = "P29", title = "Counting: as good as new after many outages")
+    void recovery(LeaderboardSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> AfterOutages.counting(solution, solution, schedule));
     }
 }

@@ -10,6 +10,7 @@ import dev.assay.labs.leaderboard.LeaderboardSolution;
 import dev.assay.labs.leaderboard.Schema;
 import dev.assay.labs.leaderboard.Snapshot;
 import dev.assay.labs.leaderboard.UserRow;
+import dev.assay.labs.leaderboard.testbed.AfterOutages;
 import dev.assay.labs.leaderboard.testbed.Arena;
 import dev.assay.labs.leaderboard.testbed.Pushes;
 import dev.assay.labs.leaderboard.testbed.Truth;
@@ -103,5 +104,11 @@ final class PublishingTest {
                     new Snapshot(0, "2026-01", List.of()),
                     Truth.ask(arena, server, "current", LeaderboardService::current));
         });
+    }
+
+    @Test
+    @Check(id = "P30", title = "Publishing: as good as new after many outages")
+    void recovery(LeaderboardSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> AfterOutages.publishing(solution, solution, schedule));
     }
 }

@@ -7,6 +7,7 @@ import dev.assay.exam.Schedules;
 import dev.assay.labs.leaderboard.LeaderboardSolution;
 import dev.assay.labs.leaderboard.testbed.Misuse;
 import dev.assay.labs.leaderboard.testbed.ShardBench;
+import dev.assay.labs.leaderboard.testbed.ShardsAfterOutages;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
@@ -85,5 +86,14 @@ final class ShardingTest {
             bench.move("ann", 15);
         }
         bench.requireContent();
+    }
+
+    @Test
+    @Check(id = "P31", title = "Shards: as good as new after many outages")
+    void recovery(LeaderboardSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            ShardsAfterOutages.check(solution, schedule, false);
+            ShardsAfterOutages.check(solution, schedule, true);
+        });
     }
 }

@@ -26,6 +26,7 @@ import dev.assay.simulator.service.SimulatedStore;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A store, a log and a channel, and instances of the service that share them. */
 public final class Arena {
@@ -294,6 +295,11 @@ public final class Arena {
     /** What has come out of the channel. */
     public List<Frame> frames() {
         return List.copyOf(frames);
+    }
+
+    /** The last snapshot that has come out of the channel. */
+    Optional<Snapshot> lastPush() {
+        return frames.isEmpty() ? Optional.empty() : Optional.of(frames.getLast().snapshot());
     }
 
     /** How many starts there were, of all instances. */
