@@ -76,12 +76,12 @@ public final class AllowedPage {
         return markdown(JUnitRuntime.DETERMINISTIC) + """
 
                 ## In the other runtimes
-                The rules above are those of the default runtime. A lab with simulated threads also allows the row **Threads**.
-                The standard runtime allows all of these rows, and has real time and randomness. What these rows allow is not excluded
+                The rules above are those of the default runtime. A lab with simulated threads also allows the rows **Threads** and **Sockets**.
+                The standard runtime allows all of these rows, without the limits of **Sockets**, and has real time and randomness. What these rows allow is not excluded
                 there, apart from the exclusions in the last table. In a student project, this page
                 and `./assay allowed` show only the rules of that lab.
 
-                """ + table(topics(List.of(threads(), standardRuntime())))
+                """ + table(topics(List.of(threads(), sockets(), standardRuntime())))
                 + "\n" + exclusions(further, Replacements.of(JUnitRuntime.STANDARD));
     }
 
@@ -106,7 +106,7 @@ public final class AllowedPage {
         List<AllowList> lists = new ArrayList<>(List.of(AllowList.forContractLabs(), AllowList.forJUnitLabs()));
         lists.addAll(switch (runtime) {
             case DETERMINISTIC -> List.of();
-            case THREADS -> List.of(threads());
+            case THREADS -> List.of(threads(), sockets());
             case STANDARD -> List.of(threads(), standardRuntime());
         });
         Map<String, String> topics = topics(lists);
@@ -122,7 +122,7 @@ public final class AllowedPage {
         }
         String forbidden = switch (runtime) {
             case DETERMINISTIC -> "threads, files, the network";
-            case THREADS -> "files, the network";
+            case THREADS -> "files, other hosts";
             case STANDARD -> "other hosts";
         };
         String limits = switch (runtime) {
@@ -170,6 +170,10 @@ public final class AllowedPage {
 
     private static AllowList threads() {
         return new AllowList(AdmissionTexts.lines("allow-list-threads.txt"));
+    }
+
+    private static AllowList sockets() {
+        return new AllowList(AdmissionTexts.lines("allow-list-sockets.txt"));
     }
 
     private static AllowList standardRuntime() {

@@ -27,7 +27,7 @@ record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting, CourseCode 
                     "cannot use threads"),
             new Rule("java/util/concurrent/(?!atomic/|locks/|\\w+Exception#).*", "cannot use threads"),
             new Rule(
-                    "java/net/(Socket|ServerSocket|DatagramSocket|Inet\\w*)#(?!getChannel|isReachable|\\w+Group|set\\w*Factory).*",
+                    "java/net/(Socket|ServerSocket|DatagramSocket|Inet\\w*)#.*",
                     "can use sockets only in the standard runtime, and blocking ones also in the threads runtime"),
             new Rule(
                     "java/net/(\\w*Socket|Inet|http/|HttpURLConnection).*|java/rmi/(Naming|registry/|server/Unicast).*"
@@ -76,6 +76,10 @@ record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting, CourseCode 
                 .findFirst();
         if (owner.matches("java/io/Object(In|Out)putStream") && namesSocket(user)) {
             limit = Optional.of("tests " + ONLY_BLOCKING);
+        }
+        if (limit.isPresent() && owner.startsWith("java/net/") && allowed.admits(binary)) {
+            limit = Optional.of("the threads runtime does not simulate this method; remove the call, or, if you are the"
+                    + " lab's author, import with --runtime standard");
         }
         if ((limit.isEmpty() || owner.equals("java/lang/Thread")) && isCopied(owner)) {
             limit = Optional.of("Assay supports only part of this class");

@@ -37,6 +37,7 @@ class AllowedPageTest {
         String threads = AllowedPage.markdown(JUnitRuntime.THREADS);
         assertTrue(threads.contains("may not use files,") && threads.contains("| **Threads** |"), threads);
         assertFalse(threads.matches("(?s).*(only one thread|has no effect|\\*\\*Files).*"), threads);
+        assertTrue(threads.contains("| **Sockets** |") && threads.contains("Channels, selectors, HTTP, RMI"), threads);
         String standard = AllowedPage.markdown(JUnitRuntime.STANDARD);
         assertTrue(standard.contains("may not use other hosts") && standard.contains("| **Files** |"), standard);
         assertFalse(standard.matches("(?s).*(only one thread|clock is virtual|instruction|same values).*"), standard);

@@ -113,6 +113,16 @@ class TutorialsIT {
         follow("how-to/client-and-server.md", "Standard runtime", "50 / 100", "servesTwoClients");
     }
 
+    @Test
+    @DisplayName("for network faults catches the buggy solutions, and replays a lost datagram")
+    void networkFaults() throws Exception {
+        follow(
+                "how-to/network-faults.md",
+                "8 of 8 solutions fail their expected test",
+                "REPRODUCED",
+                "the network loses the datagram");
+    }
+
     private void follow(String name, String... milestones) throws Exception {
         follow(new TutorialReader(clone, shared, "./assay").replacing(clone.resolve("assay")), name, milestones);
     }
