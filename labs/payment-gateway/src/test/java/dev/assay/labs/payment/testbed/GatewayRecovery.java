@@ -20,11 +20,12 @@ import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.Webhooks;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** What the recovery tests share: one instance that never crashes, a client that keeps retrying, and new orders. */
 final class GatewayRecovery {
@@ -131,13 +132,27 @@ final class GatewayRecovery {
      * work normally, so the first check reports what was measured on another instance.
      */
     static Supplier<List<Measure>> withFaulty(Supplier<List<Measure>> check, Measure onNew, Supplier<Measure> faulty) {
-        Iterator<Supplier<Measure>> extras =
-                List.<Supplier<Measure>>of(() -> onNew, faulty).iterator();
+        List<Measure> before = new ArrayList<>();
         return () -> {
             List<Measure> measures = new ArrayList<>(check.get());
-            measures.add(extras.next().get());
+            if (before.isEmpty()) {
+                before.addAll(measures);
+                measures.add(onNew);
+            } else if (IntStream.range(0, before.size()).anyMatch(i -> hasGrown(before.get(i), measures.get(i)))) {
+                // The test fails anyway, and more faults would only lengthen its replay.
+                measures.add(new Measure(onNew.what(), OptionalLong.empty(), onNew.limit(), true));
+            } else {
+                measures.add(faulty.get());
+            }
             return measures;
         };
+    }
+
+    /** Whether a time or a cost met its limit before the faults, and misses it now. */
+    private static boolean hasGrown(Measure before, Measure after) {
+        return before.isCost()
+                && before.value().orElseThrow() <= before.limit()
+                && after.value().orElse(Long.MAX_VALUE) > before.limit();
     }
 
     /** Measures how long it takes until a condition holds. The limit is 10 s, or twice as long as before the faults. */
