@@ -192,6 +192,14 @@ public final class Hooks {
 
     /** Like {@link #streamMonitor}, but excludes other threads, which can run while a writer calls a {@code toString}. */
     public static void writerMonitor(Object lock, boolean enters) {
+        if (enters) {
+            Scheduler.active.sockets.beforeStream();
+        }
+        exclusively(lock, enters);
+    }
+
+    /** Enters or exits the monitor of a stream. This is not a scheduling point unless it has to wait. */
+    static void exclusively(Object lock, boolean enters) {
         if (enters && Scheduler.active.sockets.areUsed) {
             Monitor.of(lock).enterInStream(Scheduler.active);
         } else if (enters) {

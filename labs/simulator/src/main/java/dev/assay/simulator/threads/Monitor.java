@@ -1,11 +1,13 @@
 package dev.assay.simulator.threads;
 
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.JdkCodecs;
 import dev.assay.simulator.fuel.Monitors;
 import dev.assay.simulator.races.HeldLock;
 import dev.assay.simulator.races.Shadow;
 import dev.assay.simulator.races.Site;
 import dev.assay.simulator.races.ThreadClock;
+import java.io.InputStreamReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -130,7 +132,7 @@ final class Monitor {
             awaitRelease(run);
             Fuel.charge(STREAM_STEPS);
             owner = run.current;
-            held = new HeldLock(number, type, owner.site);
+            held = new HeldLock(number, type == JdkCodecs.Decoder.class ? InputStreamReader.class : type, owner.site);
             isInStream = true;
         }
         holds++;

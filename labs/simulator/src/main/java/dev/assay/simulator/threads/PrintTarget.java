@@ -41,10 +41,11 @@ public final class PrintTarget extends OutputStream {
     /** Called before any call that may reach a {@code PrintStream}, so that no thread waits for the real monitor. */
     public static void awaitTurn(Object receiver) {
         if (receiver instanceof PrintStream && Scheduler.active.isConcurrent()) {
+            Scheduler.active.sockets.beforeStream();
             Monitor monitor = (Monitor) Scheduler.active.races.shadows.of(receiver).monitor;
             if (monitor != null && monitor.isInStream) {
-                Hooks.writerMonitor(receiver, true);
-                Hooks.writerMonitor(receiver, false);
+                Hooks.exclusively(receiver, true);
+                Hooks.exclusively(receiver, false);
             } else if (monitor != null && monitor.owner != null) {
                 monitor.enterAndExit(Scheduler.active);
             }
@@ -75,7 +76,7 @@ public final class PrintTarget extends OutputStream {
         int outside = Fuel.enter(STEPS);
         boolean locks = Scheduler.active.tracksOrder();
         if (locks) {
-            Hooks.writerMonitor(printer, true);
+            Hooks.exclusively(printer, true);
         }
         try {
             awaitTurn(target);
@@ -83,7 +84,7 @@ public final class PrintTarget extends OutputStream {
         } finally {
             Fuel.restore(outside);
             if (locks) {
-                Hooks.writerMonitor(printer, false);
+                Hooks.exclusively(printer, false);
             }
         }
     }

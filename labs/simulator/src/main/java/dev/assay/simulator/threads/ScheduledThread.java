@@ -46,6 +46,9 @@ final class ScheduledThread {
     /** Such as "accept on port 8080"; null until its latest socket call has had to wait. */
     String socketCall;
 
+    /** Where it last called a stream in a run with sockets; null before that. */
+    String streamSite;
+
     ScheduledThread joined;
     boolean hasTimeout;
     long deadlineNanos = Scheduler.FOREVER;

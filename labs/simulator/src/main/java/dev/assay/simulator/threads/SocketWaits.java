@@ -2,6 +2,7 @@ package dev.assay.simulator.threads;
 
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.races.Shadowed;
+import dev.assay.simulator.races.Site;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -60,19 +61,40 @@ public final class SocketWaits {
         onCall = listener;
     }
 
-    /**
-     * A socket call begins, and another thread may run first. No real monitor of a socket may be held.
-     *
-     * @return whether it is the first scheduling point of the call that the submission or the test has made
-     */
-    public boolean point() {
+    /** A socket call begins, and another thread may run first. No real monitor of a socket may be held. */
+    public void point() {
         areUsed = true;
         Fuel.charge(CALL_STEPS);
         boolean isFirst = run.current.isNewCall;
         run.current.isNewCall = false;
         run.current.socketCall = null;
         run.point(!isFirst);
-        return isFirst;
+    }
+
+    /**
+     * A stream is about to take its lock, so another thread may use the stream between two calls of the running one.
+     * That is less likely in a loop, which may make a call for each byte.
+     */
+    void beforeStream() {
+        ScheduledThread self = run.current;
+        if (areUsed && self.isNewCall) {
+            boolean isRepeated = self.site.equals(self.streamSite);
+            self.streamSite = self.site;
+            self.isNewCall = false;
+            run.point(isRepeated);
+        }
+    }
+
+    /** Checks a socket's access to an array for a race. The first element stands for all. */
+    public void accesses(byte[] array, int index, boolean isWrite) {
+        if (run.isConcurrent()) {
+            run.races.element(run.current.clock, array, index, isWrite, run.current.site);
+        }
+    }
+
+    /** Whether this run is recorded, and the submission or the test is calling a method of this name. */
+    public boolean isRecordingCallOf(String method) {
+        return run.isRecording() && Site.parse(run.current.site).callee().endsWith("." + method);
     }
 
     void call(Object socket) {
@@ -122,13 +144,13 @@ public final class SocketWaits {
     public void releasePacket(Object packet) {
         BusyPacket busy = find(packet);
         busyPackets.remove(busy);
-        Hooks.writerMonitor(busy.lock(), false);
+        Hooks.exclusively(busy.lock(), false);
     }
 
     void awaitPacket(Object packet) {
         for (BusyPacket busy = find(packet); busy != null; busy = find(packet)) {
             Monitor.of(busy.lock()).enterInStream(run);
-            Hooks.writerMonitor(busy.lock(), false);
+            Hooks.exclusively(busy.lock(), false);
         }
     }
 

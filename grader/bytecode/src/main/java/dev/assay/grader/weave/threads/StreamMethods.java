@@ -35,7 +35,9 @@ public record StreamMethods(MethodPlan plan) implements MethodHook {
     }
 
     private boolean isSynchronized() {
+        // The streams of arrays never wait, and can run inside a real monitor that the scheduler does not know.
         return plan.type().name().startsWith("java/io/")
+                && !plan.type().name().startsWith("java/io/ByteArray")
                 && plan.method().has(ClassFile.ACC_SYNCHRONIZED)
                 && !plan.method().has(ClassFile.ACC_STATIC);
     }

@@ -8,6 +8,7 @@ import dev.assay.simulator.threads.Hooks;
 import dev.assay.simulator.threads.SimulatedObject;
 import dev.assay.simulator.threads.SocketWaits;
 import java.net.DatagramPacket;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,6 +18,9 @@ import java.util.function.Supplier;
 final class ScheduledNetwork implements Witness {
     /** A sender that gives up after three tries is correct too. */
     private static final int MAX_LOSSES = 2;
+
+    /** The delays of a long conversation must not add up to a test's timeout. */
+    private static final int MAX_FAULTS = 50;
 
     private static final int MAX_NOTED_FAULTS = 3;
 
@@ -71,9 +75,26 @@ final class ScheduledNetwork implements Witness {
     }
 
     @Override
-    public boolean beginCall() {
+    public void beginCall() {
         CountedWork.event();
-        return run.point();
+        run.point();
+    }
+
+    @Override
+    public void accesses(List<ByteBuffer> buffers, boolean isWrite) {
+        for (ByteBuffer buffer : buffers) {
+            // The JDK creates an array for each single byte.
+            if (buffer.hasRemaining() && buffer.capacity() > 1) {
+                run.accesses(buffer.array(), buffer.position(), isWrite);
+            }
+        }
+    }
+
+    @Override
+    public void recordPoll(Supplier<String> action) {
+        if (run.isRecordingCallOf("available") || run.isRecordingCallOf("ready")) {
+            record(action);
+        }
     }
 
     @Override
@@ -98,7 +119,7 @@ final class ScheduledNetwork implements Witness {
 
     @Override
     public Split split(int length, Supplier<String> data) {
-        int early = splits && length > 1 ? run.fault(length - 1) : 0;
+        int early = splits ? draw(length - 1) : 0;
         if (early == 0) {
             return Witness.super.split(length, data);
         }
@@ -108,13 +129,17 @@ final class ScheduledNetwork implements Witness {
 
     @Override
     public List<Long> deliveries(Supplier<String> data) {
-        int drawn = allowed.isEmpty() ? 0 : run.fault(allowed.size());
+        int drawn = draw(allowed.size());
         if (drawn == 0 || (allowed.get(drawn - 1).kind() == NetworkFault.LOSE && ++losses > MAX_LOSSES)) {
             return Witness.super.deliveries(data);
         }
         Delivery fault = allowed.get(drawn - 1);
         note(() -> fault.format().formatted("the datagram " + data.get()));
         return fault.delaysNanos();
+    }
+
+    private int draw(int choices) {
+        return choices > 0 && faults < MAX_FAULTS ? run.fault(choices) : 0;
     }
 
     private void note(Supplier<String> fault) {

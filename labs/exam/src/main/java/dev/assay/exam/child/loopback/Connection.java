@@ -201,8 +201,9 @@ final class Connection extends Endpoint {
     private int take(List<ByteBuffer> targets) {
         int count = (int) Math.min(arrivedBytes(), ByteQueue.remaining(targets));
         network.witness.record(() -> "reads " + unread.show(0, count) + " from " + label());
-        unread.moveTo(targets, count);
         peer.sending.observe();
+        network.witness.accesses(targets, true);
+        unread.moveTo(targets, count);
         peer.changed.fire();
         network.atTimeout = network.atTimeout.filter(stall -> stall.threadId() != network.threading.threadId());
         return count;
@@ -226,7 +227,7 @@ final class Connection extends Endpoint {
     }
 
     int available() throws SocketException {
-        boolean isDirect = network.witness.beginCall();
+        network.witness.beginCall();
         synchronized (network) {
             ownChanges.observe();
             requireOpen();
@@ -234,9 +235,7 @@ final class Connection extends Endpoint {
             if (count > 0) {
                 peer.sending.observe();
             }
-            if (isDirect) {
-                network.witness.record(() -> "finds " + count + " bytes available on " + label());
-            }
+            network.witness.recordPoll(() -> "finds " + count + " bytes available on " + label());
             return count;
         }
     }
@@ -272,6 +271,7 @@ final class Connection extends Endpoint {
             return Optional.empty();
         }
         network.witness.charge(0, count);
+        network.witness.accesses(sources, false);
         if (peer.isClosed || (peer.isInputShut && peer.isOutputShut)) {
             // This write succeeds, and the peer answers it with a reset.
             ByteQueue lost = new ByteQueue();

@@ -84,6 +84,7 @@ final class Mailbox extends Endpoint {
             }
             reportRefusal();
             network.witness.charge(SEND_STEPS, (int) length + OVERHEAD_BYTES);
+            network.witness.accesses(sources, false);
             ByteBuffer data = ByteBuffer.allocate((int) length);
             sources.forEach(source -> ByteQueue.move(source, data));
             Datagram datagram = new Datagram(
@@ -131,8 +132,9 @@ final class Mailbox extends Endpoint {
             Datagram next = received.remove().datagram();
             queuedBytes -= next.data().remaining() + OVERHEAD_BYTES;
             ByteBuffer rest = next.data().duplicate();
-            targets.forEach(target -> ByteQueue.move(rest, target));
             next.sending().observe();
+            network.witness.accesses(targets, true);
+            targets.forEach(target -> ByteQueue.move(rest, target));
             network.witness.record(() -> "receives %s from port %d%s"
                     .formatted(
                             ShownBytes.of(next.data()),

@@ -1,6 +1,7 @@
 package dev.assay.exam.child.loopback;
 
 import java.net.DatagramPacket;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -29,20 +30,20 @@ public interface Witness {
         return Order.NONE;
     }
 
-    /**
-     * A call begins, and another thread may run first. The network's monitor is not held.
-     *
-     * @return false if a stream makes this call on its own, after another one
-     */
-    default boolean beginCall() {
-        return true;
-    }
+    /** A call begins, and another thread may run first. The network's monitor is not held. */
+    default void beginCall() {}
+
+    /** The calling thread is about to fill the remaining part of these buffers, or to read it. */
+    default void accesses(List<ByteBuffer> buffers, boolean isWrite) {}
 
     /** The network does work that takes about this many instructions, and allocates this many bytes. */
     default void charge(int steps, int bytes) {}
 
     /** The calling thread has done something that a trace should show, such as "accepts connection 1". */
     default void record(Supplier<String> action) {}
+
+    /** Like {@link #record}, for a call of {@code available}. Readers make those on their own too. */
+    default void recordPoll(Supplier<String> action) {}
 
     /** The calling thread starts or stops holding the real monitor of a packet, while it may wait. */
     default void holds(DatagramPacket packet, boolean isHeld) {}
