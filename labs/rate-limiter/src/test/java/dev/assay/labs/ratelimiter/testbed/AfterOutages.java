@@ -131,7 +131,7 @@ public final class AfterOutages {
 
         private Asked begin(Algorithm kind) {
             Rule rule = new Rule("api", List.of(new Descriptor("user", null)), kind, LIMIT, WINDOW_MILLIS);
-            String user = "u" + number + kind.ordinal();
+            String user = "u" + number + (kind == Algorithm.FIXED_WINDOW ? "w" : "l");
             return new Asked(
                     user, 1, fleet.check(number, List.of(rule), rule, new Request("api", Map.of("user", user), 1)));
         }
