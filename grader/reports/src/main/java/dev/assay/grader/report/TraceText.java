@@ -62,10 +62,16 @@ public final class TraceText {
         this.names = run.lanes().stream()
                 .collect(Collectors.toMap(
                         Lane::id,
-                        lane -> Cells.cut(safe(lane.name()), MOST_NAME_WIDTH, "~"),
+                        lane -> shortName(safe(lane.name())),
                         (one, other) -> one,
                         TreeMap::new));
         this.nameWidth = names.values().stream().mapToInt(Cells::width).max().orElse(0);
+    }
+
+    /** Keeps a number at the end, because only that tells the threads of a pool apart. */
+    private static String shortName(String name) {
+        String number = name.replaceFirst("^.*?(\\d{0,4})$", "$1");
+        return Cells.cut(name, MOST_NAME_WIDTH, "~" + number);
     }
 
     /** The {@link #failingStep} and a summary of the messages, as paragraphs above the steps; either may be absent. */

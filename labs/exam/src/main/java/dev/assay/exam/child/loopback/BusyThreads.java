@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -29,7 +30,7 @@ final class BusyThreads {
 
     private final Predicate<Thread> isOfTest;
     private final BooleanSupplier hasTime;
-    private volatile long wastedCpuNanos;
+    private final AtomicLong wastedCpuNanos = new AtomicLong();
 
     BusyThreads(Predicate<Thread> isOfTest, BooleanSupplier hasTime) {
         this.isOfTest = isOfTest;
@@ -37,7 +38,7 @@ final class BusyThreads {
     }
 
     void beginTest() {
-        wastedCpuNanos = 0;
+        wastedCpuNanos.set(0);
     }
 
     /** A student's thread may override {@code getState}, which is why the network's monitor must be free. */
@@ -45,7 +46,7 @@ final class BusyThreads {
         // A thread may be blocked on the class loader that the caller has just used.
         long active = count(List.of(Thread.currentThread()), Set.of(Thread.State.RUNNABLE, Thread.State.BLOCKED));
         // A virtual thread's own carrier is among them.
-        return wastedCpuNanos < MAX_CPU.toNanos()
+        return wastedCpuNanos.get() < MAX_CPU.toNanos()
                 && active > (Thread.currentThread().isVirtual() ? 1 : 0);
     }
 
@@ -96,7 +97,7 @@ final class BusyThreads {
                     idleLooks = count(clients, Set.of(State.RUNNABLE)) > 0 ? 0 : idleLooks + 1;
                 }
             } finally {
-                wastedCpuNanos = wastedCpuNanos + (waiting.clients().isEmpty() ? 0 : cpuNanos);
+                wastedCpuNanos.addAndGet(waiting.clients().isEmpty() ? 0 : cpuNanos);
                 waiting.refuseAll();
             }
         }
@@ -108,7 +109,7 @@ final class BusyThreads {
                 cpuAtLastLoadNanos = cpuNanos;
             }
             boolean isSpinning = cpuNanos - cpuAtLastLoadNanos >= MAX_CPU_WITHOUT_LOADING.toNanos();
-            return isSpinning || wastedCpuNanos + cpuNanos >= MAX_CPU.toNanos();
+            return isSpinning || wastedCpuNanos.get() + cpuNanos >= MAX_CPU.toNanos();
         }
     }
 }
