@@ -50,6 +50,15 @@ class TraceTextTest {
     }
 
     @Test
+    @DisplayName("keeps the number at the end of a name that it shortens")
+    void longName() throws Exception {
+        String json = new String(SampleTraces.bytes("two-step-save-D2"), StandardCharsets.UTF_8)
+                .replace("\"S0\"", "\"pool-1-thread-12\"");
+        String text = TraceText.render(TraceJson.read(json.getBytes(StandardCharsets.UTF_8)).run(), WIDE);
+        assertTrue(text.contains("pool-1-th~12  boots"), text);
+    }
+
+    @Test
     @DisplayName("says what is left out, who did not hear what, and never a line that is too wide")
     void all() {
         String text = TraceText.render(SampleTraces.of("zombie-vote-E3").run(), TerminalCard.Style.DEFAULT);

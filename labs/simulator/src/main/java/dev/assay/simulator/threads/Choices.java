@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 
 /**
@@ -23,7 +24,7 @@ public final class Choices {
     private static final int FAULT_KEY = 1 << (CHOICE_BITS - 1);
 
     /** A run takes one in so many chances of a network fault, or none. */
-    private static final List<Integer> FAULT_RARITIES = List.of(0, 2, 2, 4, 8, 16, 32, 128);
+    private static final List<Integer> FAULT_RARITIES = List.of(0, 1, 2, 2, 4, 8, 32, 128);
 
     /** Half of the faults are among this many first or last numbers, where a message has its length or its end mark. */
     private static final int FAULT_EDGE = 8;
@@ -64,6 +65,9 @@ public final class Choices {
     private final SplittableRandom faults;
 
     private final int faultRarity;
+
+    /** Half of the runs repeat one fault, because some bugs need the same one twice in a row. */
+    private final OptionalInt favoriteFault;
     private final Map<Long, Integer> planned = new HashMap<>();
     private final List<Long> deviations = new ArrayList<>();
     private Strategy strategy;
@@ -76,6 +80,7 @@ public final class Choices {
         hasSpuriousWakeups = !replays && random.nextInt(4) == 0;
         faults = new SplittableRandom(~seed);
         faultRarity = replays ? 0 : FAULT_RARITIES.get(faults.nextInt(FAULT_RARITIES.size()));
+        favoriteFault = faults.nextBoolean() ? OptionalInt.of(faults.nextInt(1 << NUMBER_BITS)) : OptionalInt.empty();
     }
 
     /** Random decisions, by a strategy that the seed selects. */
@@ -142,17 +147,21 @@ public final class Choices {
         int limit = Math.min(bound, (1 << NUMBER_BITS) - 1);
         int fault = Math.min(planned.getOrDefault(key, 0), limit);
         if (faultRarity > 0 && faults.nextInt(faultRarity) == 0) {
-            int nearEdge = faults.nextInt(Math.min(limit, FAULT_EDGE));
-            fault = switch (faults.nextInt(4)) {
-                case 0 -> 1 + nearEdge;
-                case 1 -> limit - nearEdge;
-                default -> 1 + faults.nextInt(limit);
-            };
+            fault = favoriteFault.isPresent() ? 1 + favoriteFault.getAsInt() % limit : drawFault(limit);
         }
         if (fault > 0) {
             record(key, fault);
         }
         return fault;
+    }
+
+    private int drawFault(int limit) {
+        int nearEdge = faults.nextInt(Math.min(limit, FAULT_EDGE));
+        return switch (faults.nextInt(4)) {
+            case 0 -> 1 + nearEdge;
+            case 1 -> limit - nearEdge;
+            default -> 1 + faults.nextInt(limit);
+        };
     }
 
     void demote(ScheduledThread thread) {
