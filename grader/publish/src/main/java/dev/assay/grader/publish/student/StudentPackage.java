@@ -73,7 +73,7 @@ public final class StudentPackage {
     private static final List<String> JUNIT_GUIDES = List.of(UPDATING, "docs/reference/submissions.md");
     private static final String SOME_HIDDEN = "Your score comes from the tests here and from hidden tests.";
     private static final String NONE_HIDDEN = "Your score comes from the tests here.";
-    private static final String FAULTS = " Tests have [network faults](docs/reference/what-you-may-use-junit.md#network-faults).";
+    private static final String FAULTS = " Tests have [network faults](docs/reference/what-you-may-use-junit.md).";
     private static final String GOALS = "Your own tests earn points in this lab, as the end of the handout explains.";
     private static final String NO_GOALS = "They give no points, and are never run for your grade.";
 
