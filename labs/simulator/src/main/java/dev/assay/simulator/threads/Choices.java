@@ -68,6 +68,7 @@ public final class Choices {
 
     /** Half of the runs repeat one fault, because some bugs need the same one twice in a row. */
     private final OptionalInt favoriteFault;
+
     private final Map<Long, Integer> planned = new HashMap<>();
     private final List<Long> deviations = new ArrayList<>();
     private Strategy strategy;
