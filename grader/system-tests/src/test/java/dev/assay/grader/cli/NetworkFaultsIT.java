@@ -121,7 +121,7 @@ class NetworkFaultsIT {
         try (var zip = FileSystems.newFileSystem(folder.resolve("published/net.zip"))) {
             String page = Files.readString(zip.getPath("net/docs/reference/what-you-may-use-junit.md"));
             assertTrue(page.contains("| A1 | none |") && page.contains("| A2, A3, your own tests | split |"), page);
-            assertTrue(Files.readString(zip.getPath("net/README.md")).contains("#network-faults"));
+            assertTrue(Files.readString(zip.getPath("net/README.md")).contains("[network faults]"));
         }
     }
 
