@@ -3,7 +3,9 @@ package dev.assay.simulator.service;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -32,6 +34,7 @@ public final class Recovery {
     private static final long REST_MILLIS = 60_000;
     private static final long RETRY_MILLIS = 200;
     private static final String HISTORY = "many outages and a minute without faults";
+    private static final String AFTER_OUTAGE = "Two minutes after an outage of ";
     private static final String SURVIVAL = "the time from a failed call until a request was served, in ms";
     private static final String HINT = "Look for state that a failure changes and a success does not restore: a pause,"
             + " a counter, a flag, a batch size, a permit or a cached value.";
@@ -65,6 +68,7 @@ public final class Recovery {
 
     private final World world;
     private final List<Port> ports = new ArrayList<>();
+    private final Map<Port, Long> firstSurvivalMillis = new HashMap<>();
     private long briefMillis = 100;
     private long shortMillis = 1_200;
     private long longMillis = 30_000;
@@ -217,6 +221,7 @@ public final class Recovery {
             progress = port.work().begin();
         }
         long survivalMillis = world.nowMillis() - began[0];
+        firstSurvivalMillis.putIfAbsent(port, survivalMillis);
         world.runFor(Math.max(0, millis - survivalMillis) + RETRY_MILLIS);
         world.outages().end();
         return Measure.atMost(SURVIVAL, survivalMillis, Long.MAX_VALUE);
@@ -235,18 +240,20 @@ public final class Recovery {
     /** Records a little more of the run, so that the replay shows what the system does instead of serving. */
     private Violation stuck(Port port, Progress last, int earlierOutages) {
         world.outages().end();
-        long since = resumeRecording(port.name() + " has been working for two minutes");
+        long since = resumeRecording("no call has failed for two minutes");
         if (last != Progress.RUNNING) {
             port.work().begin();
         }
         world.runFor(2_000);
-        String problem = switch (last) {
-            case RUNNING -> "a request that needs it had not finished.";
-            case FAILED -> "requests that need it were still not served normally.";
-            case SERVED -> "requests that need it did not call it.";
+        String statement = switch (last) {
+            case RUNNING -> FixedText.of(AFTER_OUTAGE, port.name(), ", the work that the test had started was unfinished.");
+            case FAILED -> FixedText.of(AFTER_OUTAGE, port.name(), ", new work still had an error or a degraded result.");
+            case SERVED -> FixedText.of("For two minutes without faults, new work did not use ", port.name(), ".");
         };
-        String statement = FixedText.of("Although ", port.name(), " had been working for two minutes, ", problem);
-        String details = statement + " Before that, the system had survived " + earlierOutages + " outages of it.";
+        String details = earlierOutages == 0
+                ? statement
+                : "%s At the first outage, work was served %d ms after the failed call. After %d outages of each port, it was not served within %d ms."
+                        .formatted(statement, firstSurvivalMillis.get(port), earlierOutages, PATIENCE_MILLIS);
         return Violation.of("recovery", statement, details).withHint(HINT).since(since);
     }
 

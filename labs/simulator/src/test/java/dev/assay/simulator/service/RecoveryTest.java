@@ -64,13 +64,14 @@ final class RecoveryTest {
     @Test
     void aBreakerThatNeverClosesFails() {
         Violation violation = assertThrows(Violation.class, () -> run(() -> failures < 100 && call()));
-        assertTrue(violation.statement().endsWith("still not served normally."), violation.sentence());
+        assertTrue(violation.statement().endsWith("an error or a degraded result."), violation.sentence());
+        assertTrue(violation.sentence().contains("At the first outage, work was served"), violation.sentence());
     }
 
     @Test
     void requestsMustNeedThePort() {
         Violation violation = assertThrows(Violation.class, () -> run(() -> true));
-        assertTrue(violation.statement().endsWith("did not call it."), violation.sentence());
+        assertTrue(violation.statement().endsWith("did not use store."), violation.sentence());
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.assay.labs.filestorage.FileEntry;
 import dev.assay.labs.filestorage.FileStorageSolution;
 import dev.assay.labs.filestorage.Manifest;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.SimulatedNotifier;
 import dev.assay.simulator.service.World;
 import java.util.Collections;
@@ -37,10 +38,18 @@ public final class LargeFiles {
      * Fills a quota, exceeds it, shrinks a file and fills the quota again.
      *
      * @param quotaGib the quota in GiB, at least 8
-     * @throws dev.assay.simulator.Violation if a commit has the wrong result or records the wrong usage
+     * @throws Violation if a commit has the wrong result or records the wrong usage
      */
     public static void check(FileStorageSolution solution, Schedule schedule, int quotaGib) {
-        LargeFiles files = new LargeFiles(solution, schedule, quotaGib);
+        try {
+            fillTwice(new LargeFiles(solution, schedule, quotaGib), quotaGib);
+        } catch (Violation violation) {
+            // The usual hint for a wrong usage is about the quota's row, which tests with small files cover.
+            throw violation.withHint("An int overflows at 2 GiB. Keep sizes, the usage and their sums in a long.");
+        }
+    }
+
+    private static void fillTwice(LargeFiles files, int quotaGib) {
         files.commit("a", 1);
         files.commit("b", 2);
         files.commit("c", quotaGib - 2);
