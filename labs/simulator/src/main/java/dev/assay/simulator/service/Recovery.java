@@ -246,8 +246,10 @@ public final class Recovery {
         }
         world.runFor(2_000);
         String statement = switch (last) {
-            case RUNNING -> FixedText.of(AFTER_OUTAGE, port.name(), ", the work that the test had started was unfinished.");
-            case FAILED -> FixedText.of(AFTER_OUTAGE, port.name(), ", new work still had an error or a degraded result.");
+            case RUNNING ->
+                FixedText.of(AFTER_OUTAGE, port.name(), ", the work that the test had started was unfinished.");
+            case FAILED ->
+                FixedText.of(AFTER_OUTAGE, port.name(), ", new work still had an error or a degraded result.");
             case SERVED -> FixedText.of("For two minutes without faults, new work did not use ", port.name(), ".");
         };
         String details = earlierOutages == 0

@@ -85,7 +85,7 @@ final class ScheduledNetwork implements Witness {
         for (ByteBuffer buffer : buffers) {
             // The JDK creates an array for each single byte.
             if (buffer.hasRemaining() && buffer.capacity() > 1) {
-                run.accesses(buffer.array(), buffer.position(), isWrite);
+                run.accesses(buffer.array(), buffer.arrayOffset() + buffer.position(), isWrite);
             }
         }
     }
