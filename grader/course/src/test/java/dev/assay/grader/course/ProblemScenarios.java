@@ -704,6 +704,11 @@ record ProblemScenarios(FakeCourse course) {
     }
 
     void regradeInStandardRuntime(Submission stored, String... rules) {
+        regradeWith("build " + course.store.writes(), stored, rules);
+    }
+
+    /** The same grader and rules give the same score again, as after a revert. */
+    void regradeWith(String grader, Submission stored, String... rules) {
         List<String> tests = new ArrayList<>();
         int total = 0;
         for (int i = 0; i < rules.length; i++) {
@@ -714,7 +719,6 @@ record ProblemScenarios(FakeCourse course) {
                     {"id": "A%d", "part": "A", "title": "", "visibility": "hidden", "status": "%s", "score": %d, "max": %d,
                      "schedules": 1, "schedule": null, "line": null, "message": null, "needs": [], "rule": "%s"}""".formatted(i + 1, passes ? "passed" : "failed", passes ? max : 0, max, rules[i]));
         }
-        String grader = "build " + course.store.writes();
         byte[] json = """
                 {"lab": {"id": "kv", "title": "", "version": "1", "digest": "", "runtime": "standard"},
                  "grader": {"version": "%s", "jdk": ""}, "submission": {"files": []}, "status": "graded", "score": %d,

@@ -78,6 +78,18 @@ class StandardRuntimeProblemsTest {
     }
 
     @Test
+    void anAcceptanceDoesNotCoverANewFallOfAScoreThatWasRestored() throws Exception {
+        scenarios.regradeWith("first", last(), PASSES, PASSES, PASSES);
+        regrade(FAILS, PASSES, PASSES);
+        course.accept(ProblemType.LOWERED_SCORE);
+        scenarios.regradeWith("first", last(), PASSES, PASSES, PASSES);
+
+        regrade(FAILS, FAILS, PASSES);
+
+        assertEquals(1, cases(ProblemType.LOWERED_SCORE).size());
+    }
+
+    @Test
     void keepingTheEarlierScoreEndsTheFallUntilThatIsUndone() throws Exception {
         regrade(PASSES, FAILS, PASSES);
         long kept =
