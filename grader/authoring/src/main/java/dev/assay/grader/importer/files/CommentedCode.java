@@ -151,7 +151,7 @@ public record CommentedCode(String rest, List<String> removed) {
 
     /** Whether the lines are whole members of a class, perhaps after prose. An example's closing tag or brace rules that out. */
     private static boolean endsWithMembers(List<String> lines) {
-        return lines.getLast().matches(".*[};]\\s*")
+        return lines.getLast().matches(".*[};]\\s*(//.*)?")
                 && IntStream.range(0, lines.size())
                         .filter(line -> line == 0 || (lines.get(line).contains("{") && isCode(lines.get(line))))
                         .limit(MAX_PARSED_ENDINGS)

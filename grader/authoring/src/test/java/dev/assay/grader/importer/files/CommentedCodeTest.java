@@ -91,6 +91,8 @@ class CommentedCodeTest {
 
         assertEquals(example, CommentedCode.in(example).rest());
         assertEquals(-1, CommentedCode.in("class A {}\n" + disabled).rest().indexOf("secret"));
+        String withRemark = "class A {\n/**\nint size() {\n  return secret();\n} // end size\n*/\nint b;\n}";
+        assertEquals(-1, CommentedCode.in(withRemark).rest().indexOf("secret"));
     }
 
     @Test
