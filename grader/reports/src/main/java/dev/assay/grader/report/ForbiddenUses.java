@@ -1,5 +1,6 @@
 package dev.assay.grader.report;
 
+import dev.assay.grader.junit.JdkNames;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.RefusedClass;
 import dev.assay.grader.score.Scorecard;
@@ -66,6 +67,13 @@ public final class ForbiddenUses {
         if (!allowable.isEmpty()) {
             lines.add("To allow %s, put this line into lab.json:".formatted(String.join(", ", allowable)));
             lines.add(setup.allowing(allowable).libraryClassesLine());
+        }
+        List<String> ofLibraries = allowable.stream()
+                .filter(name -> JdkNames.classNamed(name).isEmpty())
+                .toList();
+        if (!ofLibraries.isEmpty()) {
+            lines.add("A library's class that uses reflection would let a student forge a result or read hidden tests."
+                    + " Check these before you allow them: " + String.join(", ", ofLibraries));
         }
         List<String> risky = missing(classes, RefusedClass.Kind.RISKY, setup);
         if (!risky.isEmpty()) {

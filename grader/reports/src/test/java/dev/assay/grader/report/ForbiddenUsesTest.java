@@ -74,7 +74,8 @@ class ForbiddenUsesTest {
         List<String> lines = ForbiddenUses.howToAllow(refused, setup);
 
         assertEquals("\"libraryClasses\": [\"web.Server\", \"web.Status\"],", lines.get(1));
-        assertTrue(lines.get(2).endsWith("that risk: \"java.lang.reflect.Proxy\""), lines.get(2));
+        assertTrue(lines.get(2).endsWith("before you allow them: web.Status"), lines.get(2));
+        assertTrue(lines.get(3).endsWith("that risk: \"java.lang.reflect.Proxy\""), lines.get(3));
         assertEquals(List.of(), ForbiddenUses.howToAllow(refused.subList(0, 2), setup));
     }
 }
