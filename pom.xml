@@ -99,6 +99,8 @@
     <commons-csv.version>1.14.1</commons-csv.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <maven-model.version>3.9.11</maven-model.version>
+    <!-- Newer than the version that maven-model asks for, which has CVE-2025-67030. -->
+    <plexus-utils.version>3.6.1</plexus-utils.version>
     <tomlj.version>2.2.0</tomlj.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <commons-compress.version>1.28.0</commons-compress.version>
@@ -234,6 +236,11 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.codehaus.plexus</groupId>
+        <artifactId>plexus-utils</artifactId>
+        <version>${plexus-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>org.tomlj</groupId>
