@@ -1,44 +1,48 @@
 package dev.assay.grader.cli;
 
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.compile.Compiler;
-import dev.assay.grader.examine.ExaminationResult;
-import dev.assay.grader.examine.Examiner;
-import dev.assay.grader.lab.Installation;
-import dev.assay.grader.pack.Overlay;
-import dev.assay.grader.report.TerminalCard;
-import dev.assay.grader.report.TraceText;
-import dev.assay.grader.trace.FailedRun;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Keeps the README's replay equal to the one that Assay prints. */
+/** Runs the commands of the README's failing example, and compares their output with what it shows. */
 class ReadmeIT {
+    private static final String PROMPT = "$ ./assay ";
+    private static final String OMISSION = "(?m)^\\.\\.\\.\\n";
+
+    @TempDir
+    Path folder;
+
     @Test
-    void theReplayIsCurrent() throws Exception {
-        Installation program = Installation.fromSystemProperties();
-        Examiner examiner = Examiner.on(program, PreparedCache.existing(), _ -> {});
-        Overlay buggy = Overlay.flawed(Checkout.root(), "raft-election", "NoPersistOnGrant");
-        try (Compiler compiler = PreparedCache.compiler();
-                LabRuns runs = new LabRuns(program, "raft-election", compiler, examiner)) {
-            ExaminationResult result = runs.run(
-                            buggy.submission(),
-                            List.of(runs.lab().manifest().test("P6").orElseThrow()))
-                    .orElseThrow();
-            FailedRun run = assertInstanceOf(ExaminationResult.Outcomes.class, result)
-                    .outcomes()
-                    .getFirst()
-                    .trace()
-                    .orElseThrow();
-            String block = "```text\n%s\n\n%s```"
-                    .formatted(
-                            run.verdict().message(), TraceText.render(run, new TerminalCard.Style(false, 100, false)));
-            assertTrue(
-                    Files.readString(Checkout.root().resolve("README.md")).contains(block),
-                    "README.md must have this block:\n" + block);
+    void theCommandsPrintWhatTheReadmeShows() throws Exception {
+        String readme = Files.readString(Checkout.root().resolve("README.md"));
+        int start = readme.indexOf(PROMPT);
+        String session = readme.substring(start + PROMPT.length(), readme.indexOf("```", start));
+        List<String> commands = List.of(session.split("\\Q" + PROMPT + "\\E", -1));
+        assertEquals(2, commands.size());
+
+        for (String command : commands) {
+            String[] lineAndOutput = command.split("\n", 2);
+            String[] arguments = Stream.of(lineAndOutput[0].split(" ", -1))
+                    .map(word -> word.startsWith("solutions/")
+                            ? Checkout.root().resolve(word).toString()
+                            : word)
+                    .toArray(String[]::new);
+            assertContainsInOrder(new Program(folder).run(arguments).out(), lineAndOutput[1].split(OMISSION, -1));
+        }
+    }
+
+    private static void assertContainsInOrder(String output, String[] excerpts) {
+        int from = 0;
+        for (String excerpt : excerpts) {
+            int at = output.indexOf(excerpt, from);
+            assertTrue(at >= 0, "README.md shows:\n" + excerpt + "\nbut the command prints:\n" + output);
+            from = at + excerpt.length();
         }
     }
 }
