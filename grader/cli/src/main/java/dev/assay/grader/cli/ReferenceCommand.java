@@ -2,6 +2,7 @@ package dev.assay.grader.cli;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.course.calculate.ProblemReference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,6 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
 
 /** {@code assay reference}: prints docs/reference/commands.md, which has the same texts as {@code --help}. */
 @Command(
@@ -37,12 +39,19 @@ final class ReferenceCommand extends AssayCommand {
     /** The rows of the section on common options, by the options' names. */
     private final Map<String, String> common = new TreeMap<>();
 
+    @Option(names = "--problems", description = "Print the reference of a class's problems instead.")
+    private boolean listsProblems;
+
     ReferenceCommand(CommandGroups groups) {
         this.groups = groups;
     }
 
     @Override
     public Integer call() {
+        if (listsProblems) {
+            terminal.out().print(ProblemReference.markdown());
+            return ExitCode.HOLDS;
+        }
         page.append("""
                 # Commands
                 <!-- Generated from the help texts. To update: ./assay reference > docs/reference/commands.md -->

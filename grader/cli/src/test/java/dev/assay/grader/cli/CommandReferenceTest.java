@@ -3,15 +3,19 @@ package dev.assay.grader.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.compile.CompilerPool;
+import dev.assay.grader.course.calculate.ProblemReference;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -43,6 +47,32 @@ final class CommandReferenceTest {
                 out.toString(UTF_8).lines().toList(),
                 Files.readAllLines(Checkout.root().resolve("docs/reference/commands.md")),
                 "run: ./assay reference > docs/reference/commands.md");
+    }
+
+    @Test
+    void thePageOfProblemsIsUpToDate() throws IOException {
+        assertEquals(0, assay.execute("reference", "--problems"));
+        assertEquals(
+                out.toString(UTF_8).lines().toList(),
+                Files.readAllLines(Checkout.root().resolve("docs/reference/problems.md")),
+                "run: ./assay reference --problems > docs/reference/problems.md");
+    }
+
+    @Test
+    void remediesNameOnlyCommandsAndOptionsThatExist() {
+        List<MatchResult> quoted = Pattern.compile("`assay class (\\w+)([^`]*)`")
+                .matcher(ProblemReference.markdown())
+                .results()
+                .toList();
+        assertFalse(quoted.isEmpty());
+        for (MatchResult one : quoted) {
+            CommandLine command =
+                    assay.getSubcommands().get("class").getSubcommands().get(one.group(1));
+            assertNotNull(command, one.group());
+            Stream.of(one.group(2).split(" "))
+                    .filter(word -> word.startsWith("--"))
+                    .forEach(option -> assertNotNull(command.getCommandSpec().findOption(option), one.group()));
+        }
     }
 
     @Test

@@ -44,6 +44,7 @@ import picocli.CommandLine.Option;
 final class ClassStatusCommand extends LabCommand {
     private static final int MOST_CHARS = 90;
     private static final int DETAIL_INDENT = 37;
+    private static final String SEE_PROBLEMS = "To look up a problem, see docs/reference/problems.md in Assay's manual.";
 
     private final StringBuilder text = new StringBuilder();
 
@@ -78,7 +79,11 @@ final class ClassStatusCommand extends LabCommand {
             }
             terminal.out().print(text);
             if (labId != null) {
-                term.warnings(List.of(labId)).forEach(store::say);
+                List<String> warnings = term.warnings(List.of(labId));
+                warnings.forEach(store::say);
+                if (!warnings.isEmpty()) {
+                    store.say(SEE_PROBLEMS);
+                }
             }
         }
         return ExitCode.HOLDS;
@@ -124,6 +129,7 @@ final class ClassStatusCommand extends LabCommand {
             line("");
             line("Needs attention:");
             attention.forEach(one -> line("  " + PrintableText.line(one, Integer.MAX_VALUE)));
+            line(SEE_PROBLEMS);
         }
     }
 

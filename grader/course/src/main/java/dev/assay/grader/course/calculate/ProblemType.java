@@ -2,7 +2,10 @@ package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.model.PlatformStatus;
 
-/** Every reason to doubt a final grade, with its remedy. The names are part of stored acceptances, and the texts are not. */
+/**
+ * Every reason to doubt a final grade. A text's remedy follows its first semicolon. The names are part of stored
+ * acceptances, and the texts are not.
+ */
 public enum ProblemType {
     UNGRADED(Kind.INCOMPLETE, Reach.ATTEMPTS, "not graded yet; run `assay class update` or `assay class grade` again"),
     UPLOAD_MISSING(
@@ -92,8 +95,8 @@ public enum ProblemType {
     SEVERAL_REPOSITORIES(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
-            "the student has attempts in several repositories, and the last one counts; if it is the wrong one, have the"
-                    + " student push again or set the grade in the course file, or else accept the problem"),
+            "the student has attempts in several repositories, and the last one counts; if it is the wrong one, set the"
+                    + " grade in the course file or have the student push again, and accept the problem once the right one counts"),
     UNREAD_GROUPS(
             Kind.STALE, Reach.LAB_ATTEMPTS, "the groups cannot be read; fix the file, or its path in the course file"),
     UNREAD_RUBRIC(
@@ -101,7 +104,7 @@ public enum ProblemType {
     OTHER_SETTINGS(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
-            "the lab, the overrides or the course key have changed since grading; regrade with `assay class update` or `assay class regrade --lab LAB`"),
+            "the lab, the overrides or the course key have changed since grading; regrade with `assay class update --regrade` or `assay class regrade --lab LAB`"),
     MIXED_VERSIONS(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
@@ -151,7 +154,7 @@ public enum ProblemType {
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
             "a test failed after a network call that Assay does not support, so the code may be correct; run the test with"
-                    + " plain JUnit, and then use `assay class correct`, or accept the problem"),
+                    + " plain JUnit, use `assay class correct` if it passes, and accept the problem in either case"),
     FORBIDDEN_CALL(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
@@ -273,7 +276,7 @@ public enum ProblemType {
     NOTHING_GRADABLE(
             Kind.IMPLAUSIBLE,
             Reach.LAB_ATTEMPTS,
-            "no submission can be graded; check that they belong to this lab, and see `assay class status --lab`"),
+            "no submission can be graded; check that they belong to this lab, and see `assay class status --lab LAB`"),
     UNUSED_CORRECTION(
             Kind.INEFFECTIVE,
             Reach.ATTEMPTS,
@@ -405,7 +408,8 @@ public enum ProblemType {
             "a resubmission lacks a class that the previous attempt had, and was graded without that work"),
     BROKEN_COPY("a spare copy of the work does not compile, and was ignored"),
     POSSIBLY_UNTESTED(
-            "some of this work was not tested, and its grade is not withheld; to fix it, run `assay class update --repair LAB/STUDENT`"),
+            "some of this work was not tested, and its grade is not withheld; to fix it, run `assay class update"
+                    + " --repair LAB/STUDENT`, edit the copy in repairs/, and update again"),
     ATTEMPT_AFTER_REPAIR("submitted again since a repair, which applies only to the earlier attempt"),
     UNGRADABLE("cannot be graded"),
     TOO_LATE("too late to count");

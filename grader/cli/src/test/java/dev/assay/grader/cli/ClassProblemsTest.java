@@ -1,0 +1,107 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.compile.CompilerPool;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the class commands print while a problem withholds grades. */
+final class ClassProblemsTest {
+    private static final String HOME = "assay.home";
+    private static final Path RELEASED =
+            Checkout.root().resolve("grader/course/src/test/resources/dev/assay/grader/course/store-version-1.db.gz");
+
+    @TempDir
+    private Path folder;
+
+    /** The exit code and output of a command. */
+    private record Result(int exitCode, String out, String err) {}
+
+    private String earlierHome;
+
+    @AfterEach
+    void restoreHome() {
+        if (earlierHome == null) {
+            System.clearProperty(HOME);
+        } else {
+            System.setProperty(HOME, earlierHome);
+        }
+    }
+
+    @BeforeEach
+    void store() throws Exception {
+        // With a course file, the commands list the installed labs. This installation has none.
+        earlierHome = System.setProperty(HOME, folder.toString());
+        Files.createDirectory(folder.resolve("labs"));
+        Files.createDirectory(folder.resolve("box"));
+        try (InputStream packed = Files.newInputStream(RELEASED)) {
+            Files.write(folder.resolve("class.db"), new GZIPInputStream(packed).readAllBytes());
+        }
+    }
+
+    private Result run(String... arguments) {
+        List<String> all = new ArrayList<>(List.of("class"));
+        all.addAll(Arrays.asList(arguments));
+        all.addAll(List.of("--store", folder.resolve("class.db").toString()));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Terminal terminal = new Terminal(
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8),
+                false,
+                100,
+                false);
+        int code = Assay.commandLine(
+                        terminal,
+                        () -> {
+                            throw new IllegalStateException("these commands need no installation");
+                        },
+                        new CompilerPool(),
+                        true,
+                        "")
+                .execute(all.toArray(String[]::new));
+        return new Result(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    /** A course file whose rule for an unknown student withholds every grade of the lab. */
+    private String courseWithProblem() throws Exception {
+        return Files.writeString(folder.resolve("course.json"), """
+                {"schema": "assay/course/v1", "labs": {"raft-election": {"maxPoints": 100}},
+                 "students": {"nobody": {"excused": ["raft-election"]}}}""").toString();
+    }
+
+    @Test
+    void statusPointsToTheProblems() throws Exception {
+        String course = courseWithProblem();
+        Result overview = run("status", "--course", course);
+        assertTrue(overview.out().contains("docs/reference/problems.md"), overview.toString());
+        Result lab = run("status", "--lab", "raft-election", "--course", course);
+        assertTrue(lab.err().contains("docs/reference/problems.md"), lab.toString());
+    }
+
+    @Test
+    void withheldGradesHaveNoParts() throws Exception {
+        Result released = run("export", "--lab", "raft-election", "--format", "json", "--parts");
+        assertTrue(released.out().contains("\"A\": "), released.toString());
+
+        Result withheld =
+                run("export", "--lab", "raft-election", "--format", "json", "--parts", "--course", courseWithProblem());
+        assertEquals(1, withheld.exitCode(), withheld.toString());
+        assertTrue(withheld.out().contains("\"parts\": {}") && !withheld.out().contains("\"A\": "), withheld.out());
+    }
+}
