@@ -21,9 +21,8 @@ public final class ProblemReference {
             - **Whole lab:** every grade in the lab.
             - **Later labs:** also these students' grades for late work in later labs, if free late days could change them.
 
-            A problem that names no lab applies to every lab. A withheld grade is left out of feedback and exports, and a
-            grade that is already on your platform stays. The formats `csv` and `json` leave `points` empty. They still
-            have the score in `reached`, which is not a final grade, so do not upload it.
+            A problem that names no lab applies to every lab. Feedback and exports omit a withheld grade, and a grade on
+            your platform stays. In `csv` and `json`, `points` is empty, but `reached` still has the score: do not upload it.
             """;
 
     private ProblemReference() {}

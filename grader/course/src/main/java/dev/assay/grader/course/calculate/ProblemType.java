@@ -2,10 +2,7 @@ package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.model.PlatformStatus;
 
-/**
- * Every reason to doubt a final grade. A text's remedy follows its first semicolon. The names are part of stored
- * acceptances, and the texts are not.
- */
+/** Every reason to doubt a final grade, with its remedy. The names are part of stored acceptances, and the texts are not. */
 public enum ProblemType {
     UNGRADED(Kind.INCOMPLETE, Reach.ATTEMPTS, "not graded yet; run `assay class update` or `assay class grade` again"),
     UPLOAD_MISSING(
