@@ -4,6 +4,7 @@ import dev.assay.labs.filestorage.DataPlane;
 import dev.assay.labs.filestorage.FileStorageSolution;
 import dev.assay.labs.filestorage.Manifest;
 import dev.assay.labs.filestorage.Uploader;
+import dev.assay.simulator.Lease;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
@@ -33,6 +34,7 @@ public final class UploaderRecovery {
     private static final int CHUNKS = 200;
     private static final int NEW_CHUNKS = 20;
 
+    private final Lease lease = new Lease("the upload test");
     private final World world;
     private final Instance device;
     private final ChunkStore store = new ChunkStore();
@@ -55,10 +57,14 @@ public final class UploaderRecovery {
      */
     public static void run(FileStorageSolution solution, FileStorageSolution backend, Schedule schedule) {
         UploaderRecovery test = new UploaderRecovery(solution, backend, schedule);
-        new Recovery(test.world)
-                .port("missing()", calls("missing"), Outage.FAULTS, test::uploadOneChunk)
-                .port("putChunk()", calls("putChunk"), Outage.FAULTS, test::uploadOneChunk)
-                .run(test::check);
+        try {
+            new Recovery(test.world)
+                    .port("missing()", calls("missing"), Outage.FAULTS, test::uploadOneChunk)
+                    .port("putChunk()", calls("putChunk"), Outage.FAULTS, test::uploadOneChunk)
+                    .run(test::check);
+        } finally {
+            test.lease.end();
+        }
     }
 
     private static Predicate<PortCall> calls(String method) {
@@ -161,6 +167,7 @@ public final class UploaderRecovery {
 
         @Override
         public Optional<byte[]> getChunk(String hash) {
+            lease.require();
             throw Violation.of("upload", "upload() downloaded a chunk. It must ask missing() which chunks are stored.");
         }
     }

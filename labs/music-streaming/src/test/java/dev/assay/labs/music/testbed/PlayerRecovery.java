@@ -9,6 +9,7 @@ import dev.assay.labs.music.MusicSolution;
 import dev.assay.labs.music.Player;
 import dev.assay.labs.music.PlayerContext;
 import dev.assay.labs.music.SegmentData;
+import dev.assay.simulator.Lease;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
@@ -46,6 +47,7 @@ public final class PlayerRecovery {
         SLOW_RENDITION
     }
 
+    private final Lease lease = new Lease("the playback");
     private final World world;
     private final Instance network;
     private final Service server = new Service("server", Latency.millis(FETCH_MS / 2, FETCH_MS / 2));
@@ -73,19 +75,23 @@ public final class PlayerRecovery {
         PlayerRecovery test = new PlayerRecovery(solution, schedule);
         List<Fault> errors = List.of(new Fault.Refused(), new Fault.LostRequest(), new Fault.Damaged(0));
         List<Fault> refusals = List.of(new Fault.Refused());
-        new Recovery(test.world)
-                .port("the server", _ -> true, errors, () -> test.fillBuffer(Trouble.ERRORS))
-                .port(
-                        "the chosen rendition",
-                        PlayerRecovery::isChosen,
-                        refusals,
-                        () -> test.fillBuffer(Trouble.MISSING_RENDITION))
-                .port(
-                        "the network",
-                        PlayerRecovery::isChosen,
-                        List.of(SLOW),
-                        () -> test.fillBuffer(Trouble.SLOW_RENDITION))
-                .run(test::check);
+        try {
+            new Recovery(test.world)
+                    .port("the server", _ -> true, errors, () -> test.fillBuffer(Trouble.ERRORS))
+                    .port(
+                            "the chosen rendition",
+                            PlayerRecovery::isChosen,
+                            refusals,
+                            () -> test.fillBuffer(Trouble.MISSING_RENDITION))
+                    .port(
+                            "the network",
+                            PlayerRecovery::isChosen,
+                            List.of(SLOW),
+                            () -> test.fillBuffer(Trouble.SLOW_RENDITION))
+                    .run(test::check);
+        } finally {
+            test.lease.end();
+        }
     }
 
     private static boolean isChosen(PortCall call) {
@@ -135,16 +141,19 @@ public final class PlayerRecovery {
     private final class Policy implements Abr {
         @Override
         public void onDownload(long bytes, long elapsedMs) {
+            lease.require();
             downloads++;
         }
 
         @Override
         public int choose(long bufferedMs, int lastRendition) {
+            lease.require();
             return CHOSEN;
         }
 
         @Override
         public boolean abandon(int rendition, long bytesDone, long bytesTotal, long elapsedMs, long bufferedMs) {
+            lease.require();
             return trouble == Trouble.SLOW_RENDITION && elapsedMs > FETCH_MS;
         }
     }
@@ -152,31 +161,37 @@ public final class PlayerRecovery {
     private final class Context implements PlayerContext {
         @Override
         public long nowMs() {
+            lease.require();
             return world.nowMillis();
         }
 
         @Override
         public int segments() {
+            lease.require();
             return SEGMENTS;
         }
 
         @Override
         public int renditions() {
+            lease.require();
             return CONFIG.kbps().size();
         }
 
         @Override
         public long segmentMs(int segment) {
+            lease.require();
             return SEGMENT_MS;
         }
 
         @Override
         public long bytes(int rendition, int segment) {
+            lease.require();
             return CONFIG.kbps().get(rendition) * SEGMENT_MS / 8;
         }
 
         @Override
         public long fetch(int rendition, int segment) {
+            lease.require();
             if (inFlight != NONE) {
                 throw new IllegalStateException("fetch was called while another fetch is in flight");
             }
@@ -217,6 +232,7 @@ public final class PlayerRecovery {
 
         @Override
         public void cancel(long fetchId) {
+            lease.require();
             if (inFlight == fetchId) {
                 inFlight = NONE;
             }
@@ -224,11 +240,13 @@ public final class PlayerRecovery {
 
         @Override
         public long received(long fetchId) {
+            lease.require();
             return 0;
         }
 
         @Override
         public void append(SegmentData data) {
+            lease.require();
             Require.matches(
                     "order",
                     "The player appended a segment out of order.",
@@ -242,16 +260,19 @@ public final class PlayerRecovery {
 
         @Override
         public void flush() {
+            lease.require();
             emptyAtMs = nowMs();
         }
 
         @Override
         public long bufferedMs() {
+            lease.require();
             return Math.max(0, emptyAtMs - nowMs());
         }
 
         @Override
         public void setTimer(long delayMs, int tag) {
+            lease.require();
             if (delayMs < 0) {
                 throw new IllegalArgumentException("a timer of " + delayMs + " ms");
             }
@@ -260,6 +281,7 @@ public final class PlayerRecovery {
 
         @Override
         public void fail(String reason) {
+            lease.require();
             throw Violation.of(
                     "fail", "The player gave the track up although a rendition of the segment might still exist.");
         }
