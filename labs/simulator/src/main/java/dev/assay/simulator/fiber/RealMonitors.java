@@ -17,13 +17,26 @@ public final class RealMonitors {
 
     /** Whether the running fiber or the kernel's thread waits for such a monitor. The answer is independent of load. */
     public static boolean isDeadlocked(Thread thread) {
-        if (thread.getState() != Thread.State.BLOCKED) {
-            return false;
-        }
-        StackTraceElement[] stack = thread.getStackTrace();
-        return stack.length > 0
-                && LOCKED_ONLY_BY_FIBERS.stream().anyMatch(stack[0].getClassName()::startsWith)
+        return thread.getState() == Thread.State.BLOCKED
+                && isInLockOfFibers(thread.getStackTrace())
                 && thread.getState() == Thread.State.BLOCKED;
+    }
+
+    private static boolean isInLockOfFibers(StackTraceElement[] stack) {
+        return stack.length > 0 && LOCKED_ONLY_BY_FIBERS.stream().anyMatch(stack[0].getClassName()::startsWith);
+    }
+
+    /**
+     * Loads and links all that {@link #isDeadlocked} needs, which takes monitors of the JVM. Later, that could hang:
+     *
+     * <ol>
+     *   <li>A fiber waits for such a monitor, because a background thread holds it.
+     *   <li>The kernel's thread looks at the fiber, and has to wait for the same monitor.
+     *   <li>The JVM passes the monitor on to the fiber, which only the kernel's thread can run.
+     * </ol>
+     */
+    static void prepare(Fiber parked) {
+        var _ = isDeadlocked(Thread.currentThread()) || isInLockOfFibers(parked.stack());
     }
 
     /** The verdict on a fiber that {@link #isDeadlocked}, with the JDK's method and the student's call of it. */

@@ -63,6 +63,7 @@ final class VirtualFibers implements Fibers {
             });
             fiber.resume();
             boolean stood = passed[0] && !passed[1] && !fiber.isDone();
+            RealMonitors.prepare(fiber);
             fiber.resume();
             return stood && passed[1] && fiber.isDone();
         }).isPresent();
