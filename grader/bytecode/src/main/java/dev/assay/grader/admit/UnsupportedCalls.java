@@ -74,7 +74,9 @@ record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting, CourseCode 
                 .filter(rule -> rule.member().matcher(owner + "#" + name).matches())
                 .map(rule -> "tests " + rule.limit())
                 .findFirst();
-        if (owner.matches("java/io/Object(In|Out)putStream") && namesSocket(user)) {
+        if (owner.matches("java/io/Object(In|Out)putStream")
+                && allowed.admits("java.net.Socket")
+                && namesSocket(user)) {
             limit = Optional.of("tests " + ONLY_BLOCKING);
         }
         if (limit.isPresent() && owner.startsWith("java/net/") && allowed.admits(binary)) {

@@ -168,7 +168,11 @@ class SimulatedSocketsIT {
                 "the server has sent nothing");
         assertContains(field("timesOutWithoutLineBreak", "message"), "2 bytes without a final line break");
         assertContains(field("wrongPort", "message"), "port 4001 was refused", "at that time: 4000");
-        assertContains(field("closesReaderInUse", "message"), "main waits for lock", "(InputStreamReader)");
+        assertContains(
+                field("closesReaderInUse", "message"),
+                "main waits for lock",
+                "(InputStreamReader)",
+                "Close the socket");
     }
 
     @Test

@@ -73,6 +73,7 @@ final class Deadlocks {
                 ? line
                 : line + "; " + lock.owner.clock.name + " took it "
                         + Site.parse(lock.held.site()).text()
-                        + (lock.owner.hasEnded ? " and ended without releasing it" : "");
+                        + (lock.owner.hasEnded ? " and ended without releasing it" : "")
+                        + (lock.isInStream && site.callee().endsWith(".close") ? ". Close the socket instead" : "");
     }
 }

@@ -52,6 +52,26 @@ public final class PrintTarget extends OutputStream {
         }
     }
 
+    /** What to pass to {@code transferTo}, which writes without calling {@link #awaitTurn}. */
+    public static OutputStream inTurn(OutputStream out) {
+        if (!(out instanceof PrintStream printer && Scheduler.active.sockets.areUsed)) {
+            return out;
+        }
+        return new OutputStream() {
+            @Override
+            public void write(int octet) {
+                write(new byte[] {(byte) octet}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                Fuel.charge(STEPS + length);
+                awaitTurn(printer);
+                printer.write(bytes, offset, length);
+            }
+        };
+    }
+
     @Override
     public void write(int octet) throws IOException {
         locked(() -> target.write(octet));

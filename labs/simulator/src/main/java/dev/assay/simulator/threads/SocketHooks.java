@@ -39,6 +39,22 @@ public final class SocketHooks {
         Fuel.charge(LOOKUP_STEPS, LOOKUP_BYTES);
     }
 
+    /** A text is made from an array, into which a socket may be receiving. */
+    public static void decodes(byte[] array, int offset) {
+        if (Scheduler.active.sockets.areUsed && array != null && offset >= 0 && offset < array.length) {
+            Scheduler.active.sockets.accesses(array, offset, false);
+        }
+    }
+
+    /** The JDK would look for the zone of an IPv6 address, as in {@code fe80::1%eth0}, among the machine's interfaces. */
+    public static String withoutZone(String host) {
+        if (host == null) {
+            return null;
+        }
+        Fuel.charge(host.length());
+        return host.contains(":") ? host.replaceFirst("%[^\\]]*", "") : host;
+    }
+
     /** In place of the JDK's method, which would reveal the machine's name. */
     public static InetAddress getLocalHost() throws UnknownHostException {
         looksUp();

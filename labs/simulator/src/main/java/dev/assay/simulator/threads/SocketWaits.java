@@ -71,6 +71,12 @@ public final class SocketWaits {
         run.point(!isFirst);
     }
 
+    /** Like {@link #point}, but a switch is as likely as at the start of a call. */
+    public void majorPoint() {
+        run.current.isNewCall = true;
+        point();
+    }
+
     /**
      * A stream is about to take its lock, so another thread may use the stream between two calls of the running one.
      * That is less likely in a loop, which may make a call for each byte.

@@ -11,6 +11,7 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Connects the constructors and the calls of a {@code PrintStream} to the simulator's {@code PrintTarget}. */
@@ -30,6 +31,10 @@ public record PrintStreamCalls(MethodPlan plan) implements MethodHook {
                     && call.typeSymbol().parameterList().indexOf(STREAM) == 0) {
                 construct(code, call, next);
                 return;
+            }
+            if (call.name().equalsString("transferTo")
+                    && call.typeSymbol().parameterList().equals(List.of(STREAM))) {
+                code.invokestatic(TARGET, "inTurn", MethodTypeDesc.of(STREAM, STREAM));
             }
             if (LOCKING.matcher(call.name().stringValue()).matches()
                     && (hierarchy.isSubtype(owner, PRINTER) || hierarchy.isSubtype(PRINTER, owner))) {

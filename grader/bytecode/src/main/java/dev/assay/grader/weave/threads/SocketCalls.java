@@ -19,6 +19,7 @@ public record SocketCalls(MethodPlan plan) implements MethodHook {
     private static final ClassDesc PACKET = ClassDesc.of("java.net.DatagramPacket");
     private static final MethodTypeDesc OF_OBJECT = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object);
     private static final Pattern ADDRESS = Pattern.compile("java/net/Inet\\w*Address");
+    private static final Pattern DECODING = Pattern.compile("\\(\\[B(II)?(L[^;]+;)?\\)V");
     private static final Pattern LOOKUP = Pattern.compile("<init>|get\\w*(Name|ByAddress|HostAddress)|of\\w+|toString");
 
     @Override
@@ -26,6 +27,7 @@ public record SocketCalls(MethodPlan plan) implements MethodHook {
         if (element instanceof InvokeInstruction call) {
             String name = call.name().stringValue();
             boolean isOfAddress = ADDRESS.matcher(call.owner().asInternalName()).matches();
+            reportFirstArgument(code, call);
             if (isOfAddress && name.equals("getLocalHost")) {
                 code.invokestatic(HOOKS, name, call.typeSymbol());
                 return;
@@ -40,6 +42,32 @@ public record SocketCalls(MethodPlan plan) implements MethodHook {
             }
         }
         next.write(code, element);
+    }
+
+    /** Host names, and the arrays from which texts are made. */
+    private void reportFirstArgument(CodeBuilder code, InvokeInstruction call) {
+        String owner = call.owner().asInternalName();
+        String type = call.type().stringValue();
+        if (type.startsWith("(Ljava/lang/String;")
+                && (owner.equals("java/net/Socket") || ADDRESS.matcher(owner).matches())) {
+            SavedArguments rest =
+                    SavedArguments.save(code, call.typeSymbol().dropParameterTypes(0, 1), plan.scratchSlot());
+            code.invokestatic(
+                    HOOKS, "withoutZone", MethodTypeDesc.of(ConstantDescs.CD_String, ConstantDescs.CD_String));
+            rest.restore(code);
+        } else if (owner.equals("java/lang/String")
+                && call.name().equalsString(ConstantDescs.INIT_NAME)
+                && DECODING.matcher(type).matches()) {
+            SavedArguments arguments = SavedArguments.save(code, call.typeSymbol(), plan.scratchSlot());
+            code.aload(arguments.slot(0));
+            if (type.startsWith("([BII")) {
+                code.iload(arguments.slot(1));
+            } else {
+                code.iconst_0();
+            }
+            code.invokestatic(HOOKS, "decodes", MethodTypeDesc.ofDescriptor("([BI)V"));
+            arguments.restore(code);
+        }
     }
 
     private void reportInstanceCall(CodeBuilder code, InvokeInstruction call) {

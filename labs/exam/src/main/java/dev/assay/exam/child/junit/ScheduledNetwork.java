@@ -81,6 +81,11 @@ final class ScheduledNetwork implements Witness {
     }
 
     @Override
+    public void beginWrite() {
+        run.majorPoint();
+    }
+
+    @Override
     public void accesses(List<ByteBuffer> buffers, boolean isWrite) {
         for (ByteBuffer buffer : buffers) {
             // The JDK creates an array for each single byte.

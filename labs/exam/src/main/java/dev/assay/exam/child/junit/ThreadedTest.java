@@ -2,6 +2,7 @@ package dev.assay.exam.child.junit;
 
 import dev.assay.exam.Part;
 import dev.assay.exam.child.io.TestOutputs;
+import dev.assay.exam.child.loopback.Loopback;
 import dev.assay.exam.child.verdict.ReachedStubs;
 import dev.assay.exam.child.verdict.TestResult;
 import dev.assay.exam.protocol.ExaminationOrder;
@@ -265,6 +266,7 @@ public final class ThreadedTest {
                     scheduler.failure().orElse(null) instanceof ThreadFailure.WaitInInitializer,
                     scheduler.busyNanos());
         } finally {
+            Loopback.endSchedule();
             Scheduler.end();
         }
     }

@@ -108,6 +108,7 @@ final class Connection extends Endpoint {
 
     /** Connects if there is a listener. Needs the network's monitor. */
     boolean tryConnect() throws SocketException {
+        network.tcp.chargeSearch(remote);
         Optional<Listener> listener = Listener.at(network, remote);
         if (listener.isPresent()) {
             // A port that the client has not asked for is not reserved, so it cannot collide with a test's fixed one.
@@ -243,6 +244,7 @@ final class Connection extends Endpoint {
     /** Returns the number of bytes, which is all of them if the call blocks. */
     long write(List<ByteBuffer> sources, Wait wait) throws IOException {
         long total = ByteQueue.remaining(sources);
+        network.witness.beginWrite();
         writing.lock();
         try {
             boolean goesOn = total > 0;

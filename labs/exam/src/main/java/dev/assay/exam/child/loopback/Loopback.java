@@ -20,6 +20,8 @@ public final class Loopback {
     /** The JDK creates providers without arguments, so they find the network here. */
     private static volatile Network installed;
 
+    private static boolean hasSchedules;
+
     private final Network network;
 
     private Loopback(Network network) {
@@ -58,7 +60,8 @@ public final class Loopback {
      * @throws IOException if the JVM already has other socket factories
      */
     public static Loopback forSchedule(Threading threading, Witness witness) throws IOException {
-        if (installed == null) {
+        if (!hasSchedules) {
+            hasSchedules = true;
             // A cached failure has another message, and caches expire in real time.
             Security.setProperty("networkaddress.cache.ttl", "0");
             Security.setProperty("networkaddress.cache.negative.ttl", "0");
@@ -69,6 +72,11 @@ public final class Loopback {
         installed = network;
         network.beginTest();
         return new Loopback(network);
+    }
+
+    /** Drops the network of a schedule, which refers to its threads and so to all that they hold. */
+    public static void endSchedule() {
+        installed = null;
     }
 
     @SuppressWarnings("deprecation") // The factories have no successor.

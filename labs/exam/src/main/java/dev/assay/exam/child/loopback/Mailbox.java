@@ -90,6 +90,7 @@ final class Mailbox extends Endpoint {
             Datagram datagram = new Datagram(
                     Addresses.unnamed(Addresses.source(local, to)), data.flip(), network.witness.newOrder());
             datagram.sending().publish();
+            network.udp.chargeSearch(to);
             Optional<Mailbox> target = network.udp
                     .at(to)
                     .map(Mailbox.class::cast)

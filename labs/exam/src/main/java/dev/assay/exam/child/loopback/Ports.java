@@ -26,6 +26,7 @@ final class Ports {
     private static final int STRIDE = 8_597;
 
     private static final int MAX_NAMED_PORTS = 8;
+    private static final int STEPS_PER_SOCKET = 20;
 
     private final Map<Integer, List<Endpoint>> bound = new HashMap<>();
     private final Map<Integer, Witness.Order> changes = new HashMap<>();
@@ -45,6 +46,14 @@ final class Ports {
         return changes.computeIfAbsent(port, _ -> witness.newOrder());
     }
 
+    /** Any number of sockets can share a port. */
+    void chargeSearch(InetSocketAddress address) {
+        witness.charge(
+                STEPS_PER_SOCKET
+                        * bound.getOrDefault(address.getPort(), List.of()).size(),
+                0);
+    }
+
     /** Returns the address with its port, which is a free one if 0 was wanted. */
     InetSocketAddress bind(Endpoint socket, InetSocketAddress wanted) throws BindException {
         InetAddress host = wanted.getAddress();
@@ -52,6 +61,7 @@ final class Ports {
             throw new BindException("Cannot assign requested address");
         }
         InetSocketAddress address = wanted.getPort() == 0 ? new InetSocketAddress(host, freePort()) : wanted;
+        chargeSearch(address);
         changesOf(address.getPort()).observe();
         if (at(address).anyMatch(other -> !canShare(other, socket))) {
             throw new BindException("Address already in use");
@@ -63,6 +73,7 @@ final class Ports {
 
     int freePort() throws BindException {
         for (int i = 0; i < COUNT; i++) {
+            witness.charge(STEPS_PER_SOCKET, 0);
             last = (last + STRIDE) % COUNT;
             if (!bound.containsKey(FIRST + last)) {
                 return FIRST + last;

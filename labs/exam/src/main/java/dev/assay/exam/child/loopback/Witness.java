@@ -33,6 +33,9 @@ public interface Witness {
     /** A call begins, and another thread may run first. The network's monitor is not held. */
     default void beginCall() {}
 
+    /** Like {@link #beginCall}. Another writer is likely to come first, even if a stream makes many writes in one call. */
+    default void beginWrite() {}
+
     /** The calling thread is about to fill the remaining part of these buffers, or to read it. */
     default void accesses(List<ByteBuffer> buffers, boolean isWrite) {}
 
