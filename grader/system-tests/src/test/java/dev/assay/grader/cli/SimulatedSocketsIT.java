@@ -228,6 +228,11 @@ class SimulatedSocketsIT {
     }
 
     @Test
+    void theUnusedPartOfABufferLeavesRoomForTheReplay() throws Exception {
+        assertContains(replay("decodesTheWholeBuffer"), "a[1023 zero characters]", "REPRODUCED");
+    }
+
+    @Test
     void aHiddenTestShowsNoData() {
         assertEquals("DEADLOCK", field("secret", "rule"));
         assertFalse(

@@ -59,6 +59,9 @@ final class JUnitVerdicts {
     private static final Pattern STACK_FRAME =
             Pattern.compile("(?m)^[ \t]*(at \\S+\\(.*\\)|\\.\\.\\. ?\\(?\\d+ .*)(\\n|$)");
 
+    /** The unused part of a buffer from which a text was made. Escaped, it would fill the whole message. */
+    private static final Pattern PADDING = Pattern.compile("\\x00{16,}+");
+
     private final long byteBudget;
 
     /** The names of the submission's entries, which tell the classes that the course supplies. */
@@ -275,7 +278,9 @@ final class JUnitVerdicts {
     private static String clean(String text, int maxChars) {
         String start = text.substring(0, Math.min(text.length(), 10 * maxChars));
         String withoutFrames = STACK_FRAME.matcher(start).replaceAll("");
-        String plain = ExceptionMessages.plain(withoutFrames).strip();
+        String withoutPadding = PADDING.matcher(withoutFrames)
+                .replaceAll(run -> "[%d zero characters]".formatted(run.group().length()));
+        String plain = ExceptionMessages.plain(withoutPadding).strip();
         return plain.length() <= maxChars ? plain : plain.substring(0, maxChars) + "...";
     }
 
