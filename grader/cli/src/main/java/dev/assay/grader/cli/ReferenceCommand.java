@@ -1,8 +1,8 @@
 package dev.assay.grader.cli;
 
+import dev.assay.grader.cli.course.ClassCommand;
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.calculate.ProblemReference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -49,7 +49,7 @@ final class ReferenceCommand extends AssayCommand {
     @Override
     public Integer call() {
         if (listsProblems) {
-            terminal.out().print(ProblemReference.markdown());
+            terminal.out().print(ClassCommand.problemsPage());
             return ExitCode.HOLDS;
         }
         page.append("""

@@ -1,6 +1,7 @@
 package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
+import dev.assay.grader.course.calculate.ProblemReference;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -54,6 +55,11 @@ public final class ClassCommand extends AssayCommand {
             Map.entry("Students and accounts", List.of("repositories", "link", "separate", "drop", "erase")),
             Map.entry("Reports and checks", List.of("report", "questions", "answers", "check")),
             Map.entry("Single steps of update", List.of("import", "grade", "points", "feedback")));
+
+    /** The manual's page on problems. Only this package may use the gradebook, which student projects lack. */
+    public static String problemsPage() {
+        return ProblemReference.markdown();
+    }
 
     @Override
     public Integer call() {
