@@ -176,7 +176,7 @@ class InstalledProgramIT {
 
         solve(name -> name.compareTo("H") >= 0);
         Run checked = student("check");
-        assertSays(0, "All 23 public tests passed", checked);
+        assertSays(0, "All 25 public tests passed", checked);
         assertSays(0, "fixed window: 20 at the peak", checked);
         assertTrue(Files.readString(folder.resolve("rate-limiter/assay-out/check.html")).contains("sliding log: 10 at the peak"));
         Run graded = assay("grade", "rate-limiter", "rate-limiter", "--fail-under", "100");
@@ -216,7 +216,7 @@ class InstalledProgramIT {
                 @dev.assay.exam.Part(id = "P", title = "Public tests")
                 final class AddedTest {
                     @org.junit.jupiter.api.Test
-                    @dev.assay.exam.Check(id = "P23", title = "A new bucket is full")
+                    @dev.assay.exam.Check(id = "P25", title = "A new bucket is full")
                     void full(dev.assay.labs.ratelimiter.RateLimiterSolution solution) {
                         org.junit.jupiter.api.Assertions.assertEquals(
                                 new dev.assay.labs.ratelimiter.Allowed(0), solution.tokenBucket(2, 1, 1_000).tryAcquire(0, 2));
@@ -227,9 +227,9 @@ class InstalledProgramIT {
         String classPath = installed.resolve("box") + "/*:" + lab.resolve("contract.jar");
         assertSays(0, "", run(folder, jdk + "/javac", "-proc:none", "-cp", classPath, "-d", "added", source.toString()));
         assertSays(0, "", run(folder, jdk + "/jar", "uf", lab + "/public.jar", "-C", "added", NEW_TEST + ".class"));
-        String manifest = Files.readString(lab.resolve("lab.json")).replace("[\"P1\", ", "[\"P23\", \"P1\", ");
+        String manifest = Files.readString(lab.resolve("lab.json")).replace("[\"P1\", ", "[\"P25\", \"P1\", ");
         Files.writeString(lab.resolve("lab.json"), manifest.replaceFirst("\"id\": \"A1\",", """
-                "id": "P23", "part": "P", "title": "A new bucket is full", "visibility": "public", "points": 0,
+                "id": "P25", "part": "P", "title": "A new bucket is full", "visibility": "public", "points": 0,
                 "schedules": 1, "hint": "", "feedback": "hint", "needs": [],
                 "method": "dev.assay.labs.ratelimiter.open.AddedTest#full" }, { $0"""));
     }
@@ -252,11 +252,16 @@ class InstalledProgramIT {
         assertEquals(List.of(), dead);
     }
 
+    /** The guides' own examples come with buggy solutions. */
+    private static boolean isOfExample(Path file) {
+        return file.endsWith("docs/how-to/shipping/flawed") || file.endsWith("docs/how-to/transfer/flawed");
+    }
+
     @Test
     @DisplayName("has no solution in it, and says so to who wants to prove its labs")
     void noSolutions() throws Exception {
         try (Stream<Path> files = Files.walk(installed.resolve("share"))) {
-            assertFalse(files.filter(file -> !file.endsWith("docs/reference") && !file.endsWith("docs/how-to/shipping/flawed"))
+            assertFalse(files.filter(file -> !file.endsWith("docs/reference") && !isOfExample(file))
                     .anyMatch(file -> file.endsWith("reference") || file.endsWith("flawed")));
         }
         Run verify = assay("verify", "raft-election");
