@@ -685,6 +685,15 @@ record ProblemScenarios(FakeCourse course) {
         course.store.note("kv", Submission.ofCopy(attempt.stored(), copy.sources()), key, json);
     }
 
+    /** Gives Bo's attempt a spare copy, and a score in the standard runtime for each of the two. */
+    void spareCopyInStandardRuntime(List<String> ownRules, List<String> copyRules) throws Exception {
+        Receipt.Copy copy = new Receipt.Copy("old/", "old", false);
+        receipt(List.of(), List.of(), List.of(copy), false);
+        Submission own = course.book.ledger().counted("kv", "bo").getLast().stored();
+        regradeWith("same", own, ownRules.toArray(String[]::new));
+        regradeWith("same", Submission.ofCopy(own, copy.sources()), copyRules.toArray(String[]::new));
+    }
+
     private void rescore(String labDigest, String status, String testStatus, String... students) throws Exception {
         rescoreWithRule(labDigest, status, testStatus, Scorecard.CPU_TIME, students);
     }

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.update.EarlierScores;
+import dev.assay.grader.score.Scorecard;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -16,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows forbidden calls and lowered scores through regrades and decisions. Ada starts with 100 points. */
 @ParameterizedClass
@@ -161,6 +165,41 @@ class StandardRuntimeProblemsTest {
 
         scenarios.regradeInStandardRuntime(last(), "FORBIDDEN", PASSES, "EXIT");
         assertTrue(cases(ProblemType.FORBIDDEN_CALL).getFirst().contains("in the uncounted submission"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FORBIDDEN", "EXIT", Scorecard.UNSUPPORTED_CALL})
+    void aSpareCopyThatWasStoppedByACallMayBeTheBetterVersion(String rule) throws Exception {
+        scenarios.spareCopyInStandardRuntime(List.of(PASSES, PASSES, FAILS), List.of(PASSES, rule, rule));
+
+        assertEquals(
+                List.of("bo [old/ has lost points to a forbidden or unsupported call, and may be correct]"),
+                cases(ProblemType.DOUBTFUL_COPY));
+    }
+
+    @Test
+    void aSpareCopyDoesNotMatterIfItsRefusedTestsCannotRaiseTheGrade() throws Exception {
+        scenarios.spareCopyInStandardRuntime(List.of(PASSES, PASSES, FAILS), List.of("FORBIDDEN", FAILS, PASSES));
+
+        assertEquals(List.of(), cases(ProblemType.DOUBTFUL_COPY));
+    }
+
+    @Test
+    void aForbiddenCallInBothVersionsIsOneProblem() throws Exception {
+        List<String> rules = List.of(PASSES, PASSES, "FORBIDDEN");
+        scenarios.spareCopyInStandardRuntime(rules, rules);
+
+        assertEquals(List.of(), cases(ProblemType.DOUBTFUL_COPY));
+        assertEquals(1, cases(ProblemType.FORBIDDEN_CALL).size());
+    }
+
+    @Test
+    void theUpgradeWithholdsNoGradeForAForbiddenCallInASpareCopy() throws Exception {
+        scenarios.spareCopyInStandardRuntime(List.of(PASSES, PASSES, FAILS), List.of(PASSES, PASSES, "FORBIDDEN"));
+
+        course.store.history().record("", Setting.LAST_RUN_OF_SCHEMA_10, "1000");
+
+        assertEquals(List.of(), cases(ProblemType.DOUBTFUL_COPY));
     }
 
     private void regrade(String... rules) throws Exception {

@@ -22,8 +22,9 @@ record SpareCopies(List<String> doubts, List<String> uncompilable, List<Receipt.
     /**
      * @param testPoints what a full score is worth in the assignment, in hundredths of a point
      * @param raisesGrade whether the final grade would be higher with another attempt in place of this one
+     * @param isOld see {@link StandardRuntimeChecks#predatesChecks}
      */
-    static SpareCopies of(Attempt attempt, int testPoints, Predicate<Attempt> raisesGrade) {
+    static SpareCopies of(Attempt attempt, int testPoints, Predicate<Attempt> raisesGrade, Predicate<Attempt> isOld) {
         List<String> doubts = new ArrayList<>();
         List<String> uncompilable = new ArrayList<>();
         List<Receipt.Copy> untried = new ArrayList<>();
@@ -49,11 +50,26 @@ record SpareCopies(List<String> doubts, List<String> uncompilable, List<Receipt.
             } else if (score.dependsOnMachine()) {
                 doubts.add(copy.place()
                         + " was stopped at a limit that depends on the machine, so its score is uncertain");
+            } else if (!score.isMetered()) {
+                Attempt best = withAllCallsAllowed(attempt.withScore(score));
+                boolean mayBeBetter =
+                        best.points() > withAllCallsAllowed(attempt).points() && raisesGrade.test(best);
+                if (mayBeBetter && !isOld.test(attempt)) {
+                    doubts.add(
+                            copy.place() + " has lost points to a forbidden or unsupported call, and may be correct");
+                }
             }
         }
         if (attempt.copies().size() > MAX_TRIED) {
             doubts.add("the upload has more than %d copies, and the rest were not tried".formatted(MAX_TRIED));
         }
         return new SpareCopies(doubts, uncompilable, untried);
+    }
+
+    /** The most that an attempt could score if Assay had stopped none of its calls. */
+    private static Attempt withAllCallsAllowed(Attempt attempt) {
+        return attempt.score().testsWithUnsupportedCalls().isEmpty()
+                ? attempt.withScore(attempt.score().withoutRefusals())
+                : attempt.withFullScore();
     }
 }

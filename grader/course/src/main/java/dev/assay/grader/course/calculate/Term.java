@@ -125,7 +125,8 @@ public final class Term {
                         (attempt, other) -> Calculation.wouldRise(policy, mark, attempt, other, freeDaysBefore(mark));
                 checks.checkUnsupportedCalls(mark, wouldRise);
                 standardRuntime.get(lab).check(mark, wouldRise);
-                untested.addAll(UntestedWork.check(mark, wouldRise, found));
+                untested.addAll(UntestedWork.check(
+                        mark, wouldRise, attempt -> StandardRuntimeChecks.predatesChecks(ledger, lab, attempt), found));
             }
             marks.forEach(checks::checkMaximum);
             manual.get(lab).check(calculated, settings(lab));

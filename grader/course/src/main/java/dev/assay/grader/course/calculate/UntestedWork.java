@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
  * An attempt whose score may say nothing about the student's work, and which could raise their final grade.
@@ -26,9 +27,11 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons, Lis
      * Examines the attempt that counts and the later ones, and reports what it finds.
      *
      * @param wouldRise whether the final grade would be higher if the first attempt were replaced by the second
+     * @param isOld see {@link StandardRuntimeChecks#predatesChecks}
      * @return the cases that withhold the grade
      */
-    static List<UntestedWork> check(Mark mark, BiPredicate<Attempt, Attempt> wouldRise, Problems problems) {
+    static List<UntestedWork> check(
+            Mark mark, BiPredicate<Attempt, Attempt> wouldRise, Predicate<Attempt> isOld, Problems problems) {
         List<UntestedWork> open = new ArrayList<>();
         List<Attempt> all = mark.basis().standing().attempts();
         int counted = mark.attempt().map(all::indexOf).orElse(all.size());
@@ -40,8 +43,8 @@ public record UntestedWork(Mark mark, Attempt attempt, List<String> reasons, Lis
                             && (i == counted || i == all.size() - 1 || !LabChecks.isCommit(attempt));
             Map<ProblemType, List<String>> reasons = new EnumMap<>(ProblemType.class);
             if (isChecked && attempt.correctedSum().isEmpty() && wouldRise.test(attempt, attempt.withFullScore())) {
-                SpareCopies copies =
-                        SpareCopies.of(attempt, mark.lab().testPoints(), other -> wouldRise.test(attempt, other));
+                SpareCopies copies = SpareCopies.of(
+                        attempt, mark.lab().testPoints(), other -> wouldRise.test(attempt, other), isOld);
                 note(ProblemType.BROKEN_COPY, mark, copies.uncompilable(), problems);
                 reasons.putAll(reasons(attempt, copies, i == counted ? all : List.of()));
                 List<String> unaccepted = report(mark, attempt, reasons, problems);
