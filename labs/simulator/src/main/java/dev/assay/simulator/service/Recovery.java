@@ -28,8 +28,11 @@ public final class Recovery {
     private static final int LONG_OUTAGE_PERIOD = 41;
 
     private static final int UNCHECKED_REQUESTS = 3;
-    /** Random pauses can make one try slow. State that is stuck makes all of them slow. */
-    private static final int TRIES_OF_LAST_OUTAGE = 3;
+    /**
+     * Stuck state makes every try slow. A random pause makes most of them slow if it happened to be short at the first
+     * outage. With pauses of up to five times the slack, 30 tries fail such a solution in about 2 of 100,000 schedules.
+     */
+    private static final int TRIES_OF_LAST_OUTAGE = 30;
 
     private static final long REST_MILLIS = 60_000;
     private static final long RETRY_MILLIS = 200;
@@ -185,8 +188,10 @@ public final class Recovery {
         String problem = FixedText.of("a brief outage of ", port.name(), " did more harm than at first");
         for (int tries = 1; tries <= TRIES_OF_LAST_OUTAGE; tries++) {
             long since = resumeRecording("after " + OUTAGES + " outages, " + port.name() + " fails once more");
+            world.chronicle().isSkipping = tries > 1 && tries < TRIES_OF_LAST_OUTAGE;
             Measure last = survive(port, 0, briefMillis, OUTAGES);
             if (last.meets(limit)) {
+                world.chronicle().isSkipping = false;
                 return;
             } else if (tries == TRIES_OF_LAST_OUTAGE) {
                 throw worse(problem, first, last, limit).since(since);

@@ -62,6 +62,18 @@ final class RecoveryTest {
     }
 
     @Test
+    void aRandomPauseThatWasShortAtFirstMayBeLongManyTimesInARow() {
+        run(() -> {
+            while (!call()) {
+                // The 120 outages cause 138 failures. The next 20 tries are slow.
+                sleep(failures == 1 || failures > 158 ? 200 : 3_000);
+            }
+            return true;
+        });
+        assertEquals(159, failures);
+    }
+
+    @Test
     void aBreakerThatNeverClosesFails() {
         Violation violation = assertThrows(Violation.class, () -> run(() -> failures < 100 && call()));
         assertTrue(violation.statement().endsWith("an error or a degraded result."), violation.sentence());
