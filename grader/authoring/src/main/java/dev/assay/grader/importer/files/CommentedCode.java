@@ -29,6 +29,11 @@ public record CommentedCode(String rest, List<String> removed) {
     /** The start of a body, or a whole one, makes a line code whatever precedes it. */
     private static final Pattern BODY = Pattern.compile(".*\\)\\s*(throws [\\w., ]+)?\\{(.*;\\s*}.*)?");
 
+    private static final Pattern METHOD_BODY = Pattern.compile("\\)\\s*(throws [\\w., ]+\\s*)?\\{");
+
+    /** A comment, or a line without code and without the tags of Javadoc. */
+    private static final Pattern CLOSING_REMARK = Pattern.compile("\\s*//.*|[^{};<@]*");
+
     private static final Pattern ANNOTATION = Pattern.compile("@\\p{Lu}\\w*(\\([^)]*\\))?\\s*");
     private static final Pattern STATEMENT = Pattern.compile("return\\b.*|.*(?<![=!<>])=(?!=).*");
     private static final int MAX_PARSED_ENDINGS = 3;
@@ -146,12 +151,23 @@ public record CommentedCode(String rest, List<String> removed) {
                 .strip()
                 .lines()
                 .toList();
-        return !comment.contains("{") || !endsWithMembers(lines);
+        boolean hasMethod = METHOD_BODY.matcher(String.join("\n", lines)).find();
+        return !comment.contains("{") || !endsWithMembers(hasMethod ? withoutClosingRemarks(lines) : lines);
+    }
+
+    private static List<String> withoutClosingRemarks(List<String> lines) {
+        int end = lines.size();
+        while (end > 1 && CLOSING_REMARK.matcher(lines.get(end - 1)).matches()) {
+            end--;
+        }
+        List<String> rest = new ArrayList<>(lines.subList(0, end - 1));
+        rest.add(lines.get(end - 1).replaceFirst("([};])\\s*//.*", "$1"));
+        return rest;
     }
 
     /** Whether the lines are whole members of a class, perhaps after prose. An example's closing tag or brace rules that out. */
     private static boolean endsWithMembers(List<String> lines) {
-        return lines.getLast().matches(".*[};]\\s*(//.*)?")
+        return lines.getLast().matches(".*[};]\\s*")
                 && IntStream.range(0, lines.size())
                         .filter(line -> line == 0 || (lines.get(line).contains("{") && isCode(lines.get(line))))
                         .limit(MAX_PARSED_ENDINGS)

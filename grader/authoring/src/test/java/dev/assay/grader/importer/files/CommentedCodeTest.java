@@ -91,8 +91,32 @@ class CommentedCodeTest {
 
         assertEquals(example, CommentedCode.in(example).rest());
         assertEquals(-1, CommentedCode.in("class A {}\n" + disabled).rest().indexOf("secret"));
-        String withRemark = "class A {\n/**\nint size() {\n  return secret();\n} // end size\n*/\nint b;\n}";
-        assertEquals(-1, CommentedCode.in(withRemark).rest().indexOf("secret"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" // end size", "\n// old version", "\nold version", "\n\nToo slow.\n// see size2();"})
+    void aMethodInsideJavadocMarksIsRemovedWhateverRemarkFollowsIt(String remark) {
+        for (String brace : List.of(" {", "\n{")) {
+            String source =
+                    "class A {\n/**\nint size()%s\n  return secret();\n}%s\n*/\nint b;\n}".formatted(brace, remark);
+
+            assertEquals(-1, CommentedCode.in(source).rest().indexOf("secret"), source);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "int[] a = {1, 2}; // two",
+                "int[] a = {1, 2};\n * The result is 3.",
+                "<pre>\n * int g() { return f(); }\n * </pre>\n * The result is 3.",
+                "{@code\n * int g() { return f(); }\n * }\n * The result is 3.",
+                "int g() { return f(); }\n * @return the sum"
+            })
+    void javadocWithAnExampleAndARemarkStays(String example) {
+        String source = "class A {\n/**\n * Adds.\n * %s\n */\nint b;\n}".formatted(example);
+
+        assertEquals(source, CommentedCode.in(source).rest());
     }
 
     @Test
