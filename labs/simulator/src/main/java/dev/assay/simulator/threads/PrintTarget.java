@@ -69,6 +69,18 @@ public final class PrintTarget extends OutputStream {
                 awaitTurn(printer);
                 printer.write(bytes, offset, length);
             }
+
+            @Override
+            public void flush() {
+                awaitTurn(printer);
+                printer.flush();
+            }
+
+            @Override
+            public void close() {
+                awaitTurn(printer);
+                printer.close();
+            }
         };
     }
 

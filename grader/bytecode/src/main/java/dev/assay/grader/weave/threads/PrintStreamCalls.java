@@ -33,7 +33,8 @@ public record PrintStreamCalls(MethodPlan plan) implements MethodHook {
                 return;
             }
             if (call.name().equalsString("transferTo")
-                    && call.typeSymbol().parameterList().equals(List.of(STREAM))) {
+                    && call.typeSymbol().parameterList().equals(List.of(STREAM))
+                    && hierarchy.isSubtype(owner, "java/io/InputStream")) {
                 code.invokestatic(TARGET, "inTurn", MethodTypeDesc.of(STREAM, STREAM));
             }
             if (LOCKING.matcher(call.name().stringValue()).matches()
