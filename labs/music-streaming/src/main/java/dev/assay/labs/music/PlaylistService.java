@@ -35,8 +35,8 @@ public interface PlaylistService {
     /**
      * Reads a playlist. The result is never older than the revision that the session has seen, and afterwards the
      * session counts as having seen the result. A playlist that does not exist has revision 0 and no items. Replicas
-     * are asked in turn. The primary is asked only if a replica does not have the playlist, is not new enough, or
-     * fails.
+     * are asked in turn. The primary must be asked if the replica does not have the playlist, is not new enough, or
+     * fails, and in no other case.
      *
      * @throws IllegalArgumentException if an argument is {@code null}
      */
