@@ -30,7 +30,7 @@ public final class Recovery {
     private static final int UNCHECKED_REQUESTS = 3;
     /**
      * Stuck state makes every try slow. A random pause makes most of them slow if it happened to be short at the first
-     * outage. With pauses of up to five times the slack, 30 tries fail such a solution in about 2 of 100,000 schedules.
+     * outage. If it is uniform up to five times the slack, all 30 tries are slow with a probability below 1 in 50,000.
      */
     private static final int TRIES_OF_LAST_OUTAGE = 30;
 
