@@ -14,6 +14,7 @@ import dev.assay.grader.publish.AssignedHandout;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.Continuation;
 import dev.assay.grader.publish.ProgramFiles;
+import dev.assay.grader.publish.site.Attachments;
 import dev.assay.grader.publish.site.Course;
 import dev.assay.grader.publish.site.HandoutSite;
 import dev.assay.grader.publish.student.StudentPackage;
@@ -25,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -121,7 +121,7 @@ final class CourseSite {
     }
 
     /** The zip of an assignment's student project, with its deadline and how to submit. */
-    byte[] project(Course.Assignment assignment, Set<String> released) throws IOException {
+    byte[] project(Course.Assignment assignment, Attachments.Labs released) throws IOException {
         Lab lab = lab(assignment.name());
         Publication settings = file.publications().get(assignment.name());
         StudentPackage.Contents contents =

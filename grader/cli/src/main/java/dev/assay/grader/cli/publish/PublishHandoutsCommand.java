@@ -25,7 +25,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -150,7 +149,7 @@ final class PublishHandoutsCommand extends LabCommand implements LabPacks.OfCour
             if (site.problems().isEmpty()) {
                 for (Course.Assignment one : course.released()) {
                     progress.show("packing " + one.name());
-                    site.files().add(one.download(), source.project(one, labs.stream().map(LabManifest::id).collect(Collectors.toSet())));
+                    site.files().add(one.download(), source.project(one, course.labIds()));
                     site.keepFormerAddresses(one);
                 }
             }

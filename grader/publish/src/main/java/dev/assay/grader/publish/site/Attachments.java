@@ -14,9 +14,16 @@ import java.util.stream.Stream;
  * Decides which of the files in {@code handouts/} are published with a handout that links to them.
  *
  * @param projects the folders with {@code labs/} and {@code handouts/}
- * @param released the ids of the labs whose files students may have
  */
-public record Attachments(List<Path> projects, Set<String> released) {
+public record Attachments(List<Path> projects, Labs labs) {
+    /**
+     * The ids of the labs that students are given.
+     *
+     * @param released those whose files they may have now
+     * @param planned all those of their course, which may be in other projects than the files that are named after them
+     */
+    public record Labs(Set<String> released, Set<String> planned) {}
+
     /** The files that a handout links to, by their paths from the project. */
     public SortedMap<String, Path> of(String handout, String markdown) {
         SortedMap<String, Path> files = new TreeMap<>();
@@ -45,13 +52,14 @@ public record Attachments(List<Path> projects, Set<String> released) {
         return Stream.of(path.split("/"))
                 .skip(1)
                 .flatMap(name -> owner(project, name).stream())
-                .anyMatch(lab -> !released.contains(lab) || path.equals("handouts/%s.md".formatted(lab)));
+                .anyMatch(lab -> !labs.released().contains(lab) || path.equals("handouts/%s.md".formatted(lab)));
     }
 
     /** The longest id of a lab that is this name, or is followed in it by a dot, a hyphen or an underscore. */
-    private static Optional<String> owner(Path project, String name) {
+    private Optional<String> owner(Path project, String name) {
         return Stream.iterate(name, id -> !id.isEmpty(), id -> id.replaceFirst("[._-]?[^._-]*$", ""))
-                .filter(id -> Files.isDirectory(project.resolve("labs").resolve(id)))
+                .filter(id -> labs.planned().contains(id)
+                        || Files.isDirectory(project.resolve("labs").resolve(id)))
                 .findFirst();
     }
 }

@@ -9,7 +9,9 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Everything that a site knows about a course. It has no students and no key, so no page can show them.
@@ -97,5 +99,14 @@ public record Course(String title, LateRules rules, List<Assignment> labs, Insta
     /** The labs that students may see. */
     public List<Assignment> released() {
         return labs.stream().filter(this::isReleased).toList();
+    }
+
+    /** The ids of the labs that it uses, which decide the attachments that are published. */
+    public Attachments.Labs labIds() {
+        return new Attachments.Labs(ids(released()), ids(labs));
+    }
+
+    private static Set<String> ids(List<Assignment> assignments) {
+        return assignments.stream().map(one -> one.lab().id()).collect(Collectors.toSet());
     }
 }

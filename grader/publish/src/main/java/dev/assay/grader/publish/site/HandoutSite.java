@@ -100,7 +100,8 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
                 .sorted(Comparator.comparingInt((Entry one) -> table.place(one.lab().id()))
                         .thenComparing(one -> one.lab().id()))
                 .toList();
-        Set<String> released = entries.stream().map(one -> one.lab().id()).collect(Collectors.toSet());
+        Attachments.Labs released = new Attachments.Labs(
+                entries.stream().map(one -> one.lab().id()).collect(Collectors.toSet()), course.map(one -> one.labIds().planned()).orElse(Set.of()));
         Bundle files = new Bundle();
         Map<String, byte[]> images = new LinkedHashMap<>();
         Map<String, LabManifest> shown = new LinkedHashMap<>();

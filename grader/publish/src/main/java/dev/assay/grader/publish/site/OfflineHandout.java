@@ -25,10 +25,9 @@ public final class OfflineHandout {
      * attachments there. Links to other local files, missing or remote images, and raw HTML become text.
      *
      * @param projects the folder with the lab's sources, and then Assay's checkout
-     * @param released the ids of the labs whose files students may have
      * @throws IOException if a source cannot be read
      */
-    public static String of(List<Path> projects, LabManifest lab, AssignedHandout handout, Set<String> released)
+    public static String of(List<Path> projects, LabManifest lab, AssignedHandout handout, Attachments.Labs labs)
             throws IOException {
         SourceTree tree = new SourceTree(projects);
         // The specification of a JUnit lab is the Javadoc of its starter code.
@@ -55,7 +54,7 @@ public final class OfflineHandout {
                         .findFirst()
                         .map(appendix::include),
                 pictures,
-                new Attachments(projects, released),
+                new Attachments(projects, labs),
                 "../");
         // The site reports a handout's problems. A project is published despite them, as its Markdown is.
         Page page = MarkdownDocument.of("handouts/%s.md".formatted(lab.id()), handout.markdown())

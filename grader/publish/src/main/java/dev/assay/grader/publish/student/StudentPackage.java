@@ -83,7 +83,7 @@ public final class StudentPackage {
     private final String readmeSection;
     private final Optional<Course.Assignment> assignment;
     private final UnassignedTests unassigned;
-    private final Set<String> released;
+    private final Attachments.Labs released;
 
     /**
      * What the instructor puts into a package besides the public tests.
@@ -106,7 +106,7 @@ public final class StudentPackage {
 
     /** The same with other contents. */
     public StudentPackage(Installation installation, Lab lab, Contents contents) {
-        this(installation, lab, contents, "", Optional.empty(), Set.of(lab.manifest().id()));
+        this(installation, lab, contents, "", Optional.empty(), new Attachments.Labs(Set.of(lab.manifest().id()), Set.of()));
     }
 
     /** The same with Markdown added to the end of the README. */
@@ -120,13 +120,13 @@ public final class StudentPackage {
     }
 
     /** The same, where the handout may also link to the files of these labs. */
-    public StudentPackage withReleasedLabs(Set<String> ids) {
+    public StudentPackage withReleasedLabs(Attachments.Labs ids) {
         return new StudentPackage(installation, lab, contents, readmeSection, assignment, ids);
     }
 
     private StudentPackage(
             Installation installation, Lab lab, Contents contents, String readmeSection, Optional<Course.Assignment> assignment,
-            Set<String> released) {
+            Attachments.Labs released) {
         this.released = released;
         this.assignment = assignment;
         this.unassigned = new UnassignedTests(lab);

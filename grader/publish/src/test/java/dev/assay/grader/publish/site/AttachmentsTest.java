@@ -26,6 +26,7 @@ class AttachmentsTest {
                 "data/three.csv",
                 "three_data/a.csv",
                 "two-more.pdf",
+                "elsewhere-hints.pdf",
                 "../labs/two-more/a",
                 "../labs/three-d/a",
                 "../labs/one/a",
@@ -40,7 +41,8 @@ class AttachmentsTest {
             handout.append(" [text](%s#page=2)".formatted(link));
         }
 
-        Set<String> found = new Attachments(List.of(pack), Set.of("one", "two", "three-d"))
+        Set<String> found = new Attachments(
+                        List.of(pack), new Attachments.Labs(Set.of("one", "two", "three-d"), Set.of("elsewhere")))
                 .of("handouts/one.md", handout.toString())
                 .keySet();
 

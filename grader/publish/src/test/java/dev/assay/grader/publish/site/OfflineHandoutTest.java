@@ -44,7 +44,7 @@ class OfflineHandoutTest {
 
     private Document page(String markdown) throws IOException {
         AssignedHandout handout = new AssignedHandout(markdown, Map.of("handouts/notes/a.JPG", new byte[3]));
-        return Jsoup.parse(OfflineHandout.of(List.of(pack), LAB, handout, Set.of()));
+        return Jsoup.parse(OfflineHandout.of(List.of(pack), LAB, handout, new Attachments.Labs(Set.of(), Set.of())));
     }
 
     @Test
