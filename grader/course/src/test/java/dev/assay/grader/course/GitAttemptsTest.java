@@ -3,13 +3,17 @@ package dev.assay.grader.course;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.model.Policy;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A git repository")
 class GitAttemptsTest {
@@ -69,6 +73,57 @@ class GitAttemptsTest {
         course.grade("roster.csv");
 
         assertEquals("{folder=100, top=100}", course.grades());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, ONLY_OTHER_BRANCH", "40, OTHER_BRANCH"})
+    @DisplayName("with work on an unmerged branch is reported until that branch is checked out")
+    void unmergedBranch(int points, ProblemType type) throws Exception {
+        course.project(CLONE, points);
+        course.commit(CLONE, "2026-10-07T12:00:00+02:00");
+        git("checkout", "-qb", "work");
+        course.project(CLONE, 100);
+        course.commit(CLONE, "2026-10-08T12:00:00+02:00");
+        git("checkout", "-q", "-");
+        git("pack-refs", "--all");
+        course.grade("kv-submissions");
+
+        assertEquals(List.of(type + " ada [branch work]"), branchProblems());
+
+        git("checkout", "-q", "work");
+        course.grade("kv-submissions");
+
+        assertEquals(List.of(), branchProblems());
+        assertEquals("{ada=100}", course.grades());
+    }
+
+    @Test
+    @DisplayName("is not reported for a branch that leaves the sources alone")
+    void branchWithoutWork() throws Exception {
+        course.project(CLONE, 0);
+        course.commit(CLONE, "2026-10-07T12:00:00+02:00");
+        git("checkout", "-qb", "feedback");
+        course.write(CLONE + "/README.md", "notes");
+        course.commit(CLONE, "2026-10-08T12:00:00+02:00");
+        git("checkout", "-q", "-");
+        course.grade("kv-submissions");
+
+        assertEquals(List.of(), branchProblems());
+    }
+
+    private List<String> branchProblems() {
+        return course.term().problems().stream()
+                .filter(problem -> problem.type().name().endsWith("OTHER_BRANCH"))
+                .map(problem ->
+                        problem.type() + " " + problem.cases().getFirst().description())
+                .toList();
+    }
+
+    private void git(String... arguments) throws Exception {
+        ProcessBuilder git =
+                new ProcessBuilder("git", "-C", folder.resolve(CLONE).toString());
+        git.command().addAll(List.of(arguments));
+        assertEquals(0, git.start().waitFor(), git.command()::toString);
     }
 
     @Test

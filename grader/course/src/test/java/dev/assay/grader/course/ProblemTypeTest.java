@@ -59,6 +59,25 @@ class ProblemTypeTest {
         assertEquals("{ada=100, bo=60}", course.grades());
     }
 
+    @Test
+    void gradingTheCoursesOwnRosterByCommandLeavesNothingBehind() throws Exception {
+        scenarios.update();
+        String roster = Files.readString(folder.resolve("roster.csv"));
+        course.write("roster.csv", roster + "\nbo,full,2020-10-08 22:00");
+        course.grade("roster.csv");
+        assertEquals(List.of(), term().problems());
+        assertEquals("{ada=100, bo=100}", course.grades());
+
+        course.write("roster.csv", roster);
+        scenarios.update();
+        assertEquals(List.of(), term().problems());
+        assertEquals("{ada=100, bo=60}", course.grades());
+
+        int runs = course.store.readings().runs().size();
+        scenarios.update();
+        assertEquals(runs, course.store.readings().runs().size());
+    }
+
     @ParameterizedTest
     @EnumSource
     void aScenarioHasItsProblemUntilThatIsAccepted(ProblemType type) throws Exception {

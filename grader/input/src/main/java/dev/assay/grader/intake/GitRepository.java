@@ -115,6 +115,26 @@ final class GitRepository implements AutoCloseable {
         throw damaged();
     }
 
+    /** The full names of the local and remote branches with commits that HEAD lacks, most recently committed first. */
+    List<String> unmergedBranches(int limit) throws IOException, Rejected {
+        Process listing = start(
+                "for-each-ref",
+                "--no-merged=HEAD",
+                "--sort=-committerdate",
+                "--count=" + limit,
+                "--format=%(refname)",
+                "refs/heads",
+                "refs/remotes");
+        try (InputStream names = listing.getInputStream()) {
+            String text = new String(names.readAllBytes(), StandardCharsets.UTF_8);
+            if (listing.onExit().join().exitValue() != 0) {
+                checkTime();
+                throw damaged();
+            }
+            return text.lines().toList();
+        }
+    }
+
     /** The contents of a tree or a commit. */
     byte[] read(String type, String id) throws IOException, Rejected {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -165,7 +185,8 @@ final class GitRepository implements AutoCloseable {
     private Optional<Header> request(String object) throws Rejected {
         checkTime();
         if (process == null) {
-            start();
+            process = start("cat-file", "--batch");
+            answers = new BufferedInputStream(process.getInputStream());
         }
         StringBuilder line = new StringBuilder();
         try {
@@ -217,7 +238,7 @@ final class GitRepository implements AutoCloseable {
         return Rejected.ungradable("the repository has a missing or damaged object; clone it again");
     }
 
-    private void start() throws Rejected {
+    private Process start(String... command) throws Rejected {
         String nowhere =
                 System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("windows") ? "NUL" : "/dev/null";
         ProcessBuilder git = new ProcessBuilder(
@@ -231,10 +252,9 @@ final class GitRepository implements AutoCloseable {
                         "-c",
                         "core.fsmonitor=false",
                         "-c",
-                        "core.hooksPath=" + nowhere,
-                        "cat-file",
-                        "--batch")
+                        "core.hooksPath=" + nowhere)
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
+        git.command().addAll(List.of(command));
         ChildEnvironment.TOOL
                 .applyTo(git)
                 .environment()
@@ -246,16 +266,15 @@ final class GitRepository implements AutoCloseable {
                         "GIT_TERMINAL_PROMPT", "0",
                         "LC_ALL", "C"));
         try {
-            process = git.start();
+            Process started = git.start();
+            Thread.ofVirtual().start(() -> killWhenLate(started));
+            return started;
         } catch (IOException e) {
             throw Rejected.cannotStart(
                     "%s: git cannot be run on this machine (%s); install git, or give the path of a folder instead"
                             .formatted(name, e.getMessage()),
                     e);
         }
-        answers = new BufferedInputStream(process.getInputStream());
-        Process started = process;
-        Thread.ofVirtual().start(() -> killWhenLate(started));
     }
 
     private void killWhenLate(Process started) {

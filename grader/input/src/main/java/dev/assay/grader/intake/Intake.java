@@ -196,6 +196,20 @@ public final class Intake {
         });
     }
 
+    /**
+     * The full names of a clone's branches that have unmerged commits, most recently committed first.
+     *
+     * @param clone the top folder of a git repository
+     * @throws Rejected if git fails
+     */
+    public List<String> unmergedBranches(String clone, int limit) throws Rejected {
+        return contained(clone, () -> {
+            try (GitRepository repository = new GitRepository(clone, Path.of(clone), limits.gitTime())) {
+                return repository.unmergedBranches(limit);
+            }
+        });
+    }
+
     private HistoryWalk.Version version(GitRepository repository, String tree) throws IOException {
         boolean hasLabSources = false;
         try (Inventory inventory = new Inventory(limits, scope, false)) {

@@ -13,6 +13,7 @@ import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Provenance;
+import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Source;
@@ -98,7 +99,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         }
 
         List<Attempt> all = ledger.attempts(labId);
-        if (all.size() >= MIN_SUSPICIOUS_FAILURES && all.stream().noneMatch(Attempt::hasPoints)) {
+        if (all.size() >= MIN_SUSPICIOUS_FAILURES && all.stream().allMatch(this::mayBeForAnotherLab)) {
             problems.add(
                     ProblemType.NOTHING_GRADABLE,
                     labId,
@@ -116,23 +117,35 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                                 .stream().map(Person::id).toList(),
                         parts[parts.length - 1],
                         Evidence.of(List.of(parts))));
-        boolean hasRoster = runs.stream().anyMatch(run -> run.is(Source.Role.ROSTER));
+        List<Run> rosters =
+                runs.stream().filter(run -> run.is(Source.Role.ROSTER)).toList();
         PushChecks pushes = new PushChecks(ledger, policy, labId, problems);
         GoalChecks goals = new GoalChecks(ledger, policy, labId, problems);
         for (Mark mark : marks) {
             checkCompleteness(mark);
+            checkBranches(mark);
             checkActions(mark);
             RepairHistory.check(ledger, mark, problems);
             checkCorrections(mark, ledger.corrections(labId, mark.student().id()));
             pushes.check(mark);
             goals.check(mark);
-            mark.attempt().ifPresent(one -> checkOrigin(mark, one, hasRoster));
+            mark.attempt().ifPresent(one -> checkOrigin(mark, one, rosters));
             if (mark.basis().deadline().isPresent()) {
                 checkZones(mark);
                 checkRosterRows(mark);
                 mark.attempt().filter(_ -> policy.lateIn(labId).needsTimes()).ifPresent(one -> checkTime(mark, one));
             }
         }
+    }
+
+    private boolean mayBeForAnotherLab(Attempt attempt) {
+        boolean lacksClasses = attempt.receipt()
+                .filter(receipt -> !receipt.isStarter() && !receipt.unwritten().isEmpty())
+                .isPresent();
+        return !attempt.hasPoints()
+                || (lacksClasses
+                        && attempt.points() == 0
+                        && !StandardRuntimeChecks.predatesChecks(ledger, labId, attempt));
     }
 
     private String firstVersion(String labDigest) {
@@ -198,6 +211,22 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                         add(ProblemType.WORKSHEET_MISMATCH, mark, "", Evidence.of(one.digest(), one.storedAt())));
     }
 
+    /** The branches of clones. {@link PushChecks} examines those on GitHub. */
+    private void checkBranches(Mark mark) {
+        boolean hasNoWork = mark.reached() == 0
+                || mark.attempt()
+                        .flatMap(Attempt::receipt)
+                        .filter(Receipt::isStarter)
+                        .isPresent();
+        ProblemType type = hasNoWork ? ProblemType.ONLY_OTHER_BRANCH : ProblemType.OTHER_BRANCH;
+        mark.basis().standing().attempts().stream()
+                .flatMap(one -> ledger.classList().owner(one.stored().account()).stream())
+                .distinct()
+                .flatMap(owner -> ledger.fact(labId, owner, Fact.Kind.OTHER_BRANCH).stream())
+                .map(branch -> branch.split(" ", 2))
+                .forEach(branch -> add(type, mark, "branch " + branch[1], Evidence.of(branch[0])));
+    }
+
     /** Examines the attempt that counts, and each one that would raise the final grade if it were correct. */
     void checkUnsupportedCalls(Mark mark, BiPredicate<Attempt, Attempt> wouldRise) {
         for (Attempt one : mark.basis().standing().attempts()) {
@@ -211,9 +240,12 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         }
     }
 
-    private void checkOrigin(Mark mark, Attempt counted, boolean hasRoster) {
+    private void checkOrigin(Mark mark, Attempt counted, List<Run> rosters) {
         Provenance from = counted.provenance();
-        if (hasRoster && from.run().is(Source.Role.COMMAND) && from.run().number() > 0) {
+        boolean isImported = from.run().is(Source.Role.COMMAND) && from.run().number() > 0;
+        if (isImported
+                && !rosters.isEmpty()
+                && from.run().source().ofSameFile(rosters).isEmpty()) {
             adviseWithdrawal(ProblemType.LEFTOVER_ATTEMPT, mark, counted);
         } else if (from.run().number() == 0 && !ledger.runs(labId).isEmpty()) {
             adviseWithdrawal(ProblemType.ERASED_UPLOADER, mark, counted);

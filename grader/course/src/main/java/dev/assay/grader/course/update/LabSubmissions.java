@@ -216,20 +216,21 @@ public final class LabSubmissions {
             uploads.append(ContentDigest.of(roster));
         }
         String plain = folder.digest(rosters) + " " + CourseFolder.digest(uploads.toString());
-        if (book.ledger()
-                .revision(labId, Source.Role.ROSTER)
-                .filter(last -> last.digest().equals(plain))
-                .isPresent()) {
+        // Only a new reading replaces what `class grade` has imported from the same file.
+        boolean mustReplace = receiver.isPresent() && rosters.stream().anyMatch(this::wasLastReadByCommand);
+        if (!mustReplace
+                && book.ledger()
+                        .revision(labId, Source.Role.ROSTER)
+                        .filter(last -> last.digest().equals(plain))
+                        .isPresent()) {
             return;
         }
         for (Path roster : rosters) {
             uploads.append(otherInputs(roster));
         }
-        Optional<Revision> revision = folder.changed(
-                labId,
-                Source.Role.ROSTER,
-                folder.digest(rosters) + " " + CourseFolder.digest(uploads.toString()),
-                rosters);
+        String current = folder.digest(rosters) + " " + CourseFolder.digest(uploads.toString());
+        Optional<Revision> revision = folder.changed(labId, Source.Role.ROSTER, current, rosters)
+                .or(() -> book.ledger().revision(labId, Source.Role.ROSTER).filter(_ -> mustReplace));
         if (revision.isPresent()) {
             Imports present = receiver.orElseThrow(() -> changed(lab.submissions()));
             List<Reading> readings = new ArrayList<>();
@@ -253,6 +254,12 @@ public final class LabSubmissions {
                             "",
                             readings);
         }
+    }
+
+    private boolean wasLastReadByCommand(Path roster) {
+        List<Run> readings = Source.of(labId, Source.Role.ROSTER, folder.name(roster), course.zone())
+                .ofSameFile(runs);
+        return !readings.isEmpty() && readings.getLast().is(Source.Role.COMMAND);
     }
 
     private UnusableDataException changed(List<Path> files) {

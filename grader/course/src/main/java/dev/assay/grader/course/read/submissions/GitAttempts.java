@@ -1,5 +1,6 @@
 package dev.assay.grader.course.read.submissions;
 
+import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.intake.CommitTime;
 import dev.assay.grader.intake.DiskFailure;
@@ -9,14 +10,20 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Turns a git repository into attempts: one for each commit that changes the lab's sources. */
 final class GitAttempts {
     private static final String GIT = "git:";
     private static final Pattern COMMIT_ID = Pattern.compile(".*@[0-9a-fA-F]{7,64}");
 
+    private static final int MAX_BRANCHES = 20;
+
+    private final Map<String, String> otherBranches = new ConcurrentSkipListMap<>();
     private final DownloadOptions options;
     private final Remarks remarks;
 
@@ -31,6 +38,7 @@ final class GitAttempts {
         if (history.isEmpty()) {
             return List.of(attempt(clone, clone.path(), CommitTime.of(Path.of(clone.path())), 0));
         }
+        findOtherBranch(clone, history.get());
         List<Upload> attempts = attempts(clone, history.get(), options.maxCommits());
         Optional<String> committed = history.get().commits().getLast().digest();
         if (committed.equals(digest(clone.path()))) {
@@ -48,6 +56,30 @@ final class GitAttempts {
                     attempts.getLast().sequence() + 1));
         }
         return attempts;
+    }
+
+    /** A fact of the kind {@link Fact.Kind#OTHER_BRANCH} for each clone whose branches were listed. */
+    Stream<Fact> facts() {
+        return otherBranches.entrySet().stream()
+                .map(branch -> new Fact(branch.getKey(), Fact.Kind.OTHER_BRANCH, branch.getValue()));
+    }
+
+    private void findOtherBranch(Upload clone, SourceHistory history) {
+        List<String> graded = history.commits().stream()
+                .flatMap(commit -> commit.digest().stream())
+                .toList();
+        try {
+            String found = options.intake().unmergedBranches(clone.path(), MAX_BRANCHES).stream()
+                    .flatMap(branch -> digest(GIT + clone.path() + "@" + branch).stream()
+                            .filter(sources -> !graded.contains(sources))
+                            .map(sources -> sources + " " + branch.replaceFirst("refs/\\w+/", "")))
+                    .findFirst()
+                    .orElse("");
+            otherBranches.put(clone.student().id(), found);
+        } catch (Rejected e) {
+            DiskFailure.throwIfCauseOf(e);
+            remarks.say(clone.origin(), "its branches cannot be listed: " + e.getMessage());
+        }
     }
 
     /** The attempts of a roster's row. A row with a time, or without a revision, is one attempt as it stands. */

@@ -153,6 +153,7 @@ public final class UploadFinder implements AutoCloseable {
         List<Fact> all = new ArrayList<>(remarks.skipped());
         students.values().forEach(student -> all.addAll(Fact.of(stored(student))));
         List<Fact> stated = new ArrayList<>(facts);
+        git.facts().forEach(stated::add);
         // Students who were given the same file are a group, as on Gradescope.
         deliveries.stream().collect(Collectors.groupingBy(one -> one.path())).values().stream()
                 .filter(same -> same.stream().map(one -> one.student().id()).distinct().count() > 1)
