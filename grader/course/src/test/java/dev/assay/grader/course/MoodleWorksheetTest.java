@@ -113,7 +113,7 @@ class MoodleWorksheetTest {
         assertTrue(
                 course.remarks.toString().contains("Dana Draft (dana@example.edu): a draft"),
                 course.remarks.toString());
-        assertTrue(course.remarks.toString().contains("Rita Reopen (rita@example.edu): reopened"));
+        assertTrue(course.remarks.toString().contains("Rita Reopen (rita@example.edu): the submission was reopened"));
     }
 
     @Test

@@ -21,8 +21,9 @@ public final class ProblemReference {
             - **Whole lab:** every grade in the lab.
             - **Later labs:** also these students' grades for late work in later labs, if free late days could change them.
 
-            A problem that names no lab applies to every lab. Feedback and exports omit a withheld grade, and a grade on
-            your platform stays. In `csv` and `json`, `points` is empty, but `reached` still has the score: do not upload it.
+            A problem that names no lab applies to every lab. Feedback and exports omit a withheld final grade, and a grade on
+            your platform stays. **The test score is not withheld:** feedback shows it, and `csv` and `json` have it in
+            `reached`, which is not meant for upload. `class update` also prints remarks that are not on this page.
             """;
 
     private ProblemReference() {}

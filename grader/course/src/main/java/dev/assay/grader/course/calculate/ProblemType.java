@@ -4,7 +4,10 @@ import dev.assay.grader.course.model.PlatformStatus;
 
 /** Every reason to doubt a final grade, with its remedy. The names are part of stored acceptances, and the texts are not. */
 public enum ProblemType {
-    UNGRADED(Kind.INCOMPLETE, Reach.ATTEMPTS, "not graded yet; run `assay class update` or `assay class grade` again"),
+    UNGRADED(
+            Kind.INCOMPLETE,
+            Reach.ATTEMPTS,
+            "not graded yet; run `assay class update` again, or `assay class grade` if the course file lists no submissions"),
     UPLOAD_MISSING(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
@@ -46,13 +49,13 @@ public enum ProblemType {
     REPAIR_READ_AGAIN(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
-            "a repaired upload from before the upgrade may have been read again, and now counts without its repair; use"
+            "an upload that was repaired with an earlier version of Assay may have been read again, and now counts without its repair; use"
                     + " `assay class withdraw` on the new attempt, or accept the problem"),
     CONFLICTING_REPAIRS(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
             "two copies of one attempt were edited differently, and both edits are kept; accept the problem to keep the"
-                    + " first, choose the second, or combine them in one copy"),
+                    + " first, choose the second with the given `assay class undo` command, or combine them in one copy"),
     UNREAD_PUSHES(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
@@ -113,12 +116,12 @@ public enum ProblemType {
     UNREAD_TESTS(
             Kind.STALE,
             Reach.ATTEMPTS,
-            "the work was stored without the student's tests, before the lab had goals; restore the submitted files and"
+            "the work was stored without the student's tests, before the lab graded them; restore the submitted files and"
                     + " run `assay class update` (with --github for pushes), or accept the problem to grade it without tests"),
     ACTION_BEFORE_GOALS(
             Kind.STALE,
             Reach.ATTEMPTS,
-            "a submission was read again because of the lab's goals, so its withdrawal or retiming no longer applies;"
+            "a submission was read again because the lab now grades students' own tests, so its withdrawal or retiming no longer applies;"
                     + " repeat that command, or use `assay class undo`"),
     OLD_COPY(
             Kind.STALE,
@@ -156,7 +159,7 @@ public enum ProblemType {
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
             "a forbidden call or an exit has cost points, and the code may be correct; allow the classes as `assay class"
-                    + " update` explains, repair the code, or accept the problem to release the grades as they are"),
+                    + " update` explains, get a copy to repair with its option --repair LAB/STUDENT, or accept the problem to release the grades as they are"),
     LOWERED_SCORE(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
@@ -171,7 +174,8 @@ public enum ProblemType {
             Kind.INCOMPLETE,
             Reach.POINTS,
             "no submission counts in this lab, so these grades are only manual points; add the submissions, or undo their withdrawal"),
-    EMPTY_RUBRIC_CELL(Kind.INCOMPLETE, Reach.POINTS, "a rubric item has no points; enter them, or 0"),
+    EMPTY_RUBRIC_CELL(
+            Kind.INCOMPLETE, Reach.POINTS, "a rubric item has no points; enter the points, even if they are 0"),
     ITEM_MISSING(
             Kind.INCOMPLETE,
             Reach.POINTS,
@@ -179,7 +183,7 @@ public enum ProblemType {
     UNDECLARED_RUBRIC(
             Kind.INCOMPLETE,
             Reach.POINTS,
-            "this course requires a declared rubric; check each proposed item and its maximum, and paste them into the lab in the course file, in place of its items"),
+            "this course requires a declared rubric; check each proposed item and its maximum, and paste the proposed \"items\" field into the lab's entry in the course file"),
     ITEM_SPELLED_TWICE(
             Kind.CONFLICTING,
             Reach.POINTS,
@@ -203,7 +207,7 @@ public enum ProblemType {
     IMPLAUSIBLE_TEAM(
             Kind.IMPLAUSIBLE,
             Reach.ATTEMPTS,
-            "the members of a group have each submitted different work, but would share one score; if it is a section, remove or rename the column group, and if it is a team, accept the problem"),
+            "the members of a group have each submitted different work, but would share one score; if it is a team, accept the problem, and if it is a section, remove \"groups\" from the course file or the column group from the roster"),
     DOUBTFUL_GROUP(
             Kind.IMPLAUSIBLE,
             Reach.ATTEMPTS,
@@ -244,7 +248,7 @@ public enum ProblemType {
     CONTRADICTORY_RULES(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
-            "a student's exception contradicts another one or the deadline; correct or remove it"),
+            "a student's entry in the course file contradicts another one or the deadline; correct or remove it"),
     CONTRADICTED_ACTION(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
@@ -268,12 +272,13 @@ public enum ProblemType {
             Kind.IMPLAUSIBLE,
             Reach.ATTEMPTS,
             "a later upload has overwritten an earlier attempt and got its time; give each attempt its own path, or"
-                    + " delete the earlier row"),
+                    + " delete the earlier row to discard that attempt and its score"),
     DISTANT_TIME(Kind.IMPLAUSIBLE, Reach.ATTEMPTS, "submitted more than half a year from the deadline; check the year"),
     NOTHING_GRADABLE(
             Kind.IMPLAUSIBLE,
             Reach.LAB_ATTEMPTS,
-            "no submission can be graded; check that they belong to this lab, and see `assay class status --lab LAB`"),
+            "every submission is ungradable or lacks an assigned class; if they are for another lab, replace the file and use"
+                    + " `assay class withdraw --run N` with its number from `assay class history`, or else accept the problem"),
     UNUSED_CORRECTION(
             Kind.INEFFECTIVE,
             Reach.ATTEMPTS,
@@ -287,7 +292,7 @@ public enum ProblemType {
     LEFTOVER_POINTS(
             Kind.INEFFECTIVE,
             Reach.POINTS,
-            "imported points still count, but are not in the rubric file; add the row, or use `assay" + " class undo`"),
+            "imported points still count, but are not in the rubric file; add a row with the same points, or use `assay class undo`"),
     LEFTOVER_ATTEMPT(
             Kind.INEFFECTIVE,
             Reach.ATTEMPTS,
@@ -305,8 +310,9 @@ public enum ProblemType {
     UNKNOWN_STUDENT(
             Kind.INEFFECTIVE,
             Reach.LAB_ATTEMPTS,
-            "an exception has no effect; use an id that `assay class status` lists"),
-    UNKNOWN_LAB(Kind.INEFFECTIVE, Reach.ATTEMPTS, "a rule has no effect; fix the lab's id"),
+            "an entry under \"students\" in the course file matches no single student; use an id that `assay class status` lists"),
+    UNKNOWN_LAB(
+            Kind.INEFFECTIVE, Reach.ATTEMPTS, "a deadline or a student's entry names an unknown lab; fix the lab's id"),
     UNKNOWN_SECTION(
             Kind.INEFFECTIVE,
             Reach.LAB_ATTEMPTS,
@@ -325,7 +331,7 @@ public enum ProblemType {
     CHANGED_SECTION(
             Kind.STALE,
             Reach.ATTEMPTS,
-            "a later change of section would change a grade; to keep the former deadline, add the entry to students in the"
+            "a later change of section would change a grade; to keep the former deadline, paste the proposed entry under \"students\" in the"
                     + " course file, or accept the problem to use the new section's"),
     UNMOVED_SECTION(
             Kind.STALE,
@@ -334,8 +340,8 @@ public enum ProblemType {
     UNCLEAR_EXTENSION(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
-            "Moodle's later date may be its ordinary due date or an extension; add the entry of each student who has an"
-                    + " extension to students in the course file, and accept the problem for the others"),
+            "Moodle's later date may be its ordinary due date or an extension; for each student who has an"
+                    + " extension, paste the proposed entry under \"students\" in the course file, and accept the problem for the others"),
     EARLIER_THAN_CANVAS(
             Kind.STALE,
             Reach.ATTEMPTS,
@@ -373,9 +379,9 @@ public enum ProblemType {
     DROPPED_BUT_LISTED(
             "dropped, but on a newer class list; if they have enrolled again, remove dropped from the course file, or undo the drop"),
     SEVERAL_SUBMITTERS(
-            "members of a group have submitted work with different scores, and share one score; if it is a section, remove or rename the column group"),
+            "members of a group have submitted work with different scores, and share one score; if it is a section, remove \"groups\" from the course file or the column group from the roster"),
     CHANGED_UPLOAD("the code has changed, but its row has kept its time; fix the time if this is a resubmission,"
-            + " and ignore this if the code was only read again because the lab got its first goal"),
+            + " and ignore this if the code was only read again because the lab now grades students' own tests"),
     SIMILAR_ITEMS("two rubric items with similar names both count; check the spelling"),
     IGNORED_COLUMNS("rubric columns with numbers do not count; if one holds points, declare it in the lab's items"),
     LAB_NOT_FOUND("the lab's folder is gone, so Assay cannot tell whether it has changed; set ASSAY_LABS to its pack"),

@@ -7,7 +7,7 @@ public enum PlatformStatus {
             "a draft that was never submitted, so it is not graded"),
     REOPENED(
             "The submission was reopened, and no new attempt was submitted.",
-            "reopened; Moodle's download omits the earlier attempt, so grade an earlier"
+            "the submission was reopened; Moodle's download omits the earlier attempt, so grade an earlier"
                     + " download or list it in a roster"),
     ABSENT(
             "The submitted files were not in the download.",

@@ -436,12 +436,13 @@ public record ClassUpdate(
                             ? " would be accepted"
                             : " is accepted (`assay class undo %d` reverts this)".formatted(number)));
         } else {
-            say.accept("--accept %s: %s"
-                    .formatted(
-                            id,
-                            problem.isEmpty()
-                                    ? "no open problem has this id; an id changes when the problem's facts do"
-                                    : "work that was not read or graded cannot be accepted"));
+            say.accept(
+                    "--accept %s: %s"
+                            .formatted(
+                                    id,
+                                    problem.isEmpty()
+                                            ? "no open problem has this id; an id changes when the problem's facts do"
+                                            : "this problem cannot be accepted, because something has not been read, graded or declared"));
         }
         return isAcceptable;
     }
