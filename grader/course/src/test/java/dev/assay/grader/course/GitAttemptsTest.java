@@ -7,6 +7,7 @@ import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.model.Policy;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -111,9 +112,32 @@ class GitAttemptsTest {
         assertEquals(List.of(), branchProblems());
     }
 
+    @ParameterizedTest
+    @CsvSource({"08, 09, false", "08, 11, true", "08, 25, true", "10, 11, false"})
+    @DisplayName("is reported after a squash merge only if that has made punctual work late")
+    void squashMerge(String branchDay, String mergeDay, boolean isReported) throws Exception {
+        course.write("course.json", """
+                {"schema": "assay/course/v1", "timeZone": "UTC", "late": {"percentPerDay": 10, "mostDays": 5},
+                 "labs": {"kv": {"due": "2026-10-09 23:59", "submissions": "kv-submissions"}}}""");
+        course.project(CLONE, 0);
+        course.commit(CLONE, "2026-10-07T12:00:00Z");
+        git("checkout", "-qb", "work");
+        course.project(CLONE, 100);
+        course.commit(CLONE, "2026-10-%sT12:00:00Z".formatted(branchDay));
+        git("checkout", "-q", "-");
+        course.project(CLONE, 100);
+        course.commit(CLONE, "2026-10-%sT12:00:00Z".formatted(mergeDay));
+        course.update();
+
+        String problem = "LATE_MERGE ada [branch work was committed on time, at 2026-10-08T12:00:00Z]";
+        assertEquals(isReported ? List.of(problem) : List.of(), branchProblems());
+    }
+
     private List<String> branchProblems() {
         return course.term().problems().stream()
-                .filter(problem -> problem.type().name().endsWith("OTHER_BRANCH"))
+                .filter(problem -> Set.of(
+                                ProblemType.ONLY_OTHER_BRANCH, ProblemType.OTHER_BRANCH, ProblemType.LATE_MERGE)
+                        .contains(problem.type()))
                 .map(problem ->
                         problem.type() + " " + problem.cases().getFirst().description())
                 .toList();

@@ -194,6 +194,13 @@ class StandardRuntimeProblemsTest {
     }
 
     @Test
+    void anExitInTheGradedCodeDoesNotHideAForbiddenCallInASpareCopy() throws Exception {
+        scenarios.spareCopyInStandardRuntime(List.of(PASSES, PASSES, "EXIT"), List.of(PASSES, PASSES, "FORBIDDEN"));
+
+        assertEquals(1, cases(ProblemType.DOUBTFUL_COPY).size());
+    }
+
+    @Test
     void theUpgradeWithholdsNoGradeForAForbiddenCallInASpareCopy() throws Exception {
         scenarios.spareCopyInStandardRuntime(List.of(PASSES, PASSES, FAILS), List.of(PASSES, PASSES, "FORBIDDEN"));
 

@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,6 +33,7 @@ final class GitRepository implements AutoCloseable {
     private static final Pattern HEADER = Pattern.compile("([0-9a-f]{40}|[0-9a-f]{64}) ([a-z]+) (\\d{1,18})");
     private static final Pattern PARENT = Pattern.compile("parent ([0-9a-f]{40}|[0-9a-f]{64})");
     private static final Pattern COMMITTER = Pattern.compile("committer .*> (\\d{1,12}) [+-]\\d{4}", Pattern.DOTALL);
+    private static final Pattern BRANCH = Pattern.compile("(?m)^(\\S+) (\\d{1,12})$");
     private static final int MAX_OBJECT_BYTES = 16 << 20;
     private static final int MAX_CACHED_OBJECT_BYTES = 1 << 20;
     private static final int MAX_CACHE_BYTES = 16 << 20;
@@ -115,23 +118,28 @@ final class GitRepository implements AutoCloseable {
         throw damaged();
     }
 
-    /** The full names of the local and remote branches with commits that HEAD lacks, most recently committed first. */
-    List<String> unmergedBranches(int limit) throws IOException, Rejected {
+    /** See {@link Intake#unmergedBranches}. */
+    SequencedMap<String, Instant> unmergedBranches(int limit) throws IOException, Rejected {
         Process listing = start(
                 "for-each-ref",
                 "--no-merged=HEAD",
                 "--sort=-committerdate",
                 "--count=" + limit,
-                "--format=%(refname)",
+                "--format=%(refname) %(committerdate:unix)",
                 "refs/heads",
                 "refs/remotes");
-        try (InputStream names = listing.getInputStream()) {
-            String text = new String(names.readAllBytes(), StandardCharsets.UTF_8);
+        try (InputStream lines = listing.getInputStream()) {
+            String text = new String(lines.readAllBytes(), StandardCharsets.UTF_8);
             if (listing.onExit().join().exitValue() != 0) {
                 checkTime();
                 throw damaged();
             }
-            return text.lines().toList();
+            SequencedMap<String, Instant> branches = new LinkedHashMap<>();
+            BRANCH.matcher(text)
+                    .results()
+                    .filter(line -> !line.group(1).endsWith("/HEAD"))
+                    .forEach(line -> branches.put(line.group(1), Instant.ofEpochSecond(Long.parseLong(line.group(2)))));
+            return branches;
         }
     }
 

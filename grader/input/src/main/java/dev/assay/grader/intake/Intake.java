@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -197,12 +199,13 @@ public final class Intake {
     }
 
     /**
-     * The full names of a clone's branches that have unmerged commits, most recently committed first.
+     * The full names of a clone's local and remote branches with commits that HEAD lacks, each with the time of its last
+     * commit. The most recent comes first.
      *
      * @param clone the top folder of a git repository
      * @throws Rejected if git fails
      */
-    public List<String> unmergedBranches(String clone, int limit) throws Rejected {
+    public SequencedMap<String, Instant> unmergedBranches(String clone, int limit) throws Rejected {
         return contained(clone, () -> {
             try (GitRepository repository = new GitRepository(clone, Path.of(clone), limits.gitTime())) {
                 return repository.unmergedBranches(limit);

@@ -13,7 +13,6 @@ import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Provenance;
-import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Source;
@@ -99,13 +98,15 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         }
 
         List<Attempt> all = ledger.attempts(labId);
-        if (all.size() >= MIN_SUSPICIOUS_FAILURES && all.stream().allMatch(this::mayBeForAnotherLab)) {
+        if (all.size() >= MIN_SUSPICIOUS_FAILURES && all.stream().noneMatch(Attempt::hasPoints)) {
             problems.add(
                     ProblemType.NOTHING_GRADABLE,
                     labId,
                     "",
                     all.size() + " submissions",
                     Released.SUBMISSIONS.of(all.size()));
+        } else {
+            checkWrongDownload();
         }
         ledger.setting(labId, Setting.UNREAD_REPAIRS).stream()
                 .flatMap(String::lines)
@@ -123,7 +124,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         GoalChecks goals = new GoalChecks(ledger, policy, labId, problems);
         for (Mark mark : marks) {
             checkCompleteness(mark);
-            checkBranches(mark);
+            new CloneChecks(ledger, policy, mark, problems).check();
             checkActions(mark);
             RepairHistory.check(ledger, mark, problems);
             checkCorrections(mark, ledger.corrections(labId, mark.student().id()));
@@ -138,14 +139,24 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         }
     }
 
-    private boolean mayBeForAnotherLab(Attempt attempt) {
-        boolean lacksClasses = attempt.receipt()
-                .filter(receipt -> !receipt.isStarter() && !receipt.unwritten().isEmpty())
-                .isPresent();
-        return !attempt.hasPoints()
-                || (lacksClasses
-                        && attempt.points() == 0
-                        && !StandardRuntimeChecks.predatesChecks(ledger, labId, attempt));
+    /** Another assignment's download may compile, and then only lacks this lab's classes. */
+    private void checkWrongDownload() {
+        List<Attempt> latest = ledger.submissions(labId).keySet().stream()
+                .flatMap(student ->
+                        ledger.counted(labId, student).reversed().stream().limit(1))
+                .toList();
+        List<String> foreign = latest.stream()
+                .filter(one -> one.points() == 0 && !StandardRuntimeChecks.predatesChecks(ledger, labId, one))
+                .filter(one -> one.receipt()
+                        .filter(receipt ->
+                                !receipt.isStarter() && !receipt.unwritten().isEmpty())
+                        .isPresent())
+                .map(Attempt::digest)
+                .toList();
+        if (foreign.size() >= MIN_SUSPICIOUS_FAILURES && 2 * foreign.size() > latest.size()) {
+            String detail = "the latest submissions of %d of %d students".formatted(foreign.size(), latest.size());
+            problems.add(ProblemType.NOTHING_GRADABLE, labId, "", detail, Evidence.of(foreign));
+        }
     }
 
     private String firstVersion(String labDigest) {
@@ -209,22 +220,6 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                         && one.retiming().isEmpty())
                 .forEach(one ->
                         add(ProblemType.WORKSHEET_MISMATCH, mark, "", Evidence.of(one.digest(), one.storedAt())));
-    }
-
-    /** The branches of clones. {@link PushChecks} examines those on GitHub. */
-    private void checkBranches(Mark mark) {
-        boolean hasNoWork = mark.reached() == 0
-                || mark.attempt()
-                        .flatMap(Attempt::receipt)
-                        .filter(Receipt::isStarter)
-                        .isPresent();
-        ProblemType type = hasNoWork ? ProblemType.ONLY_OTHER_BRANCH : ProblemType.OTHER_BRANCH;
-        mark.basis().standing().attempts().stream()
-                .flatMap(one -> ledger.classList().owner(one.stored().account()).stream())
-                .distinct()
-                .flatMap(owner -> ledger.fact(labId, owner, Fact.Kind.OTHER_BRANCH).stream())
-                .map(branch -> branch.split(" ", 2))
-                .forEach(branch -> add(type, mark, "branch " + branch[1], Evidence.of(branch[0])));
     }
 
     /** Examines the attempt that counts, and each one that would raise the final grade if it were correct. */

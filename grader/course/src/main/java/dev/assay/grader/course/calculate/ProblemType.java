@@ -183,7 +183,7 @@ public enum ProblemType {
     UNDECLARED_RUBRIC(
             Kind.INCOMPLETE,
             Reach.POINTS,
-            "this course requires a declared rubric; check each proposed item and its maximum, and paste the proposed \"items\" field into the lab's entry in the course file"),
+            "this course requires a declared rubric; check each proposed item and its maximum, and paste the proposal into the lab's entry in the course file, replacing any items that it has"),
     ITEM_SPELLED_TWICE(
             Kind.CONFLICTING,
             Reach.POINTS,
@@ -277,8 +277,8 @@ public enum ProblemType {
     NOTHING_GRADABLE(
             Kind.IMPLAUSIBLE,
             Reach.LAB_ATTEMPTS,
-            "every submission is ungradable or lacks an assigned class; if they are for another lab, replace the file and use"
-                    + " `assay class withdraw --run N` with its number from `assay class history`, or else accept the problem"),
+            "no submission can be graded, or most lack an assigned class; if they are for another lab, replace the file and use"
+                    + " `assay class withdraw --run N` for each run that read it (see `assay class history`), or else accept the problem"),
     UNUSED_CORRECTION(
             Kind.INEFFECTIVE,
             Reach.ATTEMPTS,

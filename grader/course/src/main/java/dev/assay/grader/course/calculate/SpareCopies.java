@@ -51,10 +51,11 @@ record SpareCopies(List<String> doubts, List<String> uncompilable, List<Receipt.
                 doubts.add(copy.place()
                         + " was stopped at a limit that depends on the machine, so its score is uncertain");
             } else if (!score.isMetered()) {
-                Attempt best = withAllCallsAllowed(attempt.withScore(score));
-                boolean mayBeBetter =
-                        best.points() > withAllCallsAllowed(attempt).points() && raisesGrade.test(best);
-                if (mayBeBetter && !isOld.test(attempt)) {
+                // If both versions were stopped in the same way, the attempt's own problem covers the copy.
+                boolean failsAlike = score.tests().equals(attempt.score().tests())
+                        && score.refusedClasses().equals(attempt.score().refusedClasses());
+                boolean mayBeBetter = raisesGrade.test(withAllCallsAllowed(attempt.withScore(score)));
+                if (mayBeBetter && !failsAlike && !isOld.test(attempt)) {
                     doubts.add(
                             copy.place() + " has lost points to a forbidden or unsupported call, and may be correct");
                 }

@@ -40,8 +40,8 @@ public record Fact(String account, Kind kind, String value) {
         EXTENSION,
         /** The {@link Receipt} for one of the account's uploads. */
         RECEIPT,
-        /** The digest of the sources and, after a space, the name of a clone's latest branch with ungraded work. */
-        OTHER_BRANCH,
+        /** A line for each {@link UnmergedBranch} of the student's clone. */
+        UNMERGED_BRANCHES,
         /** A {@link PlatformStatus}. */
         STATUS,
         /** "true" if this student's times have no known time zone and are stored as if they were UTC. */

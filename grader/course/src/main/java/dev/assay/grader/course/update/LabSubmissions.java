@@ -118,11 +118,7 @@ public final class LabSubmissions {
     /** Returns why the download is unread; empty if it has been read. */
     private String compareDownload(Path download, Optional<Imports> receiver) {
         String name = folder.name(download);
-        Optional<Source.Digests> last = runs.reversed().stream()
-                .filter(run ->
-                        run.is(Source.Role.DOWNLOAD) && run.source().name().equals(name))
-                .findFirst()
-                .map(run -> run.source().digests());
+        Optional<Source.Digests> last = lastReading(name, runs);
         List<Path> files = Stream.concat(Stream.of(download), lab.worksheet().stream())
                 .filter(file -> last.isEmpty() || exists(file))
                 .toList();
@@ -146,7 +142,9 @@ public final class LabSubmissions {
                             .orElse(""),
                     isDeleted ? last.get().options() : options() + otherInputs(download));
             OlderDownloads older = new OlderDownloads(book, labId, course.file(), name);
+            // After a withdrawal, the file may be either the withdrawn download or the one before it.
             if (last.equals(Optional.of(now))
+                    || lastReading(name, book.ledger().runs(labId)).equals(Optional.of(now))
                     || last.equals(Optional.of(new Source.Digests(now.files(), now.worksheet(), options())))) {
                 if (receiver.isPresent() && !isDeleted) {
                     older.recordLatest(now.files());
@@ -186,6 +184,14 @@ public final class LabSubmissions {
                 older.recordLatest(now.files());
             }
         });
+    }
+
+    private static Optional<Source.Digests> lastReading(String name, List<Run> runs) {
+        return runs.reversed().stream()
+                .filter(run ->
+                        run.is(Source.Role.DOWNLOAD) && run.source().name().equals(name))
+                .findFirst()
+                .map(run -> run.source().digests());
     }
 
     private static boolean exists(Path path) {

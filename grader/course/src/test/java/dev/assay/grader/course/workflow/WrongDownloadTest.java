@@ -2,27 +2,81 @@ package dev.assay.grader.course.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.course.update.CourseFolder;
+import dev.assay.grader.course.update.Gradebook;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another assignment's download compiles, but must not give the whole class 0. */
+/** Another assignment's download compiles, but must not give the class 0. */
 @Tag("slow")
 class WrongDownloadTest {
+    private static final List<String> STUDENTS = List.of("ada", "ben", "cy");
+
+    private CalcCourse course;
+
+    @BeforeEach
+    void createCourse(@TempDir Path folder) throws Exception {
+        course = new CalcCourse(folder);
+    }
+
     @Test
-    void gradesAreWithheldUnlessOneSubmissionBelongsToTheLab(@TempDir Path folder) throws Exception {
-        CalcCourse course = new CalcCourse(folder);
-        for (String student : List.of("ada", "ben", "cy")) {
-            // This class has the same name in both assignments, and Stats is missing.
-            course.write("in/" + student + "/Calc.java", CalcCourse.CALC.replace("Util.ONE", "2"));
+    void gradesAreWithheldWhileMostSubmissionsLackAClass() throws Exception {
+        submitOtherAssignment();
+        course.submit("in/dee", CalcCourse.STATS);
+        assertUpdate("- - - -");
+
+        course.submit("in/eve", CalcCourse.STATS);
+        course.submit("in/fay", CalcCourse.STATS);
+        assertUpdate("0 0 0 100 100 100");
+    }
+
+    @Test
+    void restoringTheRightDownloadAndWithdrawingTheWrongOneReleasesTheGrades() throws Exception {
+        submitSolutions();
+        assertUpdate("100 100 100");
+        submitOtherAssignment();
+        assertUpdate("- - -");
+
+        submitSolutions();
+        try (Gradebook book = course.open()) {
+            course.decide(
+                    new Decision.WithdrawRun(book.ledger().runs("kv").getLast().number()));
         }
         course.update();
-        assertEquals("- - -", course.exported(), course.output::toString);
+        try (Gradebook book = course.open()) {
+            new CourseFolder(CourseJson.read(course.folder.resolve(CourseFile.NAME)), book, _ -> {})
+                    .checkIsCurrent(List.of());
+        }
 
-        course.submit("in/dee", CalcCourse.STATS);
+        assertEquals(
+                "100 100 100", course.exported(), () -> course.term().problems().toString());
+    }
+
+    private void submitSolutions() throws Exception {
+        for (String student : STUDENTS) {
+            course.submit("in/" + student, CalcCourse.STATS);
+        }
+    }
+
+    /** Both assignments have a class Calc, but the other one has no class Stats. */
+    private void submitOtherAssignment() throws Exception {
+        for (String student : STUDENTS) {
+            course.write("in/" + student + "/Calc.java", CalcCourse.CALC.replace("Util.ONE", "2"));
+            Files.deleteIfExists(course.folder.resolve("in/" + student + "/Stats.java"));
+            Files.deleteIfExists(course.folder.resolve("in/" + student + "/Util.java"));
+        }
+    }
+
+    private void assertUpdate(String exported) throws Exception {
         course.update();
-        assertEquals("0 0 0 100", course.exported(), course.output::toString);
+        assertEquals(exported, course.exported(), course.output::toString);
     }
 }

@@ -1,6 +1,7 @@
 package dev.assay.grader.course.read.submissions;
 
 import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.course.model.UnmergedBranch;
 import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.intake.CommitTime;
 import dev.assay.grader.intake.DiskFailure;
@@ -9,11 +10,13 @@ import dev.assay.grader.intake.SourceHistory;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns a git repository into attempts: one for each commit that changes the lab's sources. */
@@ -38,7 +41,7 @@ final class GitAttempts {
         if (history.isEmpty()) {
             return List.of(attempt(clone, clone.path(), CommitTime.of(Path.of(clone.path())), 0));
         }
-        findOtherBranch(clone, history.get());
+        findOtherBranches(clone, history.get());
         List<Upload> attempts = attempts(clone, history.get(), options.maxCommits());
         Optional<String> committed = history.get().commits().getLast().digest();
         if (committed.equals(digest(clone.path()))) {
@@ -47,8 +50,8 @@ final class GitAttempts {
         } else {
             remarks.say(
                     clone.origin(),
-                    "has uncommitted changes, which count as an attempt at the time of the last commit; run `git stash"
-                            + " -u` to exclude them");
+                    "has uncommitted changes, which count as an attempt at the time of the last commit; to exclude them, run `git"
+                            + " stash -u`, and remove that attempt with `assay class withdraw`");
             attempts.add(attempt(
                     clone,
                     clone.path(),
@@ -58,24 +61,26 @@ final class GitAttempts {
         return attempts;
     }
 
-    /** A fact of the kind {@link Fact.Kind#OTHER_BRANCH} for each clone whose branches were listed. */
+    /** A fact of the kind {@link Fact.Kind#UNMERGED_BRANCHES} for each clone whose branches were listed. */
     Stream<Fact> facts() {
         return otherBranches.entrySet().stream()
-                .map(branch -> new Fact(branch.getKey(), Fact.Kind.OTHER_BRANCH, branch.getValue()));
+                .map(branch -> new Fact(branch.getKey(), Fact.Kind.UNMERGED_BRANCHES, branch.getValue()));
     }
 
-    private void findOtherBranch(Upload clone, SourceHistory history) {
-        List<String> graded = history.commits().stream()
-                .flatMap(commit -> commit.digest().stream())
-                .toList();
+    private void findOtherBranches(Upload clone, SourceHistory history) {
         try {
-            String found = options.intake().unmergedBranches(clone.path(), MAX_BRANCHES).stream()
-                    .flatMap(branch -> digest(GIT + clone.path() + "@" + branch).stream()
-                            .filter(sources -> !graded.contains(sources))
-                            .map(sources -> sources + " " + branch.replaceFirst("refs/\\w+/", "")))
-                    .findFirst()
-                    .orElse("");
-            otherBranches.put(clone.student().id(), found);
+            Map<String, UnmergedBranch> bySources = new LinkedHashMap<>();
+            options.intake()
+                    .unmergedBranches(clone.path(), MAX_BRANCHES)
+                    .forEach((name, time) -> digest(GIT + clone.path() + "@" + name)
+                            .filter(sources -> history.commits().stream()
+                                    .noneMatch(commit -> commit.digest().equals(Optional.of(sources))
+                                            && !commit.committedAt().isAfter(time)))
+                            .ifPresent(sources -> bySources.put(
+                                    sources, new UnmergedBranch(sources, time, name.replaceFirst("refs/\\w+/", "")))));
+            otherBranches.put(
+                    clone.student().id(),
+                    bySources.values().stream().map(UnmergedBranch::line).collect(Collectors.joining("\n")));
         } catch (Rejected e) {
             DiskFailure.throwIfCauseOf(e);
             remarks.say(clone.origin(), "its branches cannot be listed: " + e.getMessage());
