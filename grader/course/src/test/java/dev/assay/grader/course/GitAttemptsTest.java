@@ -133,6 +133,26 @@ class GitAttemptsTest {
         assertEquals(isReported ? List.of(problem) : List.of(), branchProblems());
     }
 
+    @ParameterizedTest
+    @CsvSource({"20, false", "21, true"})
+    @DisplayName("gets a warning if it has too many unmerged branches to check")
+    void manyBranches(int count, boolean isWarned) throws Exception {
+        course.project(CLONE, 0);
+        course.commit(CLONE, "2026-10-07T12:00:00Z");
+        git("checkout", "-qb", "work-1");
+        course.project(CLONE, 100);
+        course.commit(CLONE, "2026-10-08T12:00:00Z");
+        for (int number = 2; number <= count; number++) {
+            git("branch", "work-" + number);
+        }
+        git("symbolic-ref", "refs/remotes/origin/HEAD", "refs/heads/work-1");
+        git("checkout", "-q", "-");
+        course.grade("kv-submissions");
+
+        String remarks = course.remarks.toString();
+        assertEquals(isWarned, remarks.contains("kv-ada: only the 20 most recent unmerged branches"), remarks);
+    }
+
     private List<String> branchProblems() {
         return course.term().problems().stream()
                 .filter(problem -> Set.of(

@@ -124,7 +124,7 @@ final class GitRepository implements AutoCloseable {
                 "for-each-ref",
                 "--no-merged=HEAD",
                 "--sort=-committerdate",
-                "--count=" + limit,
+                "--count=" + 2 * limit, // leaves room for aliases such as origin/HEAD
                 "--format=%(refname) %(committerdate:unix)",
                 "refs/heads",
                 "refs/remotes");
@@ -138,6 +138,7 @@ final class GitRepository implements AutoCloseable {
             BRANCH.matcher(text)
                     .results()
                     .filter(line -> !line.group(1).endsWith("/HEAD"))
+                    .limit(limit)
                     .forEach(line -> branches.put(line.group(1), Instant.ofEpochSecond(Long.parseLong(line.group(2)))));
             return branches;
         }

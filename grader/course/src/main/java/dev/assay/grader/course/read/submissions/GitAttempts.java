@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -70,14 +71,20 @@ final class GitAttempts {
     private void findOtherBranches(Upload clone, SourceHistory history) {
         try {
             Map<String, UnmergedBranch> bySources = new LinkedHashMap<>();
-            options.intake()
-                    .unmergedBranches(clone.path(), MAX_BRANCHES)
-                    .forEach((name, time) -> digest(GIT + clone.path() + "@" + name)
-                            .filter(sources -> history.commits().stream()
-                                    .noneMatch(commit -> commit.digest().equals(Optional.of(sources))
-                                            && !commit.committedAt().isAfter(time)))
-                            .ifPresent(sources -> bySources.put(
-                                    sources, new UnmergedBranch(sources, time, name.replaceFirst("refs/\\w+/", "")))));
+            SequencedMap<String, Instant> branches = options.intake().unmergedBranches(clone.path(), MAX_BRANCHES + 1);
+            if (branches.size() > MAX_BRANCHES) {
+                branches.pollLastEntry();
+                remarks.say(
+                        clone.origin(),
+                        "only the %d most recent unmerged branches are checked for work; list all with `git branch -a --no-merged`"
+                                .formatted(MAX_BRANCHES));
+            }
+            branches.forEach((name, time) -> digest(GIT + clone.path() + "@" + name)
+                    .filter(sources -> history.commits().stream()
+                            .noneMatch(commit -> commit.digest().equals(Optional.of(sources))
+                                    && !commit.committedAt().isAfter(time)))
+                    .ifPresent(sources -> bySources.put(
+                            sources, new UnmergedBranch(sources, time, name.replaceFirst("refs/\\w+/", "")))));
             otherBranches.put(
                     clone.student().id(),
                     bySources.values().stream().map(UnmergedBranch::line).collect(Collectors.joining("\n")));
