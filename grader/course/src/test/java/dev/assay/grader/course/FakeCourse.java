@@ -40,11 +40,13 @@ import dev.assay.grader.score.Scorecard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -115,10 +117,14 @@ public final class FakeCourse implements AutoCloseable {
                 Set.of());
     }
 
+    /**
+     * Writes a file with an exact modification time. The file system's clock lags by some milliseconds, so a file saved
+     * right after an update could otherwise look like a copy from before it.
+     */
     public Path write(String path, String text) throws IOException {
         Path file = folder.resolve(path);
         Files.createDirectories(file.getParent());
-        return Files.writeString(file, text);
+        return Files.setLastModifiedTime(Files.writeString(file, text), FileTime.from(Instant.now()));
     }
 
     /** Writes a project that scores these points. */
