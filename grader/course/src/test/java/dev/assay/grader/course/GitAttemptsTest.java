@@ -153,6 +153,21 @@ class GitAttemptsTest {
         assertEquals(isWarned, remarks.contains("kv-ada: only the 20 most recent unmerged branches"), remarks);
     }
 
+    @Test
+    @DisplayName("gets a warning if an unmerged branch cannot be read")
+    void unreadableBranch() throws Exception {
+        course.project(CLONE, 0);
+        course.commit(CLONE, "2026-10-07T12:00:00Z");
+        git("checkout", "-qb", "work");
+        course.write(CLONE + "/src/main/java/kv/Solution.java", "package kv; class Solution {}" + " ".repeat(9 << 20));
+        course.commit(CLONE, "2026-10-08T12:00:00Z");
+        git("checkout", "-q", "-");
+        course.grade("kv-submissions");
+
+        String remarks = course.remarks.toString();
+        assertTrue(remarks.contains("kv-ada: the unmerged branch work cannot be read"), remarks);
+    }
+
     private List<String> branchProblems() {
         return course.term().problems().stream()
                 .filter(problem -> Set.of(

@@ -79,19 +79,38 @@ final class GitAttempts {
                         "only the %d most recent unmerged branches are checked for work; list all with `git branch -a --no-merged`"
                                 .formatted(MAX_BRANCHES));
             }
-            branches.forEach((name, time) -> digest(GIT + clone.path() + "@" + name)
+            branches.forEach((name, time) -> branchDigest(clone, name)
                     .filter(sources -> history.commits().stream()
                             .noneMatch(commit -> commit.digest().equals(Optional.of(sources))
                                     && !commit.committedAt().isAfter(time)))
-                    .ifPresent(sources -> bySources.put(
-                            sources, new UnmergedBranch(sources, time, name.replaceFirst("refs/\\w+/", "")))));
+                    .ifPresent(sources -> bySources.put(sources, new UnmergedBranch(sources, time, shortName(name)))));
             otherBranches.put(
                     clone.student().id(),
                     bySources.values().stream().map(UnmergedBranch::line).collect(Collectors.joining("\n")));
         } catch (Rejected e) {
             DiskFailure.throwIfCauseOf(e);
-            remarks.say(clone.origin(), "its branches cannot be listed: " + e.getMessage());
+            remarks.say(
+                    clone.origin(),
+                    "its branches cannot be listed, so check them for work yourself: " + e.getMessage());
         }
+    }
+
+    private Optional<String> branchDigest(Upload clone, String ref) {
+        try {
+            return Optional.of(
+                    options.intake().read(GIT + clone.path() + "@" + ref).digest());
+        } catch (Rejected e) {
+            DiskFailure.throwIfCauseOf(e);
+            remarks.say(
+                    clone.origin(),
+                    "the unmerged branch %s cannot be read, so check it for work yourself: %s"
+                            .formatted(shortName(ref), e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    private static String shortName(String ref) {
+        return ref.replaceFirst("refs/\\w+/", "");
     }
 
     /** The attempts of a roster's row. A row with a time, or without a revision, is one attempt as it stands. */
