@@ -4,8 +4,10 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -23,7 +25,10 @@ final class BusyThreads {
     private static final Duration INTERVAL = Duration.ofMillis(5);
 
     /** A thread that another has just woken looks idle until it is scheduled. */
-    private static final int IDLE_LOOKS = 10;
+    static final int IDLE_LOOKS = 10;
+
+    /** How often a test waits for idle threads in vain. After that, one look decides, so that a port scan is fast. */
+    static final int MAX_IDLE_WAITS = 3;
 
     /** The class of the JDK's service threads, such as its pollers. They wait in native code, and so seem to run. */
     private static final String SERVICE_THREAD = "jdk.internal.misc.InnocuousThread";
@@ -31,6 +36,7 @@ final class BusyThreads {
     private final Predicate<Thread> isOfTest;
     private final BooleanSupplier hasTime;
     private final AtomicLong wastedCpuNanos = new AtomicLong();
+    private final AtomicInteger idleWaits = new AtomicInteger();
 
     BusyThreads(Predicate<Thread> isOfTest, BooleanSupplier hasTime) {
         this.isOfTest = isOfTest;
@@ -39,15 +45,34 @@ final class BusyThreads {
 
     void beginTest() {
         wastedCpuNanos.set(0);
+        idleWaits.set(0);
     }
 
     /** A student's thread may override {@code getState}, which is why the network's monitor must be free. */
     boolean mayBeStartingServer() {
+        if (wastedCpuNanos.get() >= MAX_CPU.toNanos()) {
+            return false;
+        }
         // A thread may be blocked on the class loader that the caller has just used.
-        long active = count(List.of(Thread.currentThread()), Set.of(Thread.State.RUNNABLE, Thread.State.BLOCKED));
-        // A virtual thread's own carrier is among them.
-        return wastedCpuNanos.get() < MAX_CPU.toNanos()
-                && active > (Thread.currentThread().isVirtual() ? 1 : 0);
+        Set<Thread.State> active = Set.of(Thread.State.RUNNABLE, Thread.State.BLOCKED);
+        for (int idleLooks = 1; !isAnotherThreadIn(active); idleLooks++) {
+            if (idleLooks == IDLE_LOOKS) {
+                idleWaits.incrementAndGet();
+                return false;
+            }
+            boolean mayWait = idleWaits.get() < MAX_IDLE_WAITS && hasTime.getAsBoolean();
+            if (!mayWait || !isAnotherThreadIn(EnumSet.allOf(Thread.State.class))) {
+                return false;
+            }
+            LockSupport.parkNanos(INTERVAL.toNanos());
+        }
+        return true;
+    }
+
+    private boolean isAnotherThreadIn(Set<Thread.State> states) {
+        Thread caller = Thread.currentThread();
+        int ownCarriers = caller.isVirtual() ? 1 : 0;
+        return count(List.of(caller), states) > ownCarriers;
     }
 
     private long count(List<Thread> excluded, Set<Thread.State> states) {

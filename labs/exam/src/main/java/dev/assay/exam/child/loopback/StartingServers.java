@@ -28,13 +28,19 @@ final class StartingServers {
         settledPorts.clear();
     }
 
-    /** Lets a connection wait, unless its port has had its turn. This and the next methods need the monitor. */
+    /** Whether no connection to the port may wait any more. This and the next methods need the monitor. */
+    boolean hasHadItsTurn(int port) {
+        return settledPorts.contains(port) && !pending.containsKey(port);
+    }
+
+    /** Lets a connection wait, unless its port has had its turn. */
     boolean hold(Connection connection) {
         int port = connection.remote.getPort();
+        if (hasHadItsTurn(port)) {
+            return false;
+        }
         if (!pending.containsKey(port)) {
-            if (!settledPorts.add(port)) {
-                return false;
-            }
+            settledPorts.add(port);
             pending.put(port, new LinkedHashMap<>());
             network.threading.limitWait(new Port(network, pending.get(port)));
         }
