@@ -718,6 +718,18 @@ record ProblemScenarios(FakeCourse course) {
 
     /** The same grader and rules give the same score again, as after a revert. */
     void regradeWith(String grader, Submission stored, String... rules) {
+        regradeWithRefusals(grader, stored, "", rules);
+    }
+
+    /** Gives an attempt a score whose last test has reached a forbidden call of this class. */
+    void refuseClass(Submission stored, String className) {
+        String refusal = """
+                {"file": "Store.java", "line": 1, "rule": "forbidden-call", "message": "", "instead": "",
+                 "classes": [{"name": "%s", "kind": "allowable"}]}""".formatted(className);
+        regradeWithRefusals("refusing", stored, refusal, "-", "-", "FORBIDDEN");
+    }
+
+    private void regradeWithRefusals(String grader, Submission stored, String refusals, String... rules) {
         List<String> tests = new ArrayList<>();
         int total = 0;
         for (int i = 0; i < rules.length; i++) {
@@ -728,10 +740,11 @@ record ProblemScenarios(FakeCourse course) {
                     {"id": "A%d", "part": "A", "title": "", "visibility": "hidden", "status": "%s", "score": %d, "max": %d,
                      "schedules": 1, "schedule": null, "line": null, "message": null, "needs": [], "rule": "%s"}""".formatted(i + 1, passes ? "passed" : "failed", passes ? max : 0, max, rules[i]));
         }
-        byte[] json = """
+        byte[] json =
+                """
                 {"lab": {"id": "kv", "title": "", "version": "1", "digest": "", "runtime": "standard"},
                  "grader": {"version": "%s", "jdk": ""}, "submission": {"files": []}, "status": "graded", "score": %d,
-                 "max": 10000, "parts": [], "tests": [%s], "diagnostics": [], "refusals": []}""".formatted(grader, total, String.join(",", tests)).getBytes(StandardCharsets.UTF_8);
+                 "max": 10000, "parts": [], "tests": [%s], "diagnostics": [], "refusals": [%s]}""".formatted(grader, total, String.join(",", tests), refusals).getBytes(StandardCharsets.UTF_8);
         GradeKey key =
                 new GradeKey(stored.digest(), new GradeInputs("lab", grader, "25", Optional.empty(), Optional.empty()));
         course.store.keep(key, json, new StoredGrade.Cost(1, 1), Map.of());

@@ -94,6 +94,36 @@ class StandardRuntimeProblemsTest {
     }
 
     @Test
+    void aNewFallIsWithheldEvenIfAnotherStudentHasTheLowerScoreFirst() throws Exception {
+        List<Submission> team = twoStudentsWithTheSameSources();
+        Submission ada = team.getFirst();
+        scenarios.regradeWith("first", ada, PASSES, PASSES, PASSES);
+        scenarios.regradeWith("third", team.getLast(), FAILS, FAILS, PASSES);
+        scenarios.regradeWith("second", ada, FAILS, PASSES, PASSES);
+        course.accept(ProblemType.LOWERED_SCORE);
+        scenarios.regradeWith("first", ada, PASSES, PASSES, PASSES);
+
+        scenarios.regradeWith("third", ada, FAILS, FAILS, PASSES);
+
+        assertTrue(cases(ProblemType.LOWERED_SCORE).stream()
+                .anyMatch(one -> one.startsWith("ada (Ada Quill) [100 -> 40")));
+    }
+
+    @Test
+    void oneAcceptanceSettlesAFallThatTeammatesShare() throws Exception {
+        List<Submission> team = twoStudentsWithTheSameSources();
+        team.forEach(one -> scenarios.regradeWith("first", one, PASSES, PASSES, PASSES));
+        team.forEach(one -> scenarios.regradeWith("second", one, FAILS, PASSES, PASSES));
+        assertEquals(List.of(10_000, 10_000), pointsToKeep());
+
+        course.accept(ProblemType.LOWERED_SCORE);
+        assertEquals(List.of(), cases(ProblemType.LOWERED_SCORE));
+
+        team.forEach(one -> scenarios.regradeWith("third", one, FAILS, FAILS, PASSES));
+        assertEquals(List.of(8_000, 8_000), pointsToKeep());
+    }
+
+    @Test
     void keepingTheEarlierScoreEndsTheFallUntilThatIsUndone() throws Exception {
         regrade(PASSES, FAILS, PASSES);
         long kept =
@@ -194,6 +224,18 @@ class StandardRuntimeProblemsTest {
     }
 
     @Test
+    void aSpareCopyIsDoubtfulIfItFailsTheSameTestsForAnotherClass() throws Exception {
+        List<String> rules = List.of(PASSES, PASSES, "FORBIDDEN");
+        scenarios.spareCopyInStandardRuntime(rules, rules);
+        Submission own = course.book.ledger().counted("kv", "bo").getLast().stored();
+        scenarios.refuseClass(own, "java.util.prefs.Preferences");
+
+        scenarios.refuseClass(Submission.ofCopy(own, "old"), "java.util.zip.ZipFile");
+
+        assertEquals(1, cases(ProblemType.DOUBTFUL_COPY).size());
+    }
+
+    @Test
     void anExitInTheGradedCodeDoesNotHideAForbiddenCallInASpareCopy() throws Exception {
         scenarios.spareCopyInStandardRuntime(List.of(PASSES, PASSES, "EXIT"), List.of(PASSES, PASSES, "FORBIDDEN"));
 
@@ -211,6 +253,13 @@ class StandardRuntimeProblemsTest {
 
     private void regrade(String... rules) throws Exception {
         scenarios.regradeInStandardRuntime("ada", rules);
+    }
+
+    private List<Submission> twoStudentsWithTheSameSources() throws Exception {
+        scenarios.roster("ada,full,2020-10-09 22:00\nbo,full,2020-10-09 22:00");
+        scenarios.update();
+        return List.of(
+                last(), course.book.ledger().counted("kv", "bo").getLast().stored());
     }
 
     private Submission last() {

@@ -22,24 +22,12 @@ record LoweredScores(StoreDatabase database) {
                 .stream()
                 .filter(current -> StoredScore.read(replacement).hasLostPointsOf(StoredScore.read(current)))
                 .limit(1)
-                // Students with the same sources share a score, and so its fall. A score that has come back after a
-                // revert can fall again, which shows in that no student has the replacement yet.
-                .map(current -> StoreDatabase.Batch.of(
-                        """
+                // Each of several students with the same sources adds a row, so that no fall passes for an accepted
+                // one.
+                .map(current -> StoreDatabase.Batch.of("""
                         insert into lowered_score
                         select ?, ?, count(*) + 1, ? from lowered_score where lab = ? and submission = ?
-                        having count(*) <> coalesce(max(case when score_digest = ? then number end), -1)
-                            or not exists (select 1 from handin h where h.lab = ? and h.submission = ? and h.score_digest = ?)
-                        on conflict do nothing""",
-                        labId,
-                        submission,
-                        Sha256.hex(current),
-                        labId,
-                        submission,
-                        Sha256.hex(current),
-                        labId,
-                        submission,
-                        Sha256.hex(replacement)))
+                        on conflict do nothing""", labId, submission, Sha256.hex(current), labId, submission))
                 .toList();
     }
 
