@@ -1,6 +1,7 @@
 package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.calculate.Problem;
@@ -69,6 +70,20 @@ class StandardRuntimeProblemsTest {
 
         regrade(FAILS, PASSES, FAILS);
         assertEquals(List.of(8_000), pointsToKeep());
+    }
+
+    @Test
+    void theIdOfAFallNamesItsScores() throws Exception {
+        regrade(FAILS, PASSES, PASSES);
+        Problem seen = course.term().problems().stream()
+                .filter(problem -> problem.type() == ProblemType.LOWERED_SCORE)
+                .findFirst()
+                .orElseThrow();
+        Problem.Case fall = seen.cases().getFirst();
+        Problem.Case larger =
+                new Problem.Case(fall.studentId(), fall.description().replace("-> 80", "-> 20"), fall.evidence());
+
+        assertNotEquals(seen.id(), new Problem(seen.type(), seen.labId(), List.of(larger), seen.students()).id());
     }
 
     @Test

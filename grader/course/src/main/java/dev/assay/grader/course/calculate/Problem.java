@@ -32,8 +32,12 @@ public record Problem(ProblemType type, String labId, List<Case> cases, Set<Stri
 
     /** What {@code update --accept} takes. It changes with the cases, so nothing unseen is accepted. */
     public String id() {
-        return Sha256.hex(String.join(" ", evidence()).getBytes(StandardCharsets.UTF_8))
-                .substring(0, ID_DIGITS);
+        // The evidence of a fall is only its number, which a dry run and a later regrade give to different scores.
+        Stream<String> scores = type == ProblemType.LOWERED_SCORE
+                ? cases.stream().map(Case::description).sorted()
+                : Stream.empty();
+        String facts = Stream.concat(evidence().stream(), scores).collect(Collectors.joining(" "));
+        return Sha256.hex(facts.getBytes(StandardCharsets.UTF_8)).substring(0, ID_DIGITS);
     }
 
     private List<String> evidence() {
