@@ -129,7 +129,7 @@ final class ChildFactory implements ChildProcess.Source {
 
     private static List<String> standardFlags(List<String> usual, List<Path> testLibraries, int heapMegabytes) {
         List<String> flags = new ArrayList<>(usual);
-        flags.removeIf(flag -> flag.matches("-XX:hashCode=.*|-Xss.*|-Xmn.*"));
+        flags.removeIf(flag -> flag.matches("-XX:hashCode=.*|-Xss.*|-Xmn.*|-Djdk.trackAllThreads=.*"));
         flags.replaceAll(flag -> flag.startsWith("-Xmx") ? "-Xmx" + heapMegabytes + "m" : flag);
         // The serial collector does not grow its young generation, so any room that it reserves for that is lost.
         flags.add("-Xmn" + Math.min(YOUNG_MEGABYTES, heapMegabytes / 3) + "m");

@@ -4,14 +4,13 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Estimates from the states of the JVM's threads whether one of them may still be starting a server. */
 final class BusyThreads {
@@ -25,18 +24,19 @@ final class BusyThreads {
     private static final Duration INTERVAL = Duration.ofMillis(5);
 
     /** A thread that another has just woken looks idle until it is scheduled. */
-    static final int IDLE_LOOKS = 10;
-
-    /** How often a test waits for idle threads in vain. After that, one look decides, so that a port scan is fast. */
-    static final int MAX_IDLE_WAITS = 3;
+    private static final int IDLE_LOOKS = 10;
 
     /** The class of the JDK's service threads, such as its pollers. They wait in native code, and so seem to run. */
     private static final String SERVICE_THREAD = "jdk.internal.misc.InnocuousThread";
 
+    /** A carrier says little about a virtual thread, which has none while it is blocked or waits for its turn. */
+    private static final String CARRIER_THREAD = "jdk.internal.misc.CarrierThread";
+
+    private static final Set<String> JDK_THREADS = Set.of(SERVICE_THREAD, CARRIER_THREAD);
+
     private final Predicate<Thread> isOfTest;
     private final BooleanSupplier hasTime;
     private final AtomicLong wastedCpuNanos = new AtomicLong();
-    private final AtomicInteger idleWaits = new AtomicInteger();
 
     BusyThreads(Predicate<Thread> isOfTest, BooleanSupplier hasTime) {
         this.isOfTest = isOfTest;
@@ -45,48 +45,26 @@ final class BusyThreads {
 
     void beginTest() {
         wastedCpuNanos.set(0);
-        idleWaits.set(0);
     }
 
     /** A student's thread may override {@code getState}, which is why the network's monitor must be free. */
     boolean mayBeStartingServer() {
-        if (wastedCpuNanos.get() >= MAX_CPU.toNanos()) {
-            return false;
-        }
         // A thread may be blocked on the class loader that the caller has just used.
         Set<Thread.State> active = Set.of(Thread.State.RUNNABLE, Thread.State.BLOCKED);
-        for (int idleLooks = 1; !isAnotherThreadIn(active); idleLooks++) {
-            if (idleLooks == IDLE_LOOKS) {
-                idleWaits.incrementAndGet();
-                return false;
-            }
-            boolean mayWait = idleWaits.get() < MAX_IDLE_WAITS && hasTime.getAsBoolean();
-            if (!mayWait || !isAnotherThreadIn(EnumSet.allOf(Thread.State.class))) {
-                return false;
-            }
-            LockSupport.parkNanos(INTERVAL.toNanos());
-        }
-        return true;
+        return wastedCpuNanos.get() < MAX_CPU.toNanos() && isAnyIn(active, List.of(Thread.currentThread()));
     }
 
-    private boolean isAnotherThreadIn(Set<Thread.State> states) {
-        Thread caller = Thread.currentThread();
-        int ownCarriers = caller.isVirtual() ? 1 : 0;
-        return count(List.of(caller), states) > ownCarriers;
-    }
-
-    private long count(List<Thread> excluded, Set<Thread.State> states) {
+    private boolean isAnyIn(Set<Thread.State> states, List<Thread> excluded) {
         ThreadGroup root = Thread.currentThread().getThreadGroup();
         while (root.getParent() != null) {
             root = root.getParent();
         }
         Thread[] threads = new Thread[2 * root.activeCount()];
-        return Arrays.stream(threads, 0, root.enumerate(threads))
+        return Stream.concat(Arrays.stream(threads, 0, root.enumerate(threads)), VirtualThreads.all())
                 .filter(thread -> !(thread instanceof Watcher) && isOfTest.test(thread))
-                .filter(thread -> !thread.getClass().getName().equals(SERVICE_THREAD))
-                .filter(thread -> excluded.stream().noneMatch(one -> one.threadId() == thread.threadId()))
+                .filter(thread -> !JDK_THREADS.contains(thread.getClass().getName()))
                 .filter(thread -> states.contains(thread.getState()))
-                .count();
+                .anyMatch(thread -> excluded.stream().noneMatch(one -> one.threadId() == thread.threadId()));
     }
 
     void limitWait(Threading.PendingConnections connections) {
@@ -119,7 +97,7 @@ final class BusyThreads {
                     if (clients.isEmpty() || isInVain(cpuNanos) || !hasTime.getAsBoolean()) {
                         return;
                     }
-                    idleLooks = count(clients, Set.of(State.RUNNABLE)) > 0 ? 0 : idleLooks + 1;
+                    idleLooks = isAnyIn(Set.of(State.RUNNABLE), clients) ? 0 : idleLooks + 1;
                 }
             } finally {
                 wastedCpuNanos.addAndGet(waiting.clients().isEmpty() ? 0 : cpuNanos);

@@ -85,10 +85,9 @@ final class Connection extends Endpoint {
         return isServerEnd ? "the server" : "the client";
     }
 
-    /** Starts connecting. It blocks only briefly, to see whether another thread is about to run. */
+    /** Starts connecting, and never blocks. */
     void beginConnect(InetSocketAddress address) throws SocketException {
         InetSocketAddress to = Addresses.destination(address);
-        boolean mayWait;
         synchronized (network) {
             requireOpen();
             remote = to;
@@ -97,10 +96,9 @@ final class Connection extends Endpoint {
             if (tryConnect()) {
                 return;
             }
-            mayWait = !network.startingServers.hasHadItsTurn(to.getPort());
         }
         // A server that starts listening during this look is found below.
-        boolean mayBeStarting = mayWait && network.threading.mayBeStartingServer();
+        boolean mayBeStarting = network.threading.mayBeStartingServer();
         synchronized (network) {
             if (!isClosed && !tryConnect() && !(mayBeStarting && network.startingServers.hold(this))) {
                 refuse();

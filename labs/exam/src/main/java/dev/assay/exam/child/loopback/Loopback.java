@@ -29,7 +29,8 @@ public final class Loopback {
     }
 
     /**
-     * Installs the network for the rest of the JVM's life. The JVM must open {@code java.net} to this class.
+     * Installs the network for the rest of the JVM's life. The JVM must open {@code java.net} and
+     * {@code jdk.internal.vm} to this class, and must track virtual threads.
      *
      * @param isOfTest whether a thread may be starting a server, unlike those of the test process itself
      * @param hasTime whether the running test can afford to wait for a server that is starting

@@ -28,19 +28,13 @@ final class StartingServers {
         settledPorts.clear();
     }
 
-    /** Whether no connection to the port may wait any more. This and the next methods need the monitor. */
-    boolean hasHadItsTurn(int port) {
-        return settledPorts.contains(port) && !pending.containsKey(port);
-    }
-
-    /** Lets a connection wait, unless its port has had its turn. */
+    /** Lets a connection wait, unless its port has had its turn. This and the next methods need the monitor. */
     boolean hold(Connection connection) {
         int port = connection.remote.getPort();
-        if (hasHadItsTurn(port)) {
-            return false;
-        }
         if (!pending.containsKey(port)) {
-            settledPorts.add(port);
+            if (!settledPorts.add(port)) {
+                return false;
+            }
             pending.put(port, new LinkedHashMap<>());
             network.threading.limitWait(new Port(network, pending.get(port)));
         }

@@ -51,10 +51,7 @@ public interface Threading {
 
     void restoreInterrupt();
 
-    /**
-     * Whether a connection without a listener should wait for another thread. The answer may take about 50
-     * milliseconds. The monitor must not be held.
-     */
+    /** Whether a connection without a listener should wait for another thread. The monitor must not be held. */
     boolean mayBeStartingServer();
 
     /** Returns at once, and refuses the connections later, when they have waited in vain. */

@@ -23,6 +23,7 @@ final class LoopbackProcess implements AutoCloseable {
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "--add-opens=java.base/java.net=ALL-UNNAMED",
+                        "--add-opens=java.base/jdk.internal.vm=ALL-UNNAMED",
                         "-cp",
                         System.getProperty("java.class.path"),
                         LoopbackProcess.class.getName())

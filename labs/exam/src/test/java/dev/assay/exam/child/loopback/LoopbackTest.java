@@ -44,6 +44,12 @@ class LoopbackTest {
     }
 
     @Test
+    void aVirtualThreadThatIsBlockedOnAMonitorMayBeStartingAServer() throws Exception {
+        assertObserves(
+                "virtual threads without a carrier", "alone -> [true, false]", "in an executor -> [true, false]");
+    }
+
+    @Test
     void aNonBlockingConnectionStaysPendingMeanwhile() throws Exception {
         assertObserves("slow server and selector", "before -> [false, false]", "ready -> 0", "after -> [1, true]");
     }

@@ -18,7 +18,12 @@ import java.nio.channels.SocketChannel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
@@ -78,6 +83,36 @@ final class OwnScenarios {
         return channel.finishConnect() ? "connected" : "pending";
     }
 
+    /** Whether a task may be starting a server while it is blocked on a monitor, and while it waits for a permit. */
+    private static List<Boolean> seenWhileBlockedAndWaiting(Executor executor) throws Exception {
+        BusyThreads threads = new BusyThreads(Thread::isVirtual, () -> true);
+        CompletableFuture<Thread> task = new CompletableFuture<>();
+        Semaphore permit = new Semaphore(0);
+        Object monitor = new Object();
+        boolean whileBlocked;
+        synchronized (monitor) {
+            executor.execute(() -> {
+                task.complete(Thread.currentThread());
+                synchronized (monitor) {
+                    permit.acquireUninterruptibly();
+                }
+            });
+            awaitState(task.get(), Thread.State.BLOCKED);
+            whileBlocked = threads.mayBeStartingServer();
+        }
+        awaitState(task.get(), Thread.State.WAITING);
+        boolean whileWaiting = threads.mayBeStartingServer();
+        permit.release();
+        task.get().join();
+        return List.of(whileBlocked, whileWaiting);
+    }
+
+    private static void awaitState(Thread thread, Thread.State state) throws InterruptedException {
+        while (thread.getState() != state) {
+            Thread.sleep(1);
+        }
+    }
+
     static {
         ALL.put("slow server", t -> {
             InetSocketAddress port = unusedPort();
@@ -106,6 +141,12 @@ final class OwnScenarios {
                     () -> t.keep(new Socket(port.getAddress(), port.getPort()))
                             .getInputStream()
                             .read());
+        });
+        ALL.put("virtual threads without a carrier", t -> {
+            t.see("alone", () -> seenWhileBlockedAndWaiting(Thread::startVirtualThread));
+            try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+                t.see("in an executor", () -> seenWhileBlockedAndWaiting(executor));
+            }
         });
         ALL.put("slow server and selector", t -> {
             InetSocketAddress port = unusedPort();
