@@ -97,7 +97,8 @@ final class BusyThreads {
                     if (clients.isEmpty() || isInVain(cpuNanos) || !hasTime.getAsBoolean()) {
                         return;
                     }
-                    idleLooks = isAnyIn(Set.of(State.RUNNABLE), clients) ? 0 : idleLooks + 1;
+                    boolean isBusy = waiting.areBehindOthers() || isAnyIn(Set.of(State.RUNNABLE), clients);
+                    idleLooks = isBusy ? 0 : idleLooks + 1;
                 }
             } finally {
                 wastedCpuNanos.addAndGet(waiting.clients().isEmpty() ? 0 : cpuNanos);

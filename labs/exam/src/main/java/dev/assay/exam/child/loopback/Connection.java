@@ -18,6 +18,9 @@ import java.util.function.Supplier;
 
 /** One end of a TCP connection. What it sends is in the peer's buffer at once, and it ends as Linux's does. */
 final class Connection extends Endpoint {
+    /** The name of a blocked connect. */
+    static final String CONNECT = "connect";
+
     /** The most that the JDK reads or writes for a stream in one system call. */
     static final int SEGMENT_BYTES = 1 << 17;
 
@@ -88,6 +91,7 @@ final class Connection extends Endpoint {
     /** Starts connecting, and never blocks. */
     void beginConnect(InetSocketAddress address) throws SocketException {
         InetSocketAddress to = Addresses.destination(address);
+        boolean mayBeStarting;
         synchronized (network) {
             requireOpen();
             remote = to;
@@ -96,10 +100,12 @@ final class Connection extends Endpoint {
             if (tryConnect()) {
                 return;
             }
+            mayBeStarting = network.startingServers.isCallerBehindOthers();
         }
-        // A server that starts listening during this look is found below.
-        boolean mayBeStarting = network.threading.mayBeStartingServer();
+        // A server that starts listening during this look, or whose own connection is held, is found below.
+        mayBeStarting |= network.threading.mayBeStartingServer();
         synchronized (network) {
+            mayBeStarting |= network.startingServers.isCallerBehindOthers();
             if (!isClosed && !tryConnect() && !(mayBeStarting && network.startingServers.hold(this))) {
                 refuse();
             }
@@ -152,7 +158,7 @@ final class Connection extends Endpoint {
     /** Returns false if the call does not block and the server may still start. A timeout counts as a refusal. */
     boolean finishConnect(Wait wait) throws IOException {
         Network.Attempt<State> attempt = () -> state == State.CONNECTING ? Optional.empty() : Optional.of(state);
-        State reached = await(wait, "connect", SelectionKey.OP_CONNECT, attempt)
+        State reached = await(wait, CONNECT, SelectionKey.OP_CONNECT, attempt)
                 .orElse(wait.blocks() ? State.REFUSED : State.CONNECTING);
         if (reached == State.CONNECTING) {
             return false;

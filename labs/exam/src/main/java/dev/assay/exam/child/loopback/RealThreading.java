@@ -36,6 +36,11 @@ record RealThreading(BusyThreads others) implements Threading {
     }
 
     @Override
+    public boolean usesRealTime() {
+        return true;
+    }
+
+    @Override
     public long nanoTime() {
         return System.nanoTime();
     }

@@ -12,34 +12,60 @@ import java.util.Set;
  * Keeps the machine's load or the schedule from deciding a verdict. Many tests start a server, sleep briefly and connect. If the port has
  * no listener yet while another thread of the test is running, the connection stays pending. It is refused once no
  * thread runs any more, or at a limit. This happens once for each port and test, and never after a listener has closed.
+ *
+ * <p>In real time, such a wait delays a server that tries its peers before it listens. The test's own thread therefore
+ * has a turn of its own on each port, and outwaits the connections of other threads.
  */
 final class StartingServers {
     private final Network network;
-    private final Set<Integer> settledPorts = new HashSet<>();
+    private final Set<Turn> usedTurns = new HashSet<>();
 
-    /** For each port, the connections that wait for it, with the threads that began them. */
-    private final Map<Integer, Map<Connection, Thread>> pending = new HashMap<>();
+    /** For each turn, the connections that wait in it, with the threads that began them. */
+    private final Map<Turn, Map<Connection, Thread>> pending = new HashMap<>();
+
+    private record Turn(int port, boolean outwaitsOthers) {
+        static List<Turn> on(int port) {
+            return List.of(new Turn(port, false), new Turn(port, true));
+        }
+    }
 
     StartingServers(Network network) {
         this.network = network;
     }
 
     void beginTest() {
-        settledPorts.clear();
+        usedTurns.clear();
     }
 
-    /** Lets a connection wait, unless its port has had its turn. This and the next methods need the monitor. */
+    /** Lets a connection wait, unless its turn is used. This and the next methods need the monitor. */
     boolean hold(Connection connection) {
-        int port = connection.remote.getPort();
-        if (!pending.containsKey(port)) {
-            if (!settledPorts.add(port)) {
+        Turn turn = new Turn(connection.remote.getPort(), callerOutwaitsOthers());
+        if (!pending.containsKey(turn)) {
+            if (!usedTurns.add(turn)) {
                 return false;
             }
-            pending.put(port, new LinkedHashMap<>());
-            network.threading.limitWait(new Port(network, pending.get(port)));
+            pending.put(turn, new LinkedHashMap<>());
+            network.threading.limitWait(new Port(network, turn, pending.get(turn)));
         }
-        pending.get(port).put(connection, Thread.currentThread());
+        pending.get(turn).put(connection, Thread.currentThread());
         return true;
+    }
+
+    /** Whether the caller should wait for a thread that looks idle only because its own connection is held. */
+    boolean isCallerBehindOthers() {
+        return callerOutwaitsOthers() && delaysOtherThreads();
+    }
+
+    private boolean callerOutwaitsOthers() {
+        return network.threading.usesRealTime() && network.threading.threadId() == network.testThreadId;
+    }
+
+    private boolean delaysOtherThreads() {
+        // A call stays among the blocked ones after its refusal, until its thread runs again.
+        return pending.keySet().stream().anyMatch(turn -> !turn.outwaitsOthers())
+                || network.blockedCalls.stream()
+                        .anyMatch(call ->
+                                call.name().equals(Connection.CONNECT) && call.threadId() != network.testThreadId);
     }
 
     boolean isHolding() {
@@ -47,27 +73,39 @@ final class StartingServers {
     }
 
     void withdraw(Connection connection) {
-        pending.computeIfPresent(connection.remote.getPort(), (_, waiting) -> {
-            waiting.remove(connection);
-            return waiting.isEmpty() ? null : waiting;
-        });
+        for (Turn turn : Turn.on(connection.remote.getPort())) {
+            pending.computeIfPresent(turn, (_, waiting) -> {
+                waiting.remove(connection);
+                return waiting.isEmpty() ? null : waiting;
+            });
+        }
     }
 
     void listening(int port) throws SocketException {
-        for (Connection connection :
-                List.copyOf(pending.getOrDefault(port, Map.of()).keySet())) {
-            if (connection.tryConnect()) {
-                withdraw(connection);
+        for (Turn turn : Turn.on(port)) {
+            for (Connection connection :
+                    List.copyOf(pending.getOrDefault(turn, Map.of()).keySet())) {
+                if (connection.tryConnect()) {
+                    withdraw(connection);
+                }
             }
         }
     }
 
     void closed(int port) {
-        settledPorts.add(port);
+        usedTurns.addAll(Turn.on(port));
     }
 
     /** The connections that wait for one port, with the threads that began them. */
-    private record Port(Network network, Map<Connection, Thread> waiting) implements Threading.PendingConnections {
+    private record Port(Network network, Turn turn, Map<Connection, Thread> waiting)
+            implements Threading.PendingConnections {
+        @Override
+        public boolean areBehindOthers() {
+            synchronized (network) {
+                return turn.outwaitsOthers() && network.startingServers.delaysOtherThreads();
+            }
+        }
+
         @Override
         public List<Thread> clients() {
             synchronized (network) {

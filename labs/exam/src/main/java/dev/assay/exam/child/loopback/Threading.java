@@ -30,11 +30,19 @@ public interface Threading {
         /** The JVM threads that have begun them; empty once none is left. */
         List<Thread> clients();
 
+        /** Whether they wait for a thread that looks idle only because its own connection is held. */
+        boolean areBehindOthers();
+
         void refuseAll();
     }
 
     /** Forgets what the previous test has done. */
     default void beginTest() {}
+
+    /** Whether the test's clock keeps running while a connection waits for a server. */
+    default boolean usesRealTime() {
+        return false;
+    }
 
     long nanoTime();
 

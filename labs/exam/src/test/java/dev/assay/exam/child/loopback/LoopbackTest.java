@@ -50,6 +50,11 @@ class LoopbackTest {
     }
 
     @Test
+    void theTestWaitsForAServerWhoseOwnConnectionsAreHeld() throws Exception {
+        assertObserves("server with peers", "read -> 42");
+    }
+
+    @Test
     void aNonBlockingConnectionStaysPendingMeanwhile() throws Exception {
         assertObserves("slow server and selector", "before -> [false, false]", "ready -> 0", "after -> [1, true]");
     }

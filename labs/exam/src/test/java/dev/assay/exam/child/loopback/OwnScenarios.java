@@ -1,7 +1,10 @@
 package dev.assay.exam.child.loopback;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -19,10 +22,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -147,6 +152,33 @@ final class OwnScenarios {
             try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
                 t.see("in an executor", () -> seenWhileBlockedAndWaiting(executor));
             }
+        });
+        ALL.put("server with peers", t -> {
+            InetSocketAddress port = unusedPort();
+            // The server first checks that its own port is free, which must not use up the wait of the test's thread.
+            List<InetSocketAddress> absent = List.of(port, unusedPort());
+            CountDownLatch beforeLastPeer = new CountDownLatch(1);
+            FutureTask<Void> server = new FutureTask<>(() -> {
+                for (InetSocketAddress peer : absent) {
+                    assertThrows(ConnectException.class, () -> new Socket(peer.getAddress(), peer.getPort()));
+                    beforeLastPeer.countDown();
+                }
+                try (ServerSocket listener = new ServerSocket(port.getPort(), 5, port.getAddress());
+                        Socket client = listener.accept()) {
+                    client.getOutputStream().write(42);
+                }
+                return null;
+            });
+            Thread thread = Thread.ofPlatform().daemon().start(server);
+            // While this thread runs, the server's connections are held.
+            while (beforeLastPeer.getCount() > 0 || thread.getState() == Thread.State.RUNNABLE) {
+                Thread.onSpinWait();
+            }
+            t.see(
+                    "read",
+                    () -> t.keep(new Socket(port.getAddress(), port.getPort()))
+                            .getInputStream()
+                            .read());
         });
         ALL.put("slow server and selector", t -> {
             InetSocketAddress port = unusedPort();
