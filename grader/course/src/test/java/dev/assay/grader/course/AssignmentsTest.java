@@ -38,6 +38,7 @@ class AssignmentsTest {
                  'labs': {'a': {'due': '2020-10-09 12:00', 'submissions': 'roster.csv', %s}}, 'students': {%s}}
                 """.formatted(fields, students).replace('\'', '"'));
         course.update();
+        course.acceptFalls();
     }
 
     private void expect(String grades, String... withheld) {

@@ -2,7 +2,8 @@ package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.DoubtReason;
+import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
@@ -300,8 +301,13 @@ public final class FakeCourse implements AutoCloseable {
     }
 
     /** Accepts all open problems of a type. */
-    void accept(ProblemType type) {
+    void accept(ProblemReason type) {
         term().problems().stream().filter(one -> one.type() == type).forEach(one -> decide(one.acceptance()));
+    }
+
+    /** Accepts the falls that an edit of the course's rules has caused. */
+    public void acceptFalls() {
+        accept(DoubtReason.LOWERED_GRADE);
     }
 
     public Term term() {

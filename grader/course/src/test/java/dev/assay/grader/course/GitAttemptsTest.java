@@ -1,9 +1,9 @@
 package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.DoubtReason;
+import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.model.Policy;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,7 +79,7 @@ class GitAttemptsTest {
     @ParameterizedTest
     @CsvSource({"0, ONLY_OTHER_BRANCH", "40, OTHER_BRANCH"})
     @DisplayName("with work on an unmerged branch is reported until that branch is checked out")
-    void unmergedBranch(int points, ProblemType type) throws Exception {
+    void unmergedBranch(int points, DoubtReason type) throws Exception {
         course.project(CLONE, points);
         course.commit(CLONE, "2026-10-07T12:00:00+02:00");
         git("checkout", "-qb", "work");
@@ -88,8 +88,7 @@ class GitAttemptsTest {
         git("checkout", "-q", "-");
         git("pack-refs", "--all");
         course.grade("kv-submissions");
-
-        assertEquals(List.of(type + " ada [branch work]"), branchProblems());
+        assertEquals(List.of("%s ada [branch work] (%d now, up to 100)".formatted(type, points)), branchProblems());
 
         git("checkout", "-q", "work");
         course.grade("kv-submissions");
@@ -113,9 +112,15 @@ class GitAttemptsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"08, 09, false", "08, 11, true", "08, 25, true", "10, 11, false"})
-    @DisplayName("is reported after a squash merge only if that has made punctual work late")
-    void squashMerge(String branchDay, String mergeDay, boolean isReported) throws Exception {
+    @CsvSource({
+        "08, 09, ''",
+        "08, 11, '(80 now, up to 100)'",
+        "08, 25, '(0 now, up to 100)'",
+        "10, 11, '(80 now, up to 90)'",
+        "11, 11, ''"
+    })
+    @DisplayName("is reported after a squash merge only if that has cost points")
+    void squashMerge(String branchDay, String mergeDay, String range) throws Exception {
         course.write("course.json", """
                 {"schema": "assay/course/v1", "timeZone": "UTC", "late": {"percentPerDay": 10, "mostDays": 5},
                  "labs": {"kv": {"due": "2026-10-09 23:59", "submissions": "kv-submissions"}}}""");
@@ -129,13 +134,14 @@ class GitAttemptsTest {
         course.commit(CLONE, "2026-10-%sT12:00:00Z".formatted(mergeDay));
         course.update();
 
-        String problem = "LATE_MERGE ada [branch work was committed on time, at 2026-10-08T12:00:00Z]";
-        assertEquals(isReported ? List.of(problem) : List.of(), branchProblems());
+        assertEquals(
+                range,
+                String.join("", branchProblems()).replaceFirst("LATE_MERGE ada \\[branch work was committed .*] ", ""));
     }
 
     @ParameterizedTest
     @CsvSource({"20, false", "21, true"})
-    @DisplayName("gets a warning if it has too many unmerged branches to check")
+    @DisplayName("is in doubt if it has too many unmerged branches to check")
     void manyBranches(int count, boolean isWarned) throws Exception {
         course.project(CLONE, 0);
         course.commit(CLONE, "2026-10-07T12:00:00Z");
@@ -149,12 +155,11 @@ class GitAttemptsTest {
         git("checkout", "-q", "-");
         course.grade("kv-submissions");
 
-        String remarks = course.remarks.toString();
-        assertEquals(isWarned, remarks.contains("kv-ada: only the 20 most recent unmerged branches"), remarks);
+        assertEquals(isWarned, course.warnings().contains("it has more than 20 unmerged branches"), course::warnings);
     }
 
     @Test
-    @DisplayName("gets a warning if an unmerged branch cannot be read")
+    @DisplayName("without points is in doubt if an unmerged branch cannot be read")
     void unreadableBranch() throws Exception {
         course.project(CLONE, 0);
         course.commit(CLONE, "2026-10-07T12:00:00Z");
@@ -164,14 +169,13 @@ class GitAttemptsTest {
         git("checkout", "-q", "-");
         course.grade("kv-submissions");
 
-        String remarks = course.remarks.toString();
-        assertTrue(remarks.contains("kv-ada: the unmerged branch work cannot be read"), remarks);
+        assertEquals(List.of("ONLY_OTHER_BRANCH ada [branch work] (0 now, up to 100)"), branchProblems());
     }
 
     private List<String> branchProblems() {
         return course.term().problems().stream()
                 .filter(problem -> Set.of(
-                                ProblemType.ONLY_OTHER_BRANCH, ProblemType.OTHER_BRANCH, ProblemType.LATE_MERGE)
+                                DoubtReason.ONLY_OTHER_BRANCH, DoubtReason.OTHER_BRANCH, DoubtReason.LATE_MERGE)
                         .contains(problem.type()))
                 .map(problem ->
                         problem.type() + " " + problem.cases().getFirst().description())
@@ -186,13 +190,16 @@ class GitAttemptsTest {
     }
 
     @Test
-    @DisplayName("with uncommitted changes is reported")
+    @DisplayName("with uncommitted changes is in doubt, and only its commits count")
     void uncommitted() throws Exception {
         course.project(CLONE, 62);
         course.commit(CLONE, "2026-10-08T12:00:00+02:00");
         course.project(CLONE, 100);
         course.grade("kv-submissions");
 
-        assertTrue(course.remarks.toString().contains("kv-ada: has uncommitted changes"), course.remarks.toString());
+        assertEquals("{ada=62}", course.grades());
+        assertEquals(
+                List.of(DoubtReason.UNCOMMITTED_EDITS),
+                course.term().problems().stream().map(Problem::type).toList());
     }
 }

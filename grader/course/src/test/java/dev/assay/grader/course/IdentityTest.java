@@ -188,7 +188,7 @@ class IdentityTest {
         Ledger ledger = course.book.ledger();
         List<Attempt> compared =
                 ComparedAttempts.of(ledger, FakeCourse.LAB, course.term().marks());
-        ClassReport report = new ClassReport("KV", course.term().marks(), Optional.empty(), false);
+        ClassReport report = new ClassReport("KV", course.term().marks(), _ -> false, Optional.empty(), false);
 
         assertEquals(
                 List.of("ann", "cy", "eve"),
@@ -210,7 +210,7 @@ class IdentityTest {
         course.grade("roster.csv");
         Ledger ledger = course.book.ledger();
 
-        String page = new ClassReport("KV", course.term().marks(), Optional.empty(), false)
+        String page = new ClassReport("KV", course.term().marks(), _ -> false, Optional.empty(), false)
                 .html(ComparedAttempts.of(ledger, FakeCourse.LAB, course.term().marks()), Optional.empty());
         assertTrue(page.contains("2 students, 100 points: ann, eve"), page);
     }

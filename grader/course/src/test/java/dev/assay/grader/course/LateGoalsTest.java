@@ -2,8 +2,9 @@ package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.Problem;
-import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.io.Folders;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class LateGoalsTest {
     @BeforeEach
     void addAGoalAfterGrading(@TempDir Path folder) throws Exception {
         course = new FakeCourse(folder);
-        course.project("in/ada", 100);
+        course.project("in/ada", 90);
         course.write("course.json", """
             {"schema": "assay/course/v1", "timeZone": "UTC", "labs": {"kv": {"submissions": "in"}}}
             """);
@@ -33,7 +34,7 @@ class LateGoalsTest {
         course.close();
     }
 
-    private List<ProblemType> problems() {
+    private List<ProblemReason> problems() {
         return course.term().problems().stream()
                 .filter(Problem::isBlocking)
                 .map(Problem::type)
@@ -42,16 +43,16 @@ class LateGoalsTest {
 
     @Test
     void gradesAreWithheldUntilTheDownloadIsReadAgain() throws Exception {
-        assertEquals(List.of(ProblemType.UNREAD_TESTS), problems());
+        assertEquals(List.of(DoubtReason.UNREAD_TESTS), problems());
         course.update();
         assertEquals(List.of(), problems());
-        assertEquals("{ada=100}", course.grades());
+        assertEquals("{ada=90}", course.grades());
     }
 
     @Test
     void aDeletedDownloadKeepsThemWithheld() throws Exception {
         Folders.delete(course.folder.resolve("in"));
         course.update();
-        assertEquals(List.of(ProblemType.UNREAD_TESTS), problems());
+        assertEquals(List.of(DoubtReason.UNREAD_TESTS), problems());
     }
 }

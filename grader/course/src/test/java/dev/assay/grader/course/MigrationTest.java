@@ -47,15 +47,18 @@ class MigrationTest {
                         new CourseFolder(CourseJson.read(own.resolve(CourseFile.NAME)), new Gradebook(store), _ -> {})
                                 .recordStatements(() -> {});
                     }
-                    assertEquals(
-                            Files.readAllLines(fixtures.resolve("grades.csv")),
-                            MarkTable.CSV
-                                    .of(
-                                            Term.of(Fixtures.ledger(store), List.of())
-                                                    .marks(),
-                                            new MarkTable.Terms(Instant.EPOCH, BigDecimal.TEN, Set.of()))
-                                    .lines()
-                                    .toList());
+                    List<String> before = Files.readAllLines(fixtures.resolve("grades.csv"));
+                    List<String> now = MarkTable.CSV
+                            .of(
+                                    Term.of(Fixtures.ledger(store), List.of()).marks(),
+                                    new MarkTable.Terms(Instant.EPOCH, BigDecimal.TEN, Set.of()))
+                            .lines()
+                            .toList();
+                    assertEquals(before.size(), now.size());
+                    for (int i = 0; i < now.size(); i++) {
+                        // The columns max_points and steps may follow.
+                        assertTrue((now.get(i) + ",").startsWith(before.get(i) + ","), now.get(i));
+                    }
                 }
             }
         }

@@ -1,8 +1,11 @@
 package dev.assay.grader.course;
 
+import dev.assay.grader.course.calculate.DoubtReason;
+import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.RepairHistory;
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.CloneFinding;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Fact;
@@ -58,16 +61,16 @@ record ProblemScenarios(FakeCourse course) {
     }
 
     /** Changes it so that it has a problem of this type. */
-    void cause(ProblemType type) throws Exception {
+    void cause(ProblemReason type) throws Exception {
         Scenario scenario = switch (type) {
-            case UNGRADED ->
+            case ProblemType.UNGRADED ->
                 () -> {
                     course.scoresBeforeInterruption = 0;
                     roster(ON_TIME);
                 };
-            case UPLOAD_MISSING -> () -> roster("ada,typo,2020-10-09 22:00");
-            case DOUBTFUL_ROW -> () -> roster("ada,full,2020-10-09 22:00\nbo,partial,yesterday");
-            case UNFINISHED_RUN ->
+            case ProblemType.UPLOAD_MISSING -> () -> roster("ada,typo,2020-10-09 22:00");
+            case ProblemType.DOUBTFUL_ROW -> () -> roster("ada,full,2020-10-09 22:00\nbo,partial,yesterday");
+            case ProblemType.UNFINISHED_RUN ->
                 () -> {
                     roster(ON_TIME);
                     try (Connection connection = course.store.source().getConnection();
@@ -75,26 +78,29 @@ record ProblemScenarios(FakeCourse course) {
                         statement.execute("update run set finished = 0");
                     }
                 };
-            case UNREAD_SUBMISSIONS ->
+            case ProblemType.UNREAD_SUBMISSIONS ->
                 () -> {
                     roster(ON_TIME);
                     roster("ada,full,yesterday");
                 };
-            case UNLISTED_REPOSITORIES ->
+            case ProblemType.UNLISTED_REPOSITORIES ->
                 () -> {
                     roster(ON_TIME);
-                    course.store.history().record("kv", type.setting(), "school: HTTP 502");
+                    course.store
+                            .history()
+                            .record("kv", ProblemType.UNLISTED_REPOSITORIES.setting(), "school: HTTP 502");
                 };
-            case UNREAD_PUSHES -> () -> push(1, "ada", "commit c0ffee, pushed at 2020-10-10T12:00:00Z", true);
-            case RENAMED_REPOSITORY ->
+            case ProblemType.UNREAD_PUSHES ->
+                () -> push(1, "ada", "commit c0ffee, pushed at 2020-10-10T12:00:00Z", true);
+            case ProblemType.RENAMED_REPOSITORY ->
                 () -> {
                     push(1, "ada", "", true);
                     push(1, "bo", "", true);
                 };
-            case MISSING_REPOSITORY -> () -> push(repository("bo").missing(LATE), LATE, "", true);
-            case ONLY_OTHER_BRANCH, OTHER_BRANCH ->
+            case ProblemType.MISSING_REPOSITORY -> () -> push(repository("bo").missing(LATE), LATE, "", true);
+            case DoubtReason.ONLY_OTHER_BRANCH, DoubtReason.OTHER_BRANCH ->
                 () -> {
-                    String account = type == ProblemType.OTHER_BRANCH ? "bo" : "cy";
+                    String account = type == DoubtReason.OTHER_BRANCH ? "bo" : "cy";
                     update();
                     course.store
                             .pushes()
@@ -107,7 +113,7 @@ record ProblemScenarios(FakeCourse course) {
                                     List.of(),
                                     List.of());
                 };
-            case LATE_MERGE ->
+            case DoubtReason.LATE_MERGE ->
                 () -> {
                     update();
                     String digest =
@@ -119,16 +125,16 @@ record ProblemScenarios(FakeCourse course) {
                             "",
                             true);
                 };
-            case STAFF_SUBMISSION, STAFF_PUSH, UNKNOWN_PUSHER ->
+            case DoubtReason.STAFF_SUBMISSION, ProblemType.STAFF_PUSH, ProblemType.UNKNOWN_PUSHER ->
                 () -> {
                     course.store.history().record("", Setting.GITHUB_TOKEN_OWNERS, "teacher");
                     push(
                             repository("bo"),
-                            type == ProblemType.STAFF_SUBMISSION ? LATE.minusSeconds(200_000) : LATE,
+                            type == DoubtReason.STAFF_SUBMISSION ? LATE.minusSeconds(200_000) : LATE,
                             type == ProblemType.UNKNOWN_PUSHER ? "tutor" : "teacher",
                             true);
                 };
-            case UNTOUCHED_TEMPLATE ->
+            case ProblemType.UNTOUCHED_TEMPLATE ->
                 () -> {
                     push(repository("cy"), LATE, "", true);
                     course.store
@@ -142,14 +148,14 @@ record ProblemScenarios(FakeCourse course) {
                                             .getFirst()
                                             .digest());
                 };
-            case UNREAD_TESTS ->
+            case DoubtReason.UNREAD_TESTS ->
                 () -> {
                     roster(ON_TIME);
                     GradingSettings.recordGoals(course.book, "kv", true);
                     Folders.delete(course.folder.resolve("partial"));
                     update();
                 };
-            case ACTION_BEFORE_GOALS ->
+            case DoubtReason.ACTION_BEFORE_GOALS ->
                 () -> {
                     roster(ON_TIME);
                     course.decide(new Decision.Retime(course.latest("bo"), LATE));
@@ -157,34 +163,34 @@ record ProblemScenarios(FakeCourse course) {
                     course.project("partial", 70);
                     update();
                 };
-            case UNRECORDED_PUSH -> () -> push(1, "bo", "", false);
-            case SEVERAL_REPOSITORIES ->
+            case DoubtReason.UNRECORDED_PUSH -> () -> push(1, "bo", "", false);
+            case DoubtReason.SEVERAL_REPOSITORIES ->
                 () -> {
-                    push(1, "bo", "", true);
+                    push(repository("bo"), LATE.minusSeconds(50_400), "", true);
                     push(2, "bo", "", true);
                     edit("best", "last");
                 };
-            case UNREAD_GROUPS -> () -> update(GROUPS, "");
-            case UNREAD_RUBRIC -> () -> update(RUBRIC, "");
-            case OTHER_SETTINGS ->
+            case ProblemType.UNREAD_GROUPS -> () -> update(GROUPS, "");
+            case ProblemType.UNREAD_RUBRIC -> () -> update(RUBRIC, "");
+            case ProblemType.OTHER_SETTINGS ->
                 () -> {
                     roster(ON_TIME);
                     new GradingSettings("other points", "").record(course.book, "kv", "newer");
                 };
-            case MIXED_VERSIONS -> () -> rescore("newer", "graded", "passed", "ada");
-            case CHANGED_LAB ->
+            case ProblemType.MIXED_VERSIONS -> () -> rescore("newer", "graded", "passed", "ada");
+            case ProblemType.CHANGED_LAB ->
                 () -> {
                     roster(ON_TIME);
                     new GradingSettings("", "").record(course.book, "kv", "newer");
                 };
-            case CHANGED_HINTS ->
+            case ProblemType.CHANGED_HINTS ->
                 () -> {
                     GradingSettings.recordVersion(course.book, "kv", "lab", () -> "same tests");
                     GradingSettings.recordVersion(course.book, "kv", "newer", () -> "same tests");
                     cause(ProblemType.CHANGED_LAB);
                     rescore("newer", "graded", "passed", "ada");
                 };
-            case OLD_COPY ->
+            case ProblemType.OLD_COPY ->
                 () -> {
                     rubric("ada,report,5,x");
                     rubric("ada,report,6,x");
@@ -194,86 +200,86 @@ record ProblemScenarios(FakeCourse course) {
                     Files.setLastModifiedTime(course.folder.resolve("course.json"), FileTime.fromMillis(0));
                     course.update();
                 };
-            case OTHER_TIME_ZONE ->
+            case ProblemType.OTHER_TIME_ZONE ->
                 () -> {
                     course.zone = Optional.of(ZoneId.of("Asia/Tokyo"));
                     gradeEarlier();
                 };
-            case WORKSHEET_MISMATCH ->
+            case ProblemType.WORKSHEET_MISMATCH ->
                 () -> {
                     moodle("Submitted for grading", 9);
                     moodle("Submitted for grading", 11);
                 };
-            case NOT_IN_DOWNLOAD ->
+            case ProblemType.NOT_IN_DOWNLOAD ->
                 () -> {
                     course.write("class.csv", "student,email\nada,ada@example.org\nbo,bo@example.org\n");
                     moodle("Submitted for grading", 9);
                 };
-            case DRAFT -> () -> unsubmitted("Draft");
-            case REOPENED -> () -> unsubmitted("Reopened");
-            case LATER_DEADLINE ->
+            case ProblemType.DRAFT -> () -> unsubmitted("Draft");
+            case ProblemType.REOPENED -> () -> unsubmitted("Reopened");
+            case ProblemType.LATER_DEADLINE ->
                 () -> moodle("Submitted for grading - Extension granted until: 12 October 2020 12:00", 11);
-            case ASSUMED_TIME_ZONE ->
+            case ProblemType.ASSUMED_TIME_ZONE ->
                 () -> {
                     moodle("Submitted for grading", 9);
                     edit("23:59", "23:59 +02:00");
                     edit("\"Europe/Berlin\"", "null");
                 };
-            case NO_TIME -> () -> download("ada", 100);
-            case LATE_IN_CANVAS ->
+            case DoubtReason.NO_TIME -> () -> download("ada", 100);
+            case DoubtReason.LATE_IN_CANVAS ->
                 () -> {
                     course.write("in/quillada_LATE_4711_5_Solution.java", "package kv; class Solution {} // worth 90");
                     update(DOWNLOAD, "");
                 };
-            case CPU_TIME -> () -> rescore("lab", "graded", "spent", "ada");
-            case UNSUPPORTED_CALL ->
+            case DoubtReason.CPU_TIME -> () -> rescore("lab", "graded", "spent", "ada");
+            case DoubtReason.UNSUPPORTED_CALL ->
                 () -> rescoreWithRule("lab", "graded", "failed", Scorecard.UNSUPPORTED_CALL, "ada");
-            case FORBIDDEN_CALL -> () -> regradeInStandardRuntime("ada", "FORBIDDEN", "-", "-");
-            case LOWERED_SCORE -> () -> regradeInStandardRuntime("ada", "-", "-", "assertion");
-            case NO_RUBRIC_POINTS -> () -> rubric("ada,report,5,x");
-            case ONLY_MANUAL_POINTS ->
+            case DoubtReason.FORBIDDEN_CALL -> () -> regradeInStandardRuntime("ada", "FORBIDDEN", "-", "-");
+            case DoubtReason.LOWERED_SCORE -> () -> regradeInStandardRuntime("ada", "-", "-", "assertion");
+            case ProblemType.NO_RUBRIC_POINTS -> () -> rubric("ada,report,5,x");
+            case ProblemType.ONLY_MANUAL_POINTS ->
                 () -> {
                     rubric("ada,report,5,x");
                     course.decide(new Decision.WithdrawRun(
                             course.book.ledger().runs("kv").getLast().number()));
                 };
-            case EMPTY_RUBRIC_CELL -> () -> rubric("ada,report,,x");
-            case INVALID_POINTS -> () -> rubric("ada,report,good,x");
-            case ITEM_MISSING -> () -> declared("'report': {'max': 10}, 'demo': {'max': 10}");
-            case DOUBTFUL_ITEM -> () -> declared("'demo': {'max': 10}");
-            case OUT_OF_RANGE -> () -> declared("'report': {'max': 4}");
-            case ASSUMED_RUBRIC -> () -> declared("");
-            case UNDECLARED_RUBRIC ->
+            case ProblemType.EMPTY_RUBRIC_CELL -> () -> rubric("ada,report,,x");
+            case ProblemType.INVALID_POINTS -> () -> rubric("ada,report,good,x");
+            case ProblemType.ITEM_MISSING -> () -> declared("'report': {'max': 10}, 'demo': {'max': 10}");
+            case ProblemType.DOUBTFUL_ITEM -> () -> declared("'demo': {'max': 10}");
+            case ProblemType.OUT_OF_RANGE -> () -> declared("'report': {'max': 4}");
+            case ProblemType.ASSUMED_RUBRIC -> () -> declared("");
+            case ProblemType.UNDECLARED_RUBRIC ->
                 () -> {
                     declared("");
                     edit("\"labs\": {", "\"requireDeclaredRubrics\": true, \"labs\": {");
                 };
-            case DOUBTFUL_GROUP -> () -> groups("ada,solo\nbo,solo");
-            case REUSED_RUBRIC ->
+            case ProblemType.DOUBTFUL_GROUP -> () -> groups("ada,solo\nbo,solo");
+            case ProblemType.REUSED_RUBRIC ->
                 () -> {
                     declared("");
                     edit("\"labs\": {", "\"labs\": {\"later\": {\"rubric\": \"rubric.csv\"}, ");
                 };
-            case SET_ON_OTHER_SCALE ->
+            case ProblemType.SET_ON_OTHER_SCALE ->
                 () -> {
                     update(ROSTER + ", 'maxPoints': 20", "'bo': {'grade': {'kv': {'points': 18, 'reason': 'x'}}}");
                     edit("\"maxPoints\": 20", "\"maxPoints\": 100");
                 };
-            case IMPLAUSIBLE_TEAM ->
+            case ProblemType.IMPLAUSIBLE_TEAM ->
                 () -> {
                     course.project("weak", 30);
                     roster(ON_TIME + "cy,weak,2020-10-09 23:00");
                     groups("ada,Monday\nbo,Monday\ncy,Monday");
                 };
-            case SEVERAL_SUBMITTERS ->
+            case ProblemType.SEVERAL_SUBMITTERS ->
                 () -> {
                     course.project("weak", 30);
                     roster("bo,weak,2020-10-09 21:00\nada,full,2020-10-09 22:00");
                     groups("ada,Monday\nbo,Monday");
                 };
-            case DROPPED_BUT_LISTED -> () -> update(ROSTER, "'bo': {'dropped': 'Left.'}");
-            case UNLISTED -> () -> roster("cy,full,2020-10-09 22:00");
-            case AMBIGUOUS_ACCOUNTS ->
+            case ProblemType.DROPPED_BUT_LISTED -> () -> update(ROSTER, "'bo': {'dropped': 'Left.'}");
+            case ProblemType.UNLISTED -> () -> roster("cy,full,2020-10-09 22:00");
+            case ProblemType.AMBIGUOUS_ACCOUNTS ->
                 () -> {
                     course.write(
                             "class.csv",
@@ -281,41 +287,41 @@ record ProblemScenarios(FakeCourse course) {
                     course.write("in/brownalice_4711_5_Solution.java", "package kv; class Solution {} // worth 90");
                     download("Kim Lee", 100);
                 };
-            case DISPUTED_ACCOUNT -> () -> update(ROSTER, "'ada': {'accounts': ['bo']}");
-            case TWO_GROUPS -> () -> groups("ada,red\nbo,red\nada,blue\nbo,");
-            case SPLIT_GROUP ->
+            case ProblemType.DISPUTED_ACCOUNT -> () -> update(ROSTER, "'ada': {'accounts': ['bo']}");
+            case ProblemType.TWO_GROUPS -> () -> groups("ada,red\nbo,red\nada,blue\nbo,");
+            case ProblemType.SPLIT_GROUP ->
                 () -> {
                     course.write("a.csv", "student,group\nada,red");
                     course.write("b.csv", "student,group\nbo,red");
                     update(ROSTER + ", 'groups': ['a.csv', 'b.csv']", "");
                 };
-            case SIMILAR_GROUPS -> () -> groups("ada,red\nbo,Red");
-            case GROUP_OR_STUDENT ->
+            case ProblemType.SIMILAR_GROUPS -> () -> groups("ada,red\nbo,Red");
+            case ProblemType.GROUP_OR_STUDENT ->
                 () -> {
                     groups("ada,bo");
                     rubric("bo,report,5,x");
                     update(RUBRIC + ", 'groups': 'groups.csv'", "");
                 };
-            case POINTS_TWICE -> () -> rubric("ada,report,1,x\nada,Report,2.5,x");
-            case CONTRADICTORY_RULES -> () -> update(ROSTER, """
+            case ProblemType.POINTS_TWICE -> () -> rubric("ada,report,1,x\nada,Report,2.5,x");
+            case ProblemType.CONTRADICTORY_RULES -> () -> update(ROSTER, """
                     'bo': {'excused': ['kv'], 'grade': {'kv': {'points': 1, 'reason': 'x'}}},
                     'ada': {'extraDays': {'kv': 1}, 'grade': {'kv': {'points': 1, 'reason': 'x'}}},
                     'Ada Quill': {'extraDays': {'kv': 2}, 'grade': {'kv': {'points': 2, 'reason': 'y'}}}""");
-            case CONTRADICTED_ACTION ->
+            case DoubtReason.CONTRADICTED_ACTION ->
                 () -> {
                     roster(ON_TIME);
                     course.decide(new Decision.Withdraw(course.latest("ada")));
                     roster("ada,full,2020-10-09 21:00");
                 };
-            case CHANGED_AFTER_WITHDRAWAL ->
+            case DoubtReason.CHANGED_AFTER_WITHDRAWAL ->
                 () -> {
                     roster(ON_TIME);
                     course.decide(new Decision.Withdraw(course.latest("ada")));
                     course.project("full", 90);
                     update();
                 };
-            case ABOVE_MAXIMUM -> () -> rubric("ada,report,25,x\nbo,report,25.5,x");
-            case BACKDATED_COMMIT ->
+            case ProblemType.ABOVE_MAXIMUM -> () -> rubric("ada,report,25,x\nbo,report,25.5,x");
+            case DoubtReason.BACKDATED_COMMIT ->
                 () -> {
                     for (int hour : List.of(12, 13)) {
                         course.project("in/kv-ada", hour);
@@ -323,47 +329,54 @@ record ProblemScenarios(FakeCourse course) {
                         update(DOWNLOAD, "");
                     }
                 };
-            case OVERWRITTEN_ATTEMPT ->
+            case ProblemType.OVERWRITTEN_ATTEMPT ->
                 () -> {
                     roster(ON_TIME);
                     course.project("partial", 90);
                     roster(ON_TIME + "bo,partial,2020-10-12 22:00");
                 };
-            case CHANGED_UPLOAD ->
+            case DoubtReason.CHANGED_UPLOAD ->
                 () -> {
                     roster(ON_TIME);
                     course.project("partial", 90);
                     roster(ON_TIME);
                 };
-            case NOT_TESTED -> () -> receipt(List.of("Calc.rar was left out"), List.of());
-            case NOT_WRITTEN -> () -> receipt(List.of(), List.of("kv.Lock"));
-            case EDITED_RESOURCES ->
+            case DoubtReason.NOT_TESTED -> () -> receipt(List.of("Calc.rar was left out"), List.of());
+            case ProblemType.NOT_WRITTEN -> () -> receipt(List.of(), List.of("kv.Lock"));
+            case ProblemType.EDITED_RESOURCES ->
                 () -> receipt(List.of(), List.of(), List.of(IntakeReport.EDITED_RESOURCES + "a.txt"), List.of(), false);
-            case UNTOUCHED_STARTER -> () -> receipt(List.of(), List.of(), List.of(), true);
-            case DOUBTFUL_COPY ->
+            case ProblemType.UNTOUCHED_STARTER -> () -> receipt(List.of(), List.of(), List.of(), true);
+            case DoubtReason.DOUBTFUL_COPY ->
                 () -> receipt(List.of(), List.of(), List.of(new Receipt.Copy("old/", "old", false)), false);
-            case BROKEN_COPY -> this::brokenCopy;
-            case PARTIAL_RESUBMISSION ->
+            case ProblemType.BROKEN_COPY -> this::brokenCopy;
+            case ProblemType.PARTIAL_RESUBMISSION ->
                 () -> {
                     receipt(List.of(), List.of());
                     roster(ON_TIME + "bo,partial,2020-10-09 23:58");
                     receipt(List.of(), List.of("kv.Lock"));
                 };
-            case UNREAD_REPAIR ->
+            case ProblemType.UNREAD_REPAIR ->
                 () -> {
                     update();
                     course.store.history().record("kv", Setting.UNREAD_REPAIRS, "bo\tedited");
                 };
-            case POSSIBLY_UNTESTED ->
+            case ProblemType.WITHHELD_BY_STAFF -> () -> update(ROSTER, "'bo': {'withhold': {'kv': 'Under review.'}}");
+            case DoubtReason.LOWERED_GRADE ->
                 () -> {
                     update();
-                    course.store.history().record("kv", type.setting(), "bo");
+                    edit("2020-10-09 23:59", "2020-10-08 23:59");
                 };
-            case ATTEMPT_AFTER_REPAIR, REPAIR_READ_AGAIN ->
+            case DoubtReason.BEHIND_UPSTREAM -> () -> finding(CloneFinding.Kind.UPSTREAM, "newer");
+            case DoubtReason.UNCOMMITTED_EDITS -> () -> finding(CloneFinding.Kind.UNCOMMITTED, "edited");
+            case DoubtReason.SHALLOW_CLONE -> () -> finding(CloneFinding.Kind.SHALLOW, "");
+            case DoubtReason.TOO_MANY_COMMITS -> () -> finding(CloneFinding.Kind.TOO_MANY_COMMITS, "");
+            case DoubtReason.TOO_MANY_ATTEMPTS -> () -> finding(CloneFinding.Kind.TOO_MANY_ATTEMPTS, "");
+            case DoubtReason.UNREAD_HISTORY -> () -> finding(CloneFinding.Kind.UNREADABLE, "");
+            case ProblemType.ATTEMPT_AFTER_REPAIR, DoubtReason.REPAIR_READ_AGAIN ->
                 () -> {
                     roster("ada,partial,%s\n"
                                     .formatted(
-                                            type == ProblemType.REPAIR_READ_AGAIN
+                                            type == DoubtReason.REPAIR_READ_AGAIN
                                                     ? "2020-10-09 22:00"
                                                     : "2020-10-08 12:00")
                             + ON_TIME);
@@ -378,7 +391,7 @@ record ProblemScenarios(FakeCourse course) {
                             List.of()));
                     course.update();
                 };
-            case CONFLICTING_REPAIRS ->
+            case ProblemType.CONFLICTING_REPAIRS ->
                 () -> {
                     update();
                     String work =
@@ -387,64 +400,66 @@ record ProblemScenarios(FakeCourse course) {
                             .history()
                             .addUndone(Entry.of(Decision.Repair.none("kv", "bo", work), ""), RepairHistory.SET_ASIDE);
                 };
-            case DISTANT_TIME -> () -> roster("ada,full,2019-10-09 22:00");
-            case NOTHING_GRADABLE, UNGRADABLE ->
+            case ProblemType.DISTANT_TIME -> () -> roster("ada,full,2019-10-09 22:00");
+            case ProblemType.NOTHING_GRADABLE, ProblemType.UNGRADABLE ->
                 () -> {
                     rescore("lab", "ungradable", "ungraded", "ada", "bo");
                     groups("ada,red\nbo,red");
+                    course.accept(DoubtReason.NOT_TESTED);
                 };
-            case UNUSED_CORRECTION ->
+            case DoubtReason.UNUSED_CORRECTION ->
                 () -> {
                     roster("ada,partial,2020-10-08 12:00\n" + ON_TIME);
                     correct(0, 100_00);
                 };
-            case OUTDATED_CORRECTION ->
+            case DoubtReason.OUTDATED_CORRECTION ->
                 () -> {
                     roster(ON_TIME);
                     correct(95_00, 90_50);
                 };
-            case LEFTOVER_POINTS ->
+            case ProblemType.LEFTOVER_POINTS ->
                 () -> {
                     rubric("ada,report,5,x");
                     course.importPoints(course.write("demo.csv", "student,item,points\nada,demo,2"));
                 };
-            case LEFTOVER_ATTEMPT -> this::gradeEarlier;
-            case LEFTOVER_MEMBER ->
+            case ProblemType.LEFTOVER_ATTEMPT -> this::gradeEarlier;
+            case ProblemType.LEFTOVER_MEMBER ->
                 () -> {
                     course.importGroups(course.write("old.csv", "student,group\nada,red\nbo,red"), "kv");
                     groups("ada,red");
                 };
-            case UNKNOWN_RECIPIENT -> () -> rubric("adda,report,5,x");
-            case UNKNOWN_STUDENT ->
+            case ProblemType.UNKNOWN_RECIPIENT -> () -> rubric("adda,report,5,x");
+            case ProblemType.UNKNOWN_STUDENT ->
                 () -> {
                     course.write("class.csv", "student,name\nada,Kim Lee\nbo,Kim Lee\n");
                     update(ROSTER, "'adda': {'extraDays': {'kv': 1}}, 'Kim Lee': {'excused': ['kv']}");
                 };
-            case UNKNOWN_LAB ->
+            case ProblemType.UNKNOWN_LAB ->
                 () -> {
                     update(ROSTER, "'bo': {'excused': ['kvv']}");
                     edit("\"labs\": {", "\"labs\": {\"kvs\": {\"due\": \"2020-10-01 12:00\"}, ");
                 };
-            case UNKNOWN_SECTION -> () -> update(ROSTER + ", 'sectionDue': {'Tue': '2020-10-08 12:00'}", "");
-            case UNDECLARED_SECTION ->
+            case ProblemType.UNKNOWN_SECTION ->
+                () -> update(ROSTER + ", 'sectionDue': {'Tue': '2020-10-08 12:00'}", "");
+            case DoubtReason.UNDECLARED_SECTION ->
                 () -> {
-                    cause(ProblemType.UNCLEAR_SECTION);
+                    cause(DoubtReason.UNCLEAR_SECTION);
                     edit("\"labs\": {", "\"sections\": {\"Tue\": {}}, \"labs\": {");
                     course.write("class.csv", "student,section\nada,Tue and Honors\nbo,Tue\n");
                     course.update();
                 };
-            case CHANGED_SECTION ->
+            case DoubtReason.CHANGED_SECTION ->
                 () -> {
-                    cause(ProblemType.UNCLEAR_SECTION);
+                    cause(DoubtReason.UNCLEAR_SECTION);
                     course.write("class.csv", "student,section\nada,Wed\nbo,Tue\ncy,Wed\n");
                     course.update();
                 };
-            case UNMOVED_SECTION ->
+            case DoubtReason.UNMOVED_SECTION ->
                 () -> {
-                    cause(ProblemType.UNCLEAR_SECTION);
+                    cause(DoubtReason.UNCLEAR_SECTION);
                     edit("2020-10-09", "2020-10-16");
                 };
-            case UNCLEAR_EXTENSION ->
+            case DoubtReason.UNCLEAR_EXTENSION ->
                 () -> {
                     course.write("class.csv", "student,section\nada,Tue\nbo,Wed\n");
                     update(ROSTER + ", 'sectionDue': {'Tue': '2020-10-08 12:00', 'Wed': '2020-10-10 12:00Z'}", "");
@@ -452,30 +467,30 @@ record ProblemScenarios(FakeCourse course) {
                     Fact date = new Fact("ada", Fact.Kind.DEADLINE, LATE.toString());
                     course.store.readings().add(new Reading(source, List.of(date), List.of()), List.of(), List.of());
                 };
-            case EARLIER_THAN_CANVAS ->
+            case DoubtReason.EARLIER_THAN_CANVAS ->
                 () -> {
                     course.write("in/quillada_4711_5_Solution.java", "package kv; class Solution {} // worth 90");
                     update(DOWNLOAD, "");
                     edit("2020-10-09", "2020-10-02");
                 };
-            case UNCLEAR_SECTION ->
+            case DoubtReason.UNCLEAR_SECTION ->
                 () -> {
                     course.write("class.csv", "student,section\nada,Tue\nbo,\ncy,Wed\n");
                     cause(ProblemType.UNKNOWN_SECTION);
                 };
-            case RENAMED_ASSIGNMENT ->
+            case ProblemType.RENAMED_ASSIGNMENT ->
                 () -> {
                     update();
                     edit("\"kv\": {", "\"kv-a\": {\"lab\": \"kv\", ");
                 };
-            case ITEM_SPELLED_TWICE -> () -> rubric("ada,report,5,x\nbo,report,5,x\nbo,reprot,3,x");
-            case SIMILAR_ITEMS -> () -> rubric("ada,report,5,x\nbo,report,5,x\nbo,report draft,3,x");
-            case IGNORED_COLUMNS ->
+            case ProblemType.ITEM_SPELLED_TWICE -> () -> rubric("ada,report,5,x\nbo,report,5,x\nbo,reprot,3,x");
+            case ProblemType.SIMILAR_ITEMS -> () -> rubric("ada,report,5,x\nbo,report,5,x\nbo,report draft,3,x");
+            case ProblemType.IGNORED_COLUMNS ->
                 () -> {
                     course.write("rubric.csv", "student,Report,Year\nada,1,3\nbo,2,2\n");
                     update(RUBRIC, "");
                 };
-            case LAB_NOT_FOUND ->
+            case ProblemType.LAB_NOT_FOUND ->
                 () -> {
                     roster(ON_TIME);
                     CourseFolder files = new CourseFolder(
@@ -483,62 +498,62 @@ record ProblemScenarios(FakeCourse course) {
                     files.settingFiles("kv").record(Optional.of(course.folder.resolve("gone")));
                     files.checkIsCurrent(List.of());
                 };
-            case CONSTANT_ITEM ->
+            case ProblemType.CONSTANT_ITEM ->
                 () -> {
                     course.write("class.csv", "student\nada\nbo\ns3\ns4\ns5\n");
                     course.write("rubric.csv", "student,rapport,sur\nada,3,5\nbo,4,5\ns3,1,5\ns4,1,5\ns5,1,5\n");
                     update(RUBRIC, "");
                 };
-            case POINTS_WITHOUT_WORK ->
+            case ProblemType.POINTS_WITHOUT_WORK ->
                 () -> {
                     roster("ada,full,2020-10-09 22:00");
                     rubric("ada,report,5,x\nbo,report,5,x");
                 };
-            case ERASED_UPLOADER ->
+            case ProblemType.ERASED_UPLOADER ->
                 () -> {
                     groups("ada,red\nbo,red");
                     course.book.erase(course.person("ada"), "On request.");
                 };
-            case DEFAULT_GROUP -> () -> groups("ada,Default group");
-            case WEAK_MATCH -> () -> download("Ada Quill", 100);
-            case UNLISTED_WITHOUT_WORK -> () -> roster(ON_TIME + "cy,,");
-            case LEFT_CLASS_LIST ->
+            case ProblemType.DEFAULT_GROUP -> () -> groups("ada,Default group");
+            case ProblemType.WEAK_MATCH -> () -> download("Ada Quill", 100);
+            case ProblemType.UNLISTED_WITHOUT_WORK -> () -> roster(ON_TIME + "cy,,");
+            case ProblemType.LEFT_CLASS_LIST ->
                 () -> {
                     roster(ON_TIME);
                     course.write("class.csv", "student\nada\n");
                     course.update();
                 };
-            case ALL_WITHDRAWN ->
+            case ProblemType.ALL_WITHDRAWN ->
                 () -> {
                     download("ada", 100);
                     course.decide(new Decision.WithdrawRun(
                             course.book.ledger().runs("kv").getLast().number()));
                 };
-            case NO_ZERO_YET, SKIPPED_ENTRY ->
+            case ProblemType.NO_ZERO_YET, ProblemType.SKIPPED_ENTRY ->
                 () -> {
                     course.project("in/ada", 100);
                     course.write("in/bo.java", "class Solution {}");
                     update(DOWNLOAD + ", 'missing': 'zero'", "");
                 };
-            case REUSED_DOWNLOAD ->
+            case ProblemType.REUSED_DOWNLOAD ->
                 () -> {
                     download("ada", 100);
                     course.project("copy/ada", 100);
                     edit("\"labs\": {", "\"labs\": {\"later\": {\"lab\": \"kv\", \"submissions\": \"copy\"}, ");
                 };
-            case EARLIER_DOWNLOAD ->
+            case ProblemType.EARLIER_DOWNLOAD ->
                 () -> {
                     download("ada", 100);
                     Files.move(course.folder.resolve("in/ada"), course.folder.resolve("removed"));
                     download("bo", 60);
                 };
-            case USUAL_ITEM_MISSING -> () -> rubric("ada,report,5,x\nada,demo,5,x\nbo,report,5,x");
-            case NO_DEADLINE ->
+            case ProblemType.USUAL_ITEM_MISSING -> () -> rubric("ada,report,5,x\nada,demo,5,x\nbo,report,5,x");
+            case ProblemType.NO_DEADLINE ->
                 () -> {
                     roster(ON_TIME);
                     edit("\"2020-10-09 23:59\"", "null");
                 };
-            case TOO_LATE -> () -> roster("ada,full,2020-10-20 22:00");
+            case ProblemType.TOO_LATE -> () -> roster("ada,full,2020-10-20 22:00");
         };
         scenario.run();
     }
@@ -644,6 +659,16 @@ record ProblemScenarios(FakeCourse course) {
                 Optional.empty(),
                 Optional.empty(),
                 false));
+    }
+
+    /** Reading Bo's clone has found something with the time of his attempt. */
+    private void finding(CloneFinding.Kind kind, String sources) throws Exception {
+        update();
+        Instant time =
+                course.book.ledger().counted("kv", "bo").getLast().storedAt().orElseThrow();
+        Fact fact = new Fact("bo", Fact.Kind.UNMERGED_BRANCHES, new CloneFinding(kind, sources, time, "").line());
+        Source source = Source.of("kv", Source.Role.COMMAND, "clones", course.zone);
+        Imports.add(course.book, new Reading(source, List.of(fact), List.of()), false);
     }
 
     private void receipt(List<String> doubts, List<String> unwritten) throws Exception {

@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.Problem;
-import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Decision;
 import java.nio.file.Files;
@@ -19,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every rule that withholds a grade or adds a note, in its {@link ProblemScenarios scenario}. */
 @Tag("slow")
@@ -46,7 +48,14 @@ class ProblemTypeTest {
         return Term.of(Fixtures.ledger(course.store), List.of(FakeCourse.LAB));
     }
 
-    private List<Problem> problems(ProblemType type) {
+    private static ProblemReason named(String name) {
+        return ProblemReason.all().stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private List<Problem> problems(ProblemReason type) {
         return term().problems().stream()
                 .filter(problem -> problem.type() == type)
                 .toList();
@@ -79,8 +88,8 @@ class ProblemTypeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void aScenarioHasItsProblemUntilThatIsAccepted(ProblemType type) throws Exception {
+    @MethodSource("dev.assay.grader.course.calculate.ProblemReason#all")
+    void aScenarioHasItsProblemUntilThatIsAccepted(ProblemReason type) throws Exception {
         scenarios.cause(type);
         List<Problem> found = problems(type);
         assertFalse(found.isEmpty(), course::warnings);
@@ -99,8 +108,10 @@ class ProblemTypeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CHANGED_SECTION", "UNMOVED_SECTION", "SET_ON_OTHER_SCALE", "LEFTOVER_ATTEMPT"})
-    void aProblemAndItsAcceptanceSurviveARename(ProblemType type) throws Exception {
+    @ValueSource(
+            strings = {"CHANGED_SECTION", "UNMOVED_SECTION", "SET_ON_OTHER_SCALE", "LEFTOVER_ATTEMPT", "LOWERED_GRADE"})
+    void aProblemAndItsAcceptanceSurviveARename(String name) throws Exception {
+        ProblemReason type = named(name);
         scenarios.cause(type);
         List<Problem> before = problems(type);
         course.write(
@@ -119,16 +130,17 @@ class ProblemTypeTest {
     void anUnsupportedCallInAnotherAttemptIsAProblemIfItMayHaveCostPoints(String draft, String time, int count)
             throws Exception {
         scenarios.failAfter(draft, time);
-        List<Problem> found = problems(ProblemType.UNSUPPORTED_CALL);
+        List<Problem> found = problems(DoubtReason.UNSUPPORTED_CALL);
         assertEquals(count, found.size());
         found.forEach(problem -> course.decide(problem.acceptance()));
-        assertEquals(List.of(), problems(ProblemType.UNSUPPORTED_CALL));
+        assertEquals(List.of(), problems(DoubtReason.UNSUPPORTED_CALL));
     }
 
     /** The file has what earlier versions store when they accept each scenario's problem. Never regenerate it. */
     @ParameterizedTest
     @CsvFileSource(resources = "released-acceptances.csv")
-    void aReleasedAcceptanceStaysValid(ProblemType type, String evidence) throws Exception {
+    void aReleasedAcceptanceStaysValid(String name, String evidence) throws Exception {
+        ProblemReason type = named(name);
         scenarios.cause(type);
         assertFalse(problems(type).isEmpty());
         course.decide(new Decision.Accept("a problem", List.of(evidence.split(" ", -1))));

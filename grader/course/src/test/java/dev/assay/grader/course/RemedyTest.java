@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
@@ -89,7 +90,7 @@ class RemedyTest {
                 .collect(Collectors.joining(" "));
     }
 
-    private void assertExported(String grades, ProblemType... blocking) {
+    private void assertExported(String grades, ProblemReason... blocking) {
         assertEquals(
                 List.of(blocking),
                 course.term().problems().stream()

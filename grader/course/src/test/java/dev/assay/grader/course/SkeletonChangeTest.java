@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.model.GradeKey;
 import dev.assay.grader.course.model.StoredGrade;
@@ -25,7 +26,7 @@ class SkeletonChangeTest {
     @BeforeEach
     void upgrade(@TempDir Path folder) throws Exception {
         course = new FakeCourse(folder);
-        course.project("in/ada", 100);
+        course.project("in/ada", 70);
         course.project("in/bo", 60);
         course.write("course.json", """
                 {"schema": "assay/course/v1", "timeZone": "UTC", "labs": {"kv": {"submissions": "in"}}}""");
@@ -77,7 +78,7 @@ class SkeletonChangeTest {
         return course.book.ledger().counted("kv", student).getLast().stored();
     }
 
-    private void assertBlocking(ProblemType... types) {
+    private void assertBlocking(ProblemReason... types) {
         assertEquals(
                 List.of(types),
                 course.term().problems().stream()

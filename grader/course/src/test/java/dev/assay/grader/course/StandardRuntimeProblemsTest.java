@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.Problem;
-import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Submission;
@@ -54,19 +55,21 @@ class StandardRuntimeProblemsTest {
         regrade(PASSES, FAILS, PASSES);
         regrade(PASSES, FAILS, PASSES);
         regrade(FAILS, PASSES, PASSES);
-        assertEquals(List.of("ada (Ada Quill) [100 -> 80: A1 passed -> failed]"), cases(ProblemType.LOWERED_SCORE));
+        assertEquals(
+                List.of("ada (Ada Quill) [100 -> 80: A1 passed -> failed] (80 now, up to 100)"),
+                cases(DoubtReason.LOWERED_SCORE));
         assertEquals(List.of(10_000), pointsToKeep());
 
         regrade(PASSES, PASSES, PASSES);
-        assertEquals(List.of(), cases(ProblemType.LOWERED_SCORE));
+        assertEquals(List.of(), cases(DoubtReason.LOWERED_SCORE));
     }
 
     @Test
     void aFallAfterAnAcceptedOneIsMeasuredFromTheAcceptedScore() throws Exception {
         regrade(FAILS, PASSES, PASSES);
-        course.accept(ProblemType.LOWERED_SCORE);
+        course.accept(DoubtReason.LOWERED_SCORE);
         regrade(FAILS, PASSES, PASSES);
-        assertEquals(List.of(), cases(ProblemType.LOWERED_SCORE));
+        assertEquals(List.of(), cases(DoubtReason.LOWERED_SCORE));
 
         regrade(FAILS, PASSES, FAILS);
         assertEquals(List.of(8_000), pointsToKeep());
@@ -76,20 +79,21 @@ class StandardRuntimeProblemsTest {
     void theIdOfAFallNamesItsScores() throws Exception {
         regrade(FAILS, PASSES, PASSES);
         Problem seen = course.term().problems().stream()
-                .filter(problem -> problem.type() == ProblemType.LOWERED_SCORE)
+                .filter(problem -> problem.type() == DoubtReason.LOWERED_SCORE)
                 .findFirst()
                 .orElseThrow();
         Problem.Case fall = seen.cases().getFirst();
-        Problem.Case larger =
-                new Problem.Case(fall.studentId(), fall.description().replace("-> 80", "-> 20"), fall.evidence());
+        Problem.Case larger = new Problem.Case(
+                fall.studentId(), fall.description().replace("-> 80", "-> 20"), fall.evidence(), fall.labs());
 
-        assertNotEquals(seen.id(), new Problem(seen.type(), seen.labId(), List.of(larger), seen.students()).id());
+        assertNotEquals(
+                seen.id(), new Problem(seen.type(), seen.labId(), List.of(larger), seen.students(), false).id());
     }
 
     @Test
     void theSameFallIsNewAfterTheScoreHasRecovered() throws Exception {
         regrade(FAILS, PASSES, PASSES);
-        course.accept(ProblemType.LOWERED_SCORE);
+        course.accept(DoubtReason.LOWERED_SCORE);
         regrade(PASSES, PASSES, PASSES);
         regrade(FAILS, PASSES, PASSES);
 
@@ -100,12 +104,12 @@ class StandardRuntimeProblemsTest {
     void anAcceptanceDoesNotCoverANewFallOfAScoreThatWasRestored() throws Exception {
         scenarios.regradeWith("first", last(), PASSES, PASSES, PASSES);
         regrade(FAILS, PASSES, PASSES);
-        course.accept(ProblemType.LOWERED_SCORE);
+        course.accept(DoubtReason.LOWERED_SCORE);
         scenarios.regradeWith("first", last(), PASSES, PASSES, PASSES);
 
         regrade(FAILS, FAILS, PASSES);
 
-        assertEquals(1, cases(ProblemType.LOWERED_SCORE).size());
+        assertEquals(1, cases(DoubtReason.LOWERED_SCORE).size());
     }
 
     @Test
@@ -115,12 +119,12 @@ class StandardRuntimeProblemsTest {
         scenarios.regradeWith("first", ada, PASSES, PASSES, PASSES);
         scenarios.regradeWith("third", team.getLast(), FAILS, FAILS, PASSES);
         scenarios.regradeWith("second", ada, FAILS, PASSES, PASSES);
-        course.accept(ProblemType.LOWERED_SCORE);
+        course.accept(DoubtReason.LOWERED_SCORE);
         scenarios.regradeWith("first", ada, PASSES, PASSES, PASSES);
 
         scenarios.regradeWith("third", ada, FAILS, FAILS, PASSES);
 
-        assertTrue(cases(ProblemType.LOWERED_SCORE).stream()
+        assertTrue(cases(DoubtReason.LOWERED_SCORE).stream()
                 .anyMatch(one -> one.startsWith("ada (Ada Quill) [100 -> 40")));
     }
 
@@ -131,8 +135,8 @@ class StandardRuntimeProblemsTest {
         team.forEach(one -> scenarios.regradeWith("second", one, FAILS, PASSES, PASSES));
         assertEquals(List.of(10_000, 10_000), pointsToKeep());
 
-        course.accept(ProblemType.LOWERED_SCORE);
-        assertEquals(List.of(), cases(ProblemType.LOWERED_SCORE));
+        course.accept(DoubtReason.LOWERED_SCORE);
+        assertEquals(List.of(), cases(DoubtReason.LOWERED_SCORE));
 
         team.forEach(one -> scenarios.regradeWith("third", one, FAILS, FAILS, PASSES));
         assertEquals(List.of(8_000, 8_000), pointsToKeep());
@@ -143,10 +147,10 @@ class StandardRuntimeProblemsTest {
         regrade(PASSES, FAILS, PASSES);
         long kept =
                 course.book.keep("kv", course.book.ledger().counted("kv", "ada").getLast(), 10_000, "Kept.");
-        assertEquals(List.of(), cases(ProblemType.LOWERED_SCORE));
+        assertEquals(List.of(), cases(DoubtReason.LOWERED_SCORE));
 
         course.decide(new Decision.Undo(kept));
-        assertEquals(1, cases(ProblemType.LOWERED_SCORE).size());
+        assertEquals(1, cases(DoubtReason.LOWERED_SCORE).size());
     }
 
     @Test
@@ -156,7 +160,7 @@ class StandardRuntimeProblemsTest {
 
         course.book.keep("kv", course.book.ledger().counted("kv", "ada").getLast(), 8_000, "Kept.");
 
-        assertEquals(1, cases(ProblemType.FORBIDDEN_CALL).size());
+        assertEquals(1, cases(DoubtReason.FORBIDDEN_CALL).size());
     }
 
     @Test
@@ -170,13 +174,17 @@ class StandardRuntimeProblemsTest {
     }
 
     @Test
-    void afterAnAcceptanceStaffCanStillKeepTheScoresOfSeveralRegrades() throws Exception {
+    void keepingScoresNeverUndoesAnAcceptedFall() throws Exception {
         regrade(FAILS, PASSES, PASSES);
         scenarios.regradeInStandardRuntime("bo", PASSES, FAILS, FAILS);
 
-        course.accept(ProblemType.LOWERED_SCORE);
-
         assertEquals(List.of(10_000, 6_000), pointsToKeep());
+
+        course.accept(DoubtReason.LOWERED_SCORE);
+        assertEquals(List.of(), pointsToKeep());
+
+        regrade(FAILS, FAILS, PASSES);
+        assertEquals(List.of(8_000), pointsToKeep());
     }
 
     @Test
@@ -192,11 +200,11 @@ class StandardRuntimeProblemsTest {
     @Test
     void anAcceptedForbiddenCallStaysAcceptedWhenOtherTestsReachIt() throws Exception {
         regrade("FORBIDDEN", PASSES, PASSES);
-        course.accept(ProblemType.FORBIDDEN_CALL);
+        course.accept(DoubtReason.FORBIDDEN_CALL);
 
         regrade(PASSES, "EXIT", PASSES);
 
-        assertEquals(List.of(), cases(ProblemType.FORBIDDEN_CALL));
+        assertEquals(List.of(), cases(DoubtReason.FORBIDDEN_CALL));
     }
 
     @Test
@@ -206,10 +214,10 @@ class StandardRuntimeProblemsTest {
                 course.book.ledger().counted("kv", "ada").getFirst().stored(), FAILS, PASSES, PASSES);
 
         scenarios.regradeInStandardRuntime(last(), "FORBIDDEN", PASSES, FAILS);
-        assertEquals(List.of(), cases(ProblemType.FORBIDDEN_CALL));
+        assertEquals(List.of(), cases(DoubtReason.FORBIDDEN_CALL));
 
         scenarios.regradeInStandardRuntime(last(), "FORBIDDEN", PASSES, "EXIT");
-        assertTrue(cases(ProblemType.FORBIDDEN_CALL).getFirst().contains("in the uncounted submission"));
+        assertTrue(cases(DoubtReason.FORBIDDEN_CALL).getFirst().contains("in the uncounted submission"));
     }
 
     @ParameterizedTest
@@ -218,15 +226,16 @@ class StandardRuntimeProblemsTest {
         scenarios.spareCopyInStandardRuntime(List.of(PASSES, PASSES, FAILS), List.of(PASSES, rule, rule));
 
         assertEquals(
-                List.of("bo [old/ has lost points to a forbidden or unsupported call, and may be correct]"),
-                cases(ProblemType.DOUBTFUL_COPY));
+                List.of(
+                        "bo [old/ has lost points to a forbidden or unsupported call, and may be correct] (60 now, up to 100)"),
+                cases(DoubtReason.DOUBTFUL_COPY));
     }
 
     @Test
     void aSpareCopyDoesNotMatterIfItsRefusedTestsCannotRaiseTheGrade() throws Exception {
         scenarios.spareCopyInStandardRuntime(List.of(PASSES, PASSES, FAILS), List.of("FORBIDDEN", FAILS, PASSES));
 
-        assertEquals(List.of(), cases(ProblemType.DOUBTFUL_COPY));
+        assertEquals(List.of(), cases(DoubtReason.DOUBTFUL_COPY));
     }
 
     @Test
@@ -234,8 +243,8 @@ class StandardRuntimeProblemsTest {
         List<String> rules = List.of(PASSES, PASSES, "FORBIDDEN");
         scenarios.spareCopyInStandardRuntime(rules, rules);
 
-        assertEquals(List.of(), cases(ProblemType.DOUBTFUL_COPY));
-        assertEquals(1, cases(ProblemType.FORBIDDEN_CALL).size());
+        assertEquals(List.of(), cases(DoubtReason.DOUBTFUL_COPY));
+        assertEquals(1, cases(DoubtReason.FORBIDDEN_CALL).size());
     }
 
     @Test
@@ -247,14 +256,14 @@ class StandardRuntimeProblemsTest {
 
         scenarios.refuseClass(Submission.ofCopy(own, "old"), "java.util.zip.ZipFile");
 
-        assertEquals(1, cases(ProblemType.DOUBTFUL_COPY).size());
+        assertEquals(1, cases(DoubtReason.DOUBTFUL_COPY).size());
     }
 
     @Test
     void anExitInTheGradedCodeDoesNotHideAForbiddenCallInASpareCopy() throws Exception {
         scenarios.spareCopyInStandardRuntime(List.of(PASSES, PASSES, "EXIT"), List.of(PASSES, PASSES, "FORBIDDEN"));
 
-        assertEquals(1, cases(ProblemType.DOUBTFUL_COPY).size());
+        assertEquals(1, cases(DoubtReason.DOUBTFUL_COPY).size());
     }
 
     @Test
@@ -263,7 +272,7 @@ class StandardRuntimeProblemsTest {
 
         course.store.history().record("", Setting.LAST_RUN_OF_SCHEMA_10, "1000");
 
-        assertEquals(List.of(), cases(ProblemType.DOUBTFUL_COPY));
+        assertEquals(List.of(), cases(DoubtReason.DOUBTFUL_COPY));
     }
 
     private void regrade(String... rules) throws Exception {
@@ -286,7 +295,7 @@ class StandardRuntimeProblemsTest {
                 new EarlierScores(course.book).offered("kv", course.term()).values());
     }
 
-    private List<String> cases(ProblemType type) {
+    private List<String> cases(ProblemReason type) {
         return course.term().problems().stream()
                 .filter(problem -> problem.type() == type)
                 .flatMap(problem -> problem.cases().stream())

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.write.MarkTable;
@@ -136,11 +136,12 @@ class SyllabusPropertyTest {
         // A fresh time tells an edit that restores earlier values from an outdated copy.
         Files.setLastModifiedTime(course.folder.resolve("course.json"), FileTime.from(Instant.now()));
         course.update();
+        course.acceptFalls();
     }
 
     private void compare() {
         Term term = course.term();
-        term.problems().forEach(one -> assertEquals(ProblemType.CHANGED_SECTION, one.type(), one::describe));
+        term.problems().forEach(one -> assertEquals(DoubtReason.CHANGED_SECTION, one.type(), one::describe));
         for (int s = 0; s < STUDENTS; s++) {
             int freeDays = 2 * s;
             boolean hasMoved = false;

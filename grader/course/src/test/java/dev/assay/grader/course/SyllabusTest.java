@@ -67,6 +67,7 @@ class SyllabusTest {
                  'labs': {'kv': {'due': '2020-10-06 12:00', 'submissions': 'roster.csv' %s}}}
                 """.formatted(fields, ofLab).replace('\'', '"'));
         course.update();
+        course.acceptFalls();
         return course.term().releasedMarks("kv").stream()
                 .map(mark -> mark.basis().isWithheld()
                         ? "?"

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.Mark;
-import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.GradeKey;
@@ -250,7 +250,7 @@ class UpdatePropertyTest {
             course.project("in/ada", 60);
             course.update();
             assertTrue(course.term().isWithheld(mark()));
-            course.accept(ProblemType.CHANGED_AFTER_WITHDRAWAL);
+            course.accept(DoubtReason.CHANGED_AFTER_WITHDRAWAL);
             course.project("in/ada", 70);
             course.update();
             assertFalse(course.term().isWithheld(mark()), course::warnings);
@@ -303,7 +303,6 @@ class UpdatePropertyTest {
         course.store.keep(key, FakeCourse.score(points), new StoredGrade.Cost(1, 1), Map.of());
         course.store.recount("kv", attempt().stored().account(), key, FakeCourse.score(points));
         report.printChanges(false, _ -> {});
-        report.offerEarlierScores(_ -> {});
     }
 
     private void act(ModelTerm model, Random random, Path elsewhere) throws Exception {

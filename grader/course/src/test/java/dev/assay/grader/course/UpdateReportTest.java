@@ -3,10 +3,10 @@ package dev.assay.grader.course;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.GradeKey;
-import dev.assay.grader.course.model.ReportedGrade;
+import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.update.EarlierScores;
 import dev.assay.grader.course.update.UpdateReport;
@@ -105,10 +105,8 @@ class UpdateReportTest {
         assertEquals(
                 List.of(
                         "kv: 6 grades rise by 20.",
-                        "kv: ada (Ada Quill)'s grade changes from 100 to 80, because the score is 80 instead of 100. In the regrade: the test weights changed."),
+                        "kv: ada (Ada Quill)'s grade changes from 100 to 80, because the score is 80 instead of 100. In the regrade: the test weights changed. It is withheld."),
                 lines);
-        report.offerEarlierScores(lines::add);
-        assertTrue(lines.getLast().contains("assay class correct --lab kv --keep-scores"));
 
         EarlierScores earlier = new EarlierScores(course.book);
         Attempt ada = course.book.ledger().counted("kv", "ada").getFirst();
@@ -118,33 +116,17 @@ class UpdateReportTest {
     }
 
     @Test
-    void aLoweredScoreIsOfferedAlthoughTheFinalGradeRises() throws Exception {
+    void anOfferOfVersion10IsStillKept() throws Exception {
         sevenStudents("2020-10-09 22:00");
         Attempt bo = course.book.ledger().counted("kv", "bo").getFirst();
-        ReportedGrade before = new ReportedGrade("50", Map.of(), false, Map.of(bo.fingerprint(), 70_00), "");
-        EarlierScores earlier = new EarlierScores(course.book);
-
-        earlier.offer(List.of(Map.of(new ReportedGrade.Key("kv", "bo"), before)), _ -> {});
-
-        assertEquals(Map.of(bo, 70_00), earlier.offered("kv", course.term()));
-    }
-
-    @Test
-    void theLoweredScoreOfAWithheldGradeIsOffered() throws Exception {
-        update("bo,partial,", "", "");
-        Attempt bo = course.book.ledger().counted("kv", "bo").getFirst();
-        ReportedGrade before = new ReportedGrade("70", Map.of(), true, Map.of(bo.fingerprint(), 70_00), "");
-        EarlierScores earlier = new EarlierScores(course.book);
-
-        earlier.offer(List.of(Map.of(new ReportedGrade.Key("kv", "bo"), before)), _ -> {});
-
-        assertEquals(Map.of(bo, 70_00), earlier.offered("kv", course.term()));
+        course.store.history().record("kv", Setting.EARLIER_SCORES, bo.fingerprint() + "=7000");
+        assertEquals(Map.of(bo, 70_00), new EarlierScores(course.book).offered("kv", course.term()));
     }
 
     @Test
     void anAcceptedAttemptStaysAlthoughAnEqualOneFollows() throws Exception {
         update("bo,ada,", "", "");
-        course.accept(ProblemType.NO_TIME);
+        course.accept(DoubtReason.NO_TIME);
         course.write("tidied/Solution.java", "package kv; class Solution {} // tidied, worth 100");
         update("bo,ada,\nbo,tidied,2020-10-09 22:00", "", "");
         assertEquals(

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.Parallel;
+import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Attempt;
@@ -80,7 +82,7 @@ class UpdateTest {
         return course.update();
     }
 
-    private void assertExported(String grades, ProblemType... blocking) {
+    private void assertExported(String grades, ProblemReason... blocking) {
         Term term = course.term();
         assertEquals(
                 List.of(blocking),
@@ -195,7 +197,7 @@ class UpdateTest {
                 Optional.empty(),
                 Optional.empty(),
                 false));
-        assertExported("- -", ProblemType.UNUSED_CORRECTION);
+        assertExported("- -", DoubtReason.UNUSED_CORRECTION);
         update("", "'ada': {'grade': {'kv': {'points': 0, 'reason': 'Copied.'}}}");
         assertExported("0 -");
     }
@@ -208,7 +210,7 @@ class UpdateTest {
         correctTest(6_00);
         assertExported("100 66");
         failTestWorth(max);
-        assertExported("100 -", ProblemType.OUTDATED_CORRECTION);
+        assertExported("100 -", DoubtReason.OUTDATED_CORRECTION);
         correctTest(3_00);
         assertExported("100 63");
     }
@@ -239,7 +241,7 @@ class UpdateTest {
         course.decide(new Decision.Withdraw(course.latest("ada")));
         zone = "Europe/London";
         update("", "");
-        assertExported("- 60", ProblemType.CONTRADICTED_ACTION);
+        assertExported("- 60", DoubtReason.CONTRADICTED_ACTION);
     }
 
     @Test
@@ -254,7 +256,7 @@ class UpdateTest {
         course.project("clones/kv-coder", 100);
         course.commit("clones/kv-coder", "2020-10-09T23:55:00+02:00");
         course.update();
-        assertExported("- -", ProblemType.BACKDATED_COMMIT);
+        assertExported("- -", DoubtReason.BACKDATED_COMMIT);
     }
 
     @Test
@@ -328,7 +330,7 @@ class UpdateTest {
         course.importPoints(course.write("teams.csv", RUBRIC + "red,demo,-1,Slow.\n"));
         assertExported("91 99");
         course.importPoints(course.write("own.csv", RUBRIC + "ada,talk,-9,Absent.\n"));
-        assertExported("82 99", ProblemType.LEFTOVER_POINTS);
+        assertExported("- 99", ProblemType.LEFTOVER_POINTS);
     }
 
     @Test
@@ -532,7 +534,8 @@ class UpdateTest {
                         new Decision.WithdrawRun(
                                 course.store.readings().runs().getLast().number()),
                         "Wrong lab.");
-        assertExported("- -", ProblemType.ONLY_MANUAL_POINTS);
+
+        assertExported("- -", ProblemType.ONLY_MANUAL_POINTS, DoubtReason.LOWERED_GRADE);
     }
 
     @Test

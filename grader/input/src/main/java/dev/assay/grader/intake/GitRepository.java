@@ -15,12 +15,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -119,28 +117,47 @@ final class GitRepository implements AutoCloseable {
     }
 
     /** See {@link Intake#unmergedBranches}. */
-    SequencedMap<String, Instant> unmergedBranches(int limit) throws IOException, Rejected {
-        Process listing = start(
-                "for-each-ref",
-                "--no-merged=HEAD",
-                "--sort=-committerdate",
-                "--count=" + 2 * limit, // leaves room for aliases such as origin/HEAD
-                "--format=%(refname) %(committerdate:unix)",
-                "refs/heads",
-                "refs/remotes");
-        try (InputStream lines = listing.getInputStream()) {
+    List<GitBranch> unmergedBranches(GitLocation graded, int limit) throws IOException, Rejected {
+        if (fullName(graded.ref()).startsWith("refs/tags/")) {
+            return List.of();
+        }
+        String upstream = fullName(graded.ref() + "@{upstream}");
+        String listing = output(
+                        "for-each-ref",
+                        "--no-merged=" + graded.resolve(this, "commit"),
+                        "--sort=-committerdate",
+                        "--count=" + 2 * limit, // leaves room for aliases such as origin/HEAD
+                        "--format=%(refname) %(committerdate:unix)",
+                        "refs/heads",
+                        "refs/remotes")
+                .orElseThrow(GitRepository::damaged);
+        return BRANCH.matcher(listing)
+                .results()
+                .filter(line -> !line.group(1).endsWith("/HEAD"))
+                .limit(limit)
+                .map(line -> new GitBranch(
+                        line.group(1).replaceFirst("refs/\\w+/", ""),
+                        graded.at(line.group(1)),
+                        Instant.ofEpochSecond(Long.parseLong(line.group(2))),
+                        line.group(1).equals(upstream)))
+                .toList();
+    }
+
+    /** The reference that a revision stands for; empty text if there is none, as for a branch without an upstream. */
+    private String fullName(String revision) throws IOException, Rejected {
+        return output("rev-parse", "--symbolic-full-name", revision).orElse("").strip();
+    }
+
+    /** What a git command prints; empty if it fails. */
+    private Optional<String> output(String... arguments) throws IOException, Rejected {
+        Process command = start(arguments);
+        try (InputStream lines = command.getInputStream()) {
             String text = new String(lines.readAllBytes(), StandardCharsets.UTF_8);
-            if (listing.onExit().join().exitValue() != 0) {
+            if (command.onExit().join().exitValue() != 0) {
                 checkTime();
-                throw damaged();
+                return Optional.empty();
             }
-            SequencedMap<String, Instant> branches = new LinkedHashMap<>();
-            BRANCH.matcher(text)
-                    .results()
-                    .filter(line -> !line.group(1).endsWith("/HEAD"))
-                    .limit(limit)
-                    .forEach(line -> branches.put(line.group(1), Instant.ofEpochSecond(Long.parseLong(line.group(2)))));
-            return branches;
+            return Optional.of(text);
         }
     }
 

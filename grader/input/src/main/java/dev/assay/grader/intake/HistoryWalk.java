@@ -56,17 +56,32 @@ final class HistoryWalk {
         if (version(tip).equals(Version.ABSENT)) {
             changes.add(change(tip, digestOfAbsent.read(tipFolder)));
         }
+        return walk(tip, Set.of(), changes);
+    }
+
+    /** The changes that come after these commits, oldest first. A branch without the lab's sources has none. */
+    List<SourceHistory.Commit> changesAfter(Set<String> knownIds) throws IOException, Rejected {
+        GitRepository.Commit tip =
+                repository.commit(location.resolve(repository, "commit")).orElseThrow(GitRepository::damaged);
+        return walk(tip, knownIds, new ArrayList<>()).commits();
+    }
+
+    private SourceHistory walk(GitRepository.Commit tip, Set<String> knownIds, List<SourceHistory.Commit> changes)
+            throws IOException, Rejected {
         Queue<GitRepository.Commit> newestFirst =
                 new PriorityQueue<>(Comparator.comparing(GitRepository.Commit::committedAt)
                         .reversed()
                         .thenComparing(GitRepository.Commit::id));
         newestFirst.add(tip);
         Set<String> seen = new HashSet<>(Set.of(tip.id()));
-        boolean isComplete = true;
+        seen.addAll(knownIds);
+        SourceHistory.Extent extent = SourceHistory.Extent.COMPLETE;
         while (!newestFirst.isEmpty()) {
             GitRepository.Commit commit = newestFirst.remove();
             List<GitRepository.Commit> parents = seen.size() < MAX_COMMITS ? parents(commit) : List.of();
-            isComplete &= parents.size() == commit.parents().size();
+            if (parents.size() < commit.parents().size()) {
+                extent = seen.size() < MAX_COMMITS ? SourceHistory.Extent.SHALLOW : SourceHistory.Extent.TOO_LONG;
+            }
             Version version = version(commit);
             Optional<GitRepository.Commit> unchanged = firstWith(version, parents);
             if (unchanged.isEmpty() && !version.equals(Version.ABSENT)) {
@@ -78,7 +93,7 @@ final class HistoryWalk {
                 }
             }
         }
-        return new SourceHistory(changes.reversed(), isComplete);
+        return new SourceHistory(changes.reversed(), extent);
     }
 
     private List<GitRepository.Commit> parents(GitRepository.Commit commit) throws IOException, Rejected {

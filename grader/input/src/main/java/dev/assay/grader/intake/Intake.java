@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -199,16 +197,32 @@ public final class Intake {
     }
 
     /**
-     * The full names of a clone's local and remote branches with commits that HEAD lacks, each with the time of its last
-     * commit. The most recent comes first.
+     * The commits of a branch that change the graded sources after some known commits, oldest first.
      *
-     * @param clone the top folder of a git repository
+     * @param knownIds the full hashes of the commits at which the search stops
      * @throws Rejected if git fails
      */
-    public SequencedMap<String, Instant> unmergedBranches(String clone, int limit) throws Rejected {
-        return contained(clone, () -> {
-            try (GitRepository repository = new GitRepository(clone, Path.of(clone), limits.gitTime())) {
-                return repository.unmergedBranches(limit);
+    public List<SourceHistory.Commit> changesAfter(GitBranch branch, Set<String> knownIds) throws Rejected {
+        return contained(branch.path(), () -> {
+            GitLocation location = GitLocation.of(branch.path());
+            try (GitRepository repository = location.open(limits)) {
+                return new HistoryWalk(location, repository, tree -> version(repository, tree)).changesAfter(knownIds);
+            }
+        });
+    }
+
+    /**
+     * The local and remote branches with commits that a revision lacks, the most recent first. There are none if the
+     * revision names a tag.
+     *
+     * @param path {@code git:DIR@REF}
+     * @throws Rejected if git fails
+     */
+    public List<GitBranch> unmergedBranches(String path, int limit) throws Rejected {
+        return contained(path, () -> {
+            GitLocation location = GitLocation.of(path);
+            try (GitRepository repository = location.open(limits)) {
+                return repository.unmergedBranches(location, limit);
             }
         });
     }

@@ -9,13 +9,21 @@ import java.util.Optional;
  * line endings are not listed.
  *
  * @param commits oldest first, at least one; the last has the same sources as the revision that was asked for
- * @param isComplete false if earlier commits could not be read, as in a shallow clone; the sources of the first commit
- *     may then be older than its time
+ * @param extent unless it is complete, the sources of the first commit may be older than its time
  */
-public record SourceHistory(List<Commit> commits, boolean isComplete) {
+public record SourceHistory(List<Commit> commits, Extent extent) {
     /** Copies the list. */
     public SourceHistory {
         commits = List.copyOf(commits);
+    }
+
+    /** How far back the commits were read. */
+    public enum Extent {
+        COMPLETE,
+        /** The repository lacks the earlier commits. */
+        SHALLOW,
+        /** Reading stopped after 10,000 commits. */
+        TOO_LONG
     }
 
     /**

@@ -264,7 +264,7 @@ class GitTreeTest {
         for (Path folder : List.of(repository, repository.resolve("lab2"))) {
             SourceHistory history = history(folder);
             assertEquals(List.of(first, unreadable, last), ids(history));
-            assertTrue(history.isComplete());
+            assertEquals(SourceHistory.Extent.COMPLETE, history.extent());
             assertEquals(Optional.empty(), history.commits().get(1).digest());
             SourceHistory.Commit latest = history.commits().getLast();
             assertEquals(git("log", "-1", "--format=%ct", last), Long.toString(latest.committedAt().getEpochSecond()));
@@ -298,7 +298,7 @@ class GitTreeTest {
         git("clone", "-q", "--depth", "1", "file://" + repository, temp.resolve("shallow").toString());
         SourceHistory history = history(temp.resolve("shallow"));
         assertEquals(List.of(last), ids(history));
-        assertFalse(history.isComplete());
+        assertEquals(SourceHistory.Extent.SHALLOW, history.extent());
     }
 
     @Test

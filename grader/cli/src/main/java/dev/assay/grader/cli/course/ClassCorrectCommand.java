@@ -79,7 +79,8 @@ final class ClassCorrectCommand extends LabCommand {
                 paramLabel = "N",
                 required = true,
                 description = "The new points, before any late penalty. Write 15/20 for 15 of 20 points. A bare number"
-                        + " is on the scale of score.json: 0 to 100, or 0 to the test's maximum if you pass --test. You"
+                        + " is on the scale of score.json: 0 to 100, or 0 to the test's maximum if you pass --test. It is"
+                        + " refused if it could also be on the assignment's scale. You"
                         + " must give this option, --computed or --keep-scores.")
         private String points;
 
@@ -139,6 +140,7 @@ final class ClassCorrectCommand extends LabCommand {
             // All are checked before any is stored.
             Map<Attempt, Optional<Integer>> wanted = new LinkedHashMap<>();
             before.values().forEach(one -> wanted.put(one, points(one)));
+            grades.ledger().course().flatMap(course -> course.lab(labId)).ifPresent(lab -> requireScale(meant, lab));
             wanted.forEach((one, points) -> terminal.say("`assay class undo %d` reverts this"
                     .formatted(grades.correct(labId, one, Optional.ofNullable(testId), points, share(), reason.strip()))));
             Optional<CourseFile.LabSettings> entry = grades.ledger().course().flatMap(course -> course.lab(labId));
@@ -165,7 +167,7 @@ final class ClassCorrectCommand extends LabCommand {
             MarksOption.requireLab(store, term, labId);
             Map<Attempt, Integer> earlier = new EarlierScores(grades).offered(labId, term);
             if (earlier.isEmpty()) {
-                throw usage("%s has no scores to keep: no regrade has lowered a score, or those scores have changed since"
+                throw usage("%s has no scores to keep: no regrade has lowered a grade, or its falls are accepted or corrected"
                         .formatted(labId));
             }
             GradeEffect effect = new GradeEffect(store, grades);
@@ -262,6 +264,26 @@ final class ClassCorrectCommand extends LabCommand {
                 : Optional.of(new Share(numbers().getFirst(), numbers().getLast()));
     }
 
+    /** Refuses a bare number that could be on the scale of score.json or on that of the assignment. */
+    private void requireScale(Attempt attempt, CourseFile.LabSettings lab) {
+        int max = Correction.testMaxIn(attempt.score(), Optional.ofNullable(testId))
+                .orElse(attempt.score().max());
+        int scale = Points.scaled(max, lab.testPoints());
+        int given = points(attempt).orElse(0);
+        if (given > 0 && given <= scale && scale != max && share().isEmpty()) {
+            throw usage("--points %s could be out of %s, as in %s, or out of %s, as in score.json; write --points %s/%s or --points %s/%s"
+                    .formatted(
+                            points(given),
+                            points(scale),
+                            labId,
+                            points(max),
+                            points(given),
+                            points(scale),
+                            points(given),
+                            points(max)));
+        }
+    }
+
     /** Says what the points become in an assignment with another scale. */
     private void warnOfScale(Attempt attempt, CourseFile.LabSettings lab) {
         if (!worth.isComputed && testId == null && worth.points.contains("/") && lab.testPoints() != lab.maxPoints()
@@ -278,8 +300,7 @@ final class ClassCorrectCommand extends LabCommand {
         String effect = "%s of %s counts as %s of %s points in %s".formatted(
                 points(given), points(max), points(attempt.corrections().getLast().scaledPoints(lab.testPoints())),
                 points(scale), labId);
-        terminal.say(worth.points.contains("/") ? effect : "warning: %s; for the assignment's scale, write --points %s/%s"
-                .formatted(effect, given <= scale ? points(given) : "N", points(scale)));
+        terminal.say(effect);
     }
 
     /** Who has corrected one submission may have meant another one too. */

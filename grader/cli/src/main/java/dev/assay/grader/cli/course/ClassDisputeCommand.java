@@ -9,6 +9,7 @@ import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.grading.Dispute;
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.lab.Installation;
@@ -93,6 +94,8 @@ final class ClassDisputeCommand extends LabCommand {
                     .orElseGet(() -> grades.ledger().counted(labId, id));
             Dispute dispute = Dispute.over(assignment, id, attempts, testId, grades.store(), grader);
             dispute.evidence().writeZip(out, "");
+            String account = store.person(grades, student, labId).key();
+            grades.history().add(new Decision.Disputed(labId, account, testId, dispute.isTheSame()), "");
             terminal.out().println(dispute.isTheSame()
                     ? "The new result is identical, byte for byte."
                     : dispute.difference().isEmpty()

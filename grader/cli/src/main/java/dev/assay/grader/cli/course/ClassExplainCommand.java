@@ -87,6 +87,7 @@ final class ClassExplainCommand extends LabCommand {
         if (!mark.remark().isEmpty()) {
             print("  remark for the student: " + mark.remark());
         }
+        term.withheldByStaff(mark).ifPresent(reason -> print("  withheld by staff: " + Wording.oneLine(reason)));
         Predicate<Problem.Case> isOwn =
                 one -> one.studentId().equals(mark.student().id());
         for (Problem problem : term.problemsOf(mark)) {

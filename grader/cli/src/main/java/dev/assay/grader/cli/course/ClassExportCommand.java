@@ -286,8 +286,13 @@ final class ClassExportCommand extends LabCommand {
         long withheld = all.stream().filter(mark -> mark.basis().isWithheld()).count();
         if (withheld > 0) {
             isIncomplete = true;
-            store.say("%s: %s withheld; `assay class update` lists the problems and how to resolve them"
-                    .formatted(lab, Wording.count(withheld, "grade")));
+            store.say("%s: %s withheld; %s"
+                    .formatted(
+                            lab,
+                            Wording.count(withheld, "grade"),
+                            term.settings(lab).namesSubmissions()
+                                    ? "`assay class update` lists the problems and how to resolve them"
+                                    : "fix each problem, or accept it with `assay class update --accept ID --reason TEXT`"));
         }
         return all;
     }

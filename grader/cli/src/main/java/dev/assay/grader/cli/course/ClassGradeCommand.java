@@ -25,6 +25,7 @@ import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
 import dev.assay.grader.course.workflow.ClassUpdate;
+import dev.assay.grader.course.workflow.CopyTrials;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -170,6 +171,7 @@ final class ClassGradeCommand extends LabCommand {
                 ClassUpdate.recordSettings(store.course(), grades, assignment, grader, program, store::say);
                 Imports.Added added = imports.add(finder, store.name(submissions), zone(grades));
                 List<Result> results = execution.grade(grading, added.work(), atOnce, isAnew, line);
+                tryCopies(assignment, grader, grades, atOnce, line);
                 effect.print();
                 new EndedDecisions(grades, labId).since(before).forEach(store::say);
                 new RunWarnings(labId, grades.ledger())
@@ -216,6 +218,17 @@ final class ClassGradeCommand extends LabCommand {
 
     private Optional<ZoneId> zone(Gradebook grades) {
         return Optional.ofNullable(timeZone).or(() -> store.zone(grades));
+    }
+
+    /** Grades the spare copies and branches that could raise a grade. One that fails keeps its grade withheld. */
+    private void tryCopies(Assignment assignment, Grader grader, Gradebook grades, int atOnce, ProgressLine line)
+            throws InterruptedException {
+        Term term = MarksOption.termAsLastUsed(store, grades);
+        List<Result> work = CopyTrials.of(term, labId, grader.identity(assignment.lab()), grades);
+        if (!work.isEmpty()) {
+            store.say(CopyTrials.announcement(labId, work));
+            execution.grade(new ClassGrading(assignment, grader, grades.store()), work, atOnce, false, line);
+        }
     }
 
     /** Records the settings and the groups, and prints what there is to say about the download. */

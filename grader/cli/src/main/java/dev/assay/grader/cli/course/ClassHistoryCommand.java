@@ -10,6 +10,7 @@ import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.store.History;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
@@ -21,6 +22,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -32,7 +35,8 @@ import picocli.CommandLine.Mixin;
         name = "history",
         description = {
             "List all grading runs and manual changes.",
-            "Entries are listed oldest first, with their reasons. `assay class undo` and `assay class withdraw --run`"
+            "Entries are listed oldest first, with the user account that made each, and its reason. Disputes are listed too."
+                    + " `assay class undo` and `assay class withdraw --run`"
                     + " take the numbers shown here."
         },
         footer = {"  assay class history"})
@@ -47,32 +51,45 @@ final class ClassHistoryCommand extends LabCommand {
             lines(grades).stream()
                     .sorted(Comparator.comparing(line -> line.time().orElse(Instant.MIN)))
                     .forEach(line -> terminal.out()
-                            .println("%-25s %s"
+                            .println("%-25s %-12s %s"
                                     .formatted(
                                             line.time()
                                                     .map(time -> ClassStatusCommand.time(
                                                             time.truncatedTo(ChronoUnit.SECONDS), zone))
                                                     .orElse("-"),
+                                            PrintableText.line(line.author(), Integer.MAX_VALUE),
                                             PrintableText.line(line.text(), Integer.MAX_VALUE))));
         }
         return ExitCode.HOLDS;
     }
 
-    private record Line(Optional<Instant> time, String text) {}
+    private record Line(Optional<Instant> time, String author, String text) {}
+
+    /** Versions before 0.12.0 recorded no author. */
+    private static String author(NavigableMap<Long, String> authors, long number) {
+        return Optional.ofNullable(authors.floorEntry(number))
+                .map(Map.Entry::getValue)
+                .orElse("-");
+    }
 
     private static List<Line> lines(Gradebook grades) {
         List<Line> lines = new ArrayList<>();
+        NavigableMap<Long, String> ofRuns = grades.history().authors(History.Log.RUN);
+        NavigableMap<Long, String> ofRevisions = grades.history().authors(History.Log.REVISION);
+        NavigableMap<Long, String> ofActions = grades.history().authors(History.Log.ACTION);
         Set<Long> withdrawn = Entry.withdrawnRuns(grades.history().entries());
         for (Run run : grades.store().readings().runs()) {
             String state =
                     withdrawn.contains(run.number()) ? " [withdrawn]" : run.isFinished() ? "" : " [not finished]";
-            lines.add(new Line(run.startedAt(), describe(run) + state));
+            String author = run.revision() > 0 ? author(ofRevisions, run.revision()) : author(ofRuns, run.number());
+            lines.add(new Line(run.startedAt(), author, describe(run) + state));
         }
         Ledger ledger = grades.ledger();
         Set<Long> inForce = ledger.entries().stream().map(Entry::number).collect(Collectors.toSet());
         for (Entry action : grades.history().entries()) {
             lines.add(new Line(
                     Optional.of(action.time()),
+                    author(ofActions, action.number()),
                     "action %d: %s%s.%s"
                             .formatted(
                                     action.number(),
@@ -86,6 +103,7 @@ final class ClassHistoryCommand extends LabCommand {
                 .filter(one -> one.role() == Source.Role.COURSE || one.role() == Source.Role.RUBRIC)
                 .forEach(one -> lines.add(new Line(
                         Optional.of(one.recordedAt()),
+                        author(ofRevisions, one.number()),
                         one.labId().isEmpty()
                                 ? "the course file changed"
                                 : "the rubric of %s changed".formatted(one.labId()))));
@@ -144,6 +162,13 @@ final class ClassHistoryCommand extends LabCommand {
                                 one.item(),
                                 one.labId());
             case Decision.Accept one -> "accept problem " + one.problem();
+            case Decision.Disputed one ->
+                "dispute over %s of %s in %s; the new result %s"
+                        .formatted(
+                                one.testId(),
+                                Identifier.parse(one.account()),
+                                one.labId(),
+                                one.isConfirmed() ? "is identical" : "differs");
             case Decision.Undo one -> "undo action " + one.entry();
         };
     }

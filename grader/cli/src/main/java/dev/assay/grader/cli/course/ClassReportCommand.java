@@ -6,6 +6,7 @@ import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.course.calculate.ComparedAttempts;
 import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.update.Gradebook;
@@ -77,13 +78,14 @@ final class ClassReportCommand extends LabCommand {
     }
 
     private String labPage(Gradebook grades) throws IOException {
-        List<Mark> all = marks.of(store, grades, labId);
+        Term term = marks.termWith(store, grades, labId);
+        List<Mark> all = term.marks(labId);
         List<Attempt> attempts = grades.ledger().attempts(labId);
         String title = attempts.isEmpty() ? labId : attempts.getFirst().score().labTitle()
                 + (grades.ledger().labOf(labId).equals(labId) ? "" : " (" + labId + ")");
         Optional<SolutionMatches> matches = SolutionDigests.find(LabPacks.asBuilt(spec), grades.ledger().labOf(labId))
                 .map(solutions -> new SolutionMatches(solutions, all, grades.store()));
-        return new ClassReport(title, all, grades.similarity(labId), isAnonymous)
+        return new ClassReport(title, all, term::isWithheld, grades.similarity(labId), isAnonymous)
                 .html(ComparedAttempts.of(grades.ledger(), labId, all), matches);
     }
 }

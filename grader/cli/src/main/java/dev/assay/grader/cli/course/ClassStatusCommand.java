@@ -154,7 +154,7 @@ final class ClassStatusCommand extends LabCommand {
                                         .formatted(Wording.count(waiting.size(), "student"))));
         for (Student student : students) {
             List<Attempt> own = attempts.getOrDefault(student.id(), List.of());
-            own.forEach(attempt -> list(attempt, finals.get(student.id()), zone));
+            own.forEach(attempt -> list(attempt, finals.get(student.id()), term, zone));
             if (!own.isEmpty()) {
                 remark(finals.get(student.id()));
             }
@@ -168,7 +168,7 @@ final class ClassStatusCommand extends LabCommand {
         }
     }
 
-    private void list(Attempt attempt, Mark mark, ZoneId zone) {
+    private void list(Attempt attempt, Mark mark, Term term, ZoneId zone) {
         boolean counts = mark.attempt().equals(Optional.of(attempt));
         line("  %-24s %8s  %s%s%s%s"
                 .formatted(
@@ -183,8 +183,8 @@ final class ClassStatusCommand extends LabCommand {
                                 .orElse(""),
                         Submission.abbreviate(attempt.digest()),
                         counts
-                                ? "  final grade "
-                                        + StoredScore.points(mark.points().orElseThrow())
+                                ? "  final grade " + StoredScore.points(mark.points().orElseThrow())
+                                        + (term.isWithheld(mark) ? " (withheld)" : "")
                                 : ""));
         if (!counts) {
             attempt.corrections().forEach(one -> detail(one.sentence(attempt.score())));
@@ -195,9 +195,7 @@ final class ClassStatusCommand extends LabCommand {
         if (mark.steps().stream().anyMatch(step -> !step.remark().isEmpty()) && !(mark.isZeroByDefault() && mark.daysLate() == 0)) {
             detail(mark.remark());
         }
-        if (mark.lab().withholdsDoubtful()) {
-            mark.steps().forEach(step -> detail("- " + step.describe()));
-        }
+        mark.steps().forEach(step -> detail("- " + step.describe()));
     }
 
     private void detail(String sentence) {

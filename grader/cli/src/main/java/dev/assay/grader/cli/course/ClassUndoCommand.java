@@ -45,6 +45,9 @@ final class ClassUndoCommand extends LabCommand {
             if (action.decision() instanceof Decision.Erased) {
                 throw usage("erased data cannot be restored; grade the student's submissions again");
             }
+            if (action.decision() instanceof Decision.Disputed) {
+                throw usage("action %d only records a dispute, and has changed no grade".formatted(number));
+            }
             GradeEffect effect = new GradeEffect(store, grades);
             long undo = grades.history().add(new Decision.Undo(number), reason.strip());
             ReasonOption.confirm(terminal, undo, "undone: " + ClassHistoryCommand.describe(action.decision()));

@@ -7,15 +7,20 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.github.GitHub;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.workflow.Acceptances;
 import dev.assay.grader.course.workflow.ClassUpdate;
 import dev.assay.grader.course.workflow.CourseDatabase;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.report.WorkflowCommands;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +67,7 @@ final class ClassUpdateCommand extends LabCommand {
             names = "--accept",
             paramLabel = "ID",
             description = "Release the grades that a problem blocks, until its facts change. It needs --reason. Repeat"
-                    + " the option for several problems.")
+                    + " the option for several problems. It also works without a course file.")
     private List<String> accepted = List.of();
 
     @Option(
@@ -114,6 +119,9 @@ final class ClassUpdateCommand extends LabCommand {
             throw usage("--start-over and --restored cannot be combined with --dry-run");
         }
         level.validate(spec);
+        if (store.course().isEmpty() && !accepted.isEmpty()) {
+            return acceptWithoutCourseFile();
+        }
         CourseFile course = store.course()
                 .orElseThrow(() ->
                         usage("there is no course.json here; create it with `assay class init`, or pass --course"));
@@ -136,6 +144,7 @@ final class ClassUpdateCommand extends LabCommand {
             new CourseDatabase(course, place, store::say).forget();
         }
         jobs.validate(spec);
+        List<String> ids = accepted.isEmpty() || isDryRun || startsOver ? accepted : acceptUnderLastPolicy(place);
         int threads = jobs.count(labs.stream().map(Assignment::lab).toList());
         execution.isForWorkers &= !isDryRun;
         var request = new ClassUpdate.Request(
@@ -147,7 +156,7 @@ final class ClassUpdateCommand extends LabCommand {
                 regrades,
                 isDryRun,
                 threads,
-                accepted,
+                ids,
                 reason,
                 copies);
         ProgressLine line = new ProgressLine(terminal, execution.isVerbose);
@@ -170,6 +179,41 @@ final class ClassUpdateCommand extends LabCommand {
             throw usage("%s: %s".formatted(course.file(), unfit.getMessage()));
         } finally {
             line.clear();
+        }
+    }
+
+    private int acceptWithoutCourseFile() throws IOException {
+        if (isDryRun || regrades || !repairs.isEmpty()) {
+            throw usage("without a course file, this command can only accept problems; remove the other options");
+        }
+        try (Gradebook grades = store.openGraded()) {
+            GradeEffect effect = new GradeEffect(store, grades);
+            Term term = MarksOption.termAsLastUsed(store, grades);
+            boolean isValid = true;
+            for (String id : accepted) {
+                isValid &= new Acceptances(grades, reason, false, store::say, this::print).accept(id, term);
+            }
+            effect.printChanges();
+            List<Problem> open = MarksOption.termAsLastUsed(store, grades).problems().stream()
+                    .filter(Problem::isBlocking)
+                    .toList();
+            open.forEach(problem -> print("problem: " + problem.describe()));
+            return !isValid ? ExitCode.USAGE : open.isEmpty() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
+        }
+    }
+
+    /** Accepts the problems that only an export with --policy has, and returns the other ids. */
+    private List<String> acceptUnderLastPolicy(String place) throws IOException {
+        store.check(place);
+        try (Gradebook grades = store.connect(place)) {
+            List<String> others = new ArrayList<>(accepted);
+            MarksOption.underLastPolicy(store, grades).ifPresent(term -> {
+                Term ofCourse = MarksOption.termAsLastUsed(store, grades);
+                others.removeIf(id -> Acceptances.find(id, term).isPresent()
+                        && Acceptances.find(id, ofCourse).isEmpty()
+                        && new Acceptances(grades, reason, false, store::say, this::print).accept(id, term));
+            });
+            return others;
         }
     }
 

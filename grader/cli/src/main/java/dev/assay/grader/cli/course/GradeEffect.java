@@ -5,8 +5,8 @@ import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.update.ChangeLines;
-import dev.assay.grader.course.update.EarlierScores;
 import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.workflow.Acceptances;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +33,7 @@ final class GradeEffect {
         this.options = options;
         this.store = store;
         Term term = MarksOption.termAsLastUsed(options, store);
+        store.inheritReleases(term);
         before = GradeChanges.withPast(
                 GradeChanges.of(term), store.store().reportedGrades().read());
         knownWarnings = Set.copyOf(term.warnings(term.labs()));
@@ -51,7 +52,6 @@ final class GradeEffect {
         } else {
             lines.summarized(changes.values()).forEach(options::say);
         }
-        new EarlierScores(store).offer(List.of(before), labId -> options.say(EarlierScores.advice(labId)));
         return changes.keySet();
     }
 
@@ -83,6 +83,10 @@ final class GradeEffect {
         term.warnings(term.labs()).stream()
                 .filter(warning -> !knownWarnings.contains(warning))
                 .map(warning -> shortened.getOrDefault(warning, warning))
+                .forEach(options::say);
+        term.problems().stream()
+                .filter(problem -> !knownWarnings.contains(problem.describe()))
+                .flatMap(problem -> Acceptances.forFalls(problem, term).stream())
                 .forEach(options::say);
     }
 }

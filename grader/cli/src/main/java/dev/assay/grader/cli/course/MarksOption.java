@@ -9,6 +9,7 @@ import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.read.PolicyJson;
 import dev.assay.grader.course.store.StoreException;
 import dev.assay.grader.course.update.Gradebook;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -68,6 +69,17 @@ final class MarksOption {
                 .filter(mark -> mark.student().id().equals(studentId))
                 .findFirst()
                 .flatMap(Mark::attempt);
+    }
+
+    /** The final grades under the last policy file that a command was given; empty if none was, or if it is gone. */
+    static Optional<Term> underLastPolicy(StoreOption options, Gradebook store) {
+        Optional<Path> file = store.history().setting("", SETTING).map(Path::of).filter(Files::exists);
+        try {
+            return file.isEmpty() ? Optional.empty() : Optional.of(under(file.get(), options, store));
+        } catch (UnusableDataException unfit) {
+            options.say("the last policy file is ignored: " + unfit.getMessage());
+            return Optional.empty();
+        }
     }
 
     private static Optional<String> forgottenPolicy(Gradebook store) {

@@ -487,16 +487,6 @@ public final class Calculation {
                                                         : ", due"))));
     }
 
-    /** Whether a final grade would be higher if one of its attempts were replaced. */
-    static boolean wouldRise(Policy policy, Mark mark, Attempt attempt, Attempt replacement, int freeDaysLeft) {
-        Standing best = mark.basis().standing().replacing(attempt, replacement);
-        return new Calculation(policy, "", mark.student(), mark.labId(), best)
-                        .mark(freeDaysLeft)
-                        .points()
-                        .orElse(0)
-                > mark.points().orElse(0);
-    }
-
     /** How late work at this time would be for the student of a final grade. */
     static int daysLate(Policy policy, Mark mark, Instant time) {
         return new Calculation(

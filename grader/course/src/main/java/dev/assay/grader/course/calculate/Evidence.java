@@ -14,7 +14,7 @@ import dev.assay.grader.course.people.Person;
 import dev.assay.grader.lab.NearName;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,30 +81,30 @@ record Evidence(String text) {
     }
 
     /** The evidence that each problem about a single attempt has for this one. */
-    static Map<ProblemType, Evidence> about(String labId, Attempt attempt, List<Push> pushes) {
-        Map<ProblemType, Evidence> all = new EnumMap<>(ProblemType.class);
+    static Map<ProblemReason, Evidence> about(String labId, Attempt attempt, List<Push> pushes) {
+        Map<ProblemReason, Evidence> all = new HashMap<>();
         String digest = attempt.digest();
         String file = attempt.provenance().run().source().name();
-        all.put(ProblemType.NOT_TESTED, of(attempt.work(), attempt.repair().map(Decision.Repair::digest)));
-        all.put(ProblemType.DOUBTFUL_COPY, of(attempt.work()));
-        all.put(ProblemType.REPAIR_READ_AGAIN, of(attempt.work()));
-        all.put(ProblemType.CPU_TIME, of(digest));
-        all.put(ProblemType.NO_TIME, of(digest));
-        all.put(ProblemType.LATE_IN_CANVAS, of(digest));
-        all.put(ProblemType.UNSUPPORTED_CALL, of(digest, attempt.score().testsWithUnsupportedCalls()));
-        all.put(ProblemType.FORBIDDEN_CALL, of(attempt.graded().digest()));
+        all.put(DoubtReason.NOT_TESTED, of(attempt.work(), attempt.repair().map(Decision.Repair::digest)));
+        all.put(DoubtReason.DOUBTFUL_COPY, of(attempt.work()));
+        all.put(DoubtReason.REPAIR_READ_AGAIN, of(attempt.work()));
+        all.put(DoubtReason.CPU_TIME, of(digest));
+        all.put(DoubtReason.NO_TIME, of(digest));
+        all.put(DoubtReason.LATE_IN_CANVAS, of(digest));
+        all.put(DoubtReason.UNSUPPORTED_CALL, of(digest, attempt.score().testsWithUnsupportedCalls()));
+        all.put(DoubtReason.FORBIDDEN_CALL, of(attempt.graded().digest()));
         all.put(ProblemType.WORKSHEET_MISMATCH, of(digest, attempt.storedAt()));
         all.put(ProblemType.LEFTOVER_ATTEMPT, attempt(labId, attempt));
         all.put(ProblemType.OVERWRITTEN_ATTEMPT, Released.VALUE_AND_FACT.of(file, digest));
         attempt.submittedAt().ifPresent(time -> {
             all.put(ProblemType.DISTANT_TIME, Released.VALUE_AND_FACT.of(file, time));
-            all.put(ProblemType.BACKDATED_COMMIT, Released.COMMIT_DATE.of(time, digest));
+            all.put(DoubtReason.BACKDATED_COMMIT, Released.COMMIT_DATE.of(time, digest));
         });
         pushes.stream()
                 .filter(push -> push.key().equals(attempt.stored().key()))
                 .forEach(push -> {
-                    all.put(ProblemType.UNRECORDED_PUSH, Released.COMMIT.of(Submission.abbreviate(push.commit())));
-                    all.put(ProblemType.LATE_MERGE, of(push.commit()));
+                    all.put(DoubtReason.UNRECORDED_PUSH, Released.COMMIT.of(Submission.abbreviate(push.commit())));
+                    all.put(DoubtReason.LATE_MERGE, of(push.commit()));
                 });
         return all;
     }

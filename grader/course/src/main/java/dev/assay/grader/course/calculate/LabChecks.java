@@ -4,10 +4,7 @@ import dev.assay.grader.course.calculate.Evidence.Released;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CanvasName;
-import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.CourseFile;
-import dev.assay.grader.course.model.Decision;
-import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.PlatformStatus;
@@ -25,12 +22,8 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
 
-/** Finds the doubts about the files, attempts and corrections behind the grades of one lab. */
+/** Finds the problems with the files and attempts behind one lab's grades for which no other grade can be calculated. */
 record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) {
     private static final int MIN_SUSPICIOUS_FAILURES = 3;
     private static final int MAX_PLAUSIBLE_DAYS = 183;
@@ -120,21 +113,13 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                         Evidence.of(List.of(parts))));
         List<Run> rosters =
                 runs.stream().filter(run -> run.is(Source.Role.ROSTER)).toList();
-        PushChecks pushes = new PushChecks(ledger, policy, labId, problems);
-        GoalChecks goals = new GoalChecks(ledger, policy, labId, problems);
         for (Mark mark : marks) {
             checkCompleteness(mark);
-            new CloneChecks(ledger, policy, mark, problems).check();
-            checkActions(mark);
             RepairHistory.check(ledger, mark, problems);
-            checkCorrections(mark, ledger.corrections(labId, mark.student().id()));
-            pushes.check(mark);
-            goals.check(mark);
             mark.attempt().ifPresent(one -> checkOrigin(mark, one, rosters));
             if (mark.basis().deadline().isPresent()) {
                 checkZones(mark);
                 checkRosterRows(mark);
-                mark.attempt().filter(_ -> policy.lateIn(labId).needsTimes()).ifPresent(one -> checkTime(mark, one));
             }
         }
     }
@@ -146,7 +131,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                         ledger.counted(labId, student).reversed().stream().limit(1))
                 .toList();
         List<String> foreign = latest.stream()
-                .filter(one -> one.points() == 0 && !StandardRuntimeChecks.predatesChecks(ledger, labId, one))
+                .filter(one -> one.points() == 0 && !ScoreDoubts.predatesChecks(ledger, labId, one))
                 .filter(one -> one.receipt()
                         .filter(receipt ->
                                 !receipt.isStarter() && !receipt.unwritten().isEmpty())
@@ -205,13 +190,6 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                             case REOPENED -> ProblemType.REOPENED;
                         },
                         mark));
-        mark.attempt()
-                .filter(one -> one.score().dependsOnMachine())
-                .ifPresent(one -> add(
-                        ProblemType.CPU_TIME,
-                        mark,
-                        one.score().machineLimit().orElseThrow(),
-                        Evidence.of(one.digest())));
         if (mark.basis().hasTooLateWork()) {
             add(ProblemType.TOO_LATE, mark);
         }
@@ -220,19 +198,6 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                         && one.retiming().isEmpty())
                 .forEach(one ->
                         add(ProblemType.WORKSHEET_MISMATCH, mark, "", Evidence.of(one.digest(), one.storedAt())));
-    }
-
-    /** Examines the attempt that counts, and each one that would raise the final grade if it were correct. */
-    void checkUnsupportedCalls(Mark mark, BiPredicate<Attempt, Attempt> wouldRise) {
-        for (Attempt one : mark.basis().standing().attempts()) {
-            List<String> tests = one.score().testsWithUnsupportedCalls();
-            boolean counts = mark.attempt().equals(Optional.of(one));
-            if (!tests.isEmpty() && (counts || wouldRise.test(one, one.withFullScore()))) {
-                String detail = String.join(", ", tests)
-                        + (counts ? "" : " in the uncounted submission " + Submission.abbreviate(one.digest()));
-                add(ProblemType.UNSUPPORTED_CALL, mark, detail, Evidence.of(one.digest(), tests));
-            }
-        }
     }
 
     private void checkOrigin(Mark mark, Attempt counted, List<Run> rosters) {
@@ -273,19 +238,26 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         add(type, mark, command, Evidence.attempt(labId, submission));
     }
 
-    private void checkRosterRows(Mark mark) {
-        List<Attempt> rows = mark.basis().standing().attempts().stream()
+    private static List<Attempt> rosterRows(Mark mark) {
+        return mark.basis().standing().attempts().stream()
                 .filter(one -> one.stored().line() > 0 && one.retiming().isEmpty() && !isCommit(one))
                 .toList();
-        for (Attempt one : rows) {
+    }
+
+    /** Whether another of the student's rows names the same path. */
+    static boolean isPathReused(Mark mark, Attempt row) {
+        return rosterRows(mark).stream()
+                        .filter(other -> other.origin().equals(row.origin()))
+                        .count()
+                > 1;
+    }
+
+    private void checkRosterRows(Mark mark) {
+        for (Attempt one : rosterRows(mark)) {
             String file = one.provenance().run().source().name();
-            if (one.provenance().isOverwritten()) {
-                boolean isPathReused = rows.stream()
-                                .filter(other -> other.origin().equals(one.origin()))
-                                .count()
-                        > 1;
+            if (one.provenance().isOverwritten() && isPathReused(mark, one)) {
                 add(
-                        isPathReused ? ProblemType.OVERWRITTEN_ATTEMPT : ProblemType.CHANGED_UPLOAD,
+                        ProblemType.OVERWRITTEN_ATTEMPT,
                         mark,
                         one.source(),
                         Released.VALUE_AND_FACT.of(file, one.digest()));
@@ -298,34 +270,6 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                                     > MAX_PLAUSIBLE_DAYS)
                     .ifPresent(time ->
                             add(ProblemType.DISTANT_TIME, mark, one.source(), Released.VALUE_AND_FACT.of(file, time)));
-        }
-    }
-
-    private void checkTime(Mark mark, Attempt counted) {
-        if (counted.submittedAt().isEmpty()) {
-            List<CanvasName> names = canvasNames(counted);
-            if (names.isEmpty() || names.getFirst().isLate()) {
-                add(
-                        names.isEmpty() ? ProblemType.NO_TIME : ProblemType.LATE_IN_CANVAS,
-                        mark,
-                        "",
-                        Evidence.of(counted.digest()));
-            }
-        } else if (isCommit(counted)
-                && counted.retiming().isEmpty()
-                && !counted.provenance().run().is(Source.Role.PUSHES)) {
-            counted.provenance()
-                    .absentAt()
-                    .filter(counted.submittedAt().get()::isBefore)
-                    .filter(mark.basis()
-                            .deadline()
-                            .orElseThrow()
-                            .plus(policy.lateIn(labId).grace())::isBefore)
-                    .ifPresent(_ -> add(
-                            ProblemType.BACKDATED_COMMIT,
-                            mark,
-                            "dated " + counted.submittedAt().get(),
-                            Released.COMMIT_DATE.of(counted.submittedAt().get(), counted.digest())));
         }
     }
 
@@ -367,91 +311,6 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                                     ::isBefore)
                     .ifPresent(_ -> add(ProblemType.LATER_DEADLINE, mark));
         });
-    }
-
-    private void checkActions(Mark mark) {
-        for (Entry entry : ledger.decisions(labId).getOrDefault(mark.student().id(), List.of())) {
-            if (entry.decision() instanceof Decision.AboutSubmission about && !(about instanceof Decision.Correct)) {
-                List<Attempt> same = ledger
-                        .submissions(labId)
-                        .getOrDefault(mark.student().id(), List.of())
-                        .stream()
-                        .filter(one -> one.digest().equals(about.submission().digest()))
-                        .toList();
-                if (same.stream()
-                        .noneMatch(
-                                one -> one.storedAt().equals(about.submission().storedAt()))) {
-                    same.stream()
-                            .filter(one -> one.withdrawal().isEmpty()
-                                    && one.retiming()
-                                            .filter(later -> later.number() > entry.number())
-                                            .isEmpty())
-                            .filter(one -> !(about instanceof Decision.Retime retime
-                                    && one.storedAt().equals(Optional.of(retime.time()))))
-                            .forEach(one -> add(
-                                    ProblemType.CONTRADICTED_ACTION,
-                                    mark,
-                                    entry.label(),
-                                    Released.ACTION.of(entry.number(), one.storedAt())));
-                }
-            }
-        }
-    }
-
-    private void checkCorrections(Mark mark, List<Correction> all) {
-        // Correcting the total of the attempt that counts settles the corrections before it.
-        long settled = mark.corrections().stream()
-                .filter(one -> one.testId().isEmpty())
-                .mapToLong(Correction::number)
-                .max()
-                .orElse(0);
-        all.stream()
-                .collect(Collectors.groupingBy(Correction::submission, TreeMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .flatMap(same -> Correction.inForce(same).stream())
-                .filter(one -> one.number() >= settled && !one.isFloor())
-                .forEach(one -> {
-                    Optional<Integer> computed = mark.attempt()
-                            .filter(attempt -> attempt.digest().equals(one.submission()))
-                            .flatMap(attempt -> Correction.computedIn(attempt.score(), one.testId()));
-                    boolean agrees = one.testId().isEmpty()
-                            && mark.attempt().map(Attempt::points).equals(one.points());
-                    if (computed.isEmpty() && !agrees) {
-                        add(
-                                ProblemType.UNUSED_CORRECTION,
-                                mark,
-                                "action " + one.number(),
-                                Released.ACTION.of(one.number(), mark.attempt().map(Attempt::digest)));
-                    } else if (computed.isPresent()
-                            && one.computed().isPresent()
-                            && !computed.equals(one.computed())
-                            && !computed.equals(one.points())) {
-                        String then = StoredScore.points(one.computed().get());
-                        String now = StoredScore.points(computed.get());
-                        add(
-                                ProblemType.OUTDATED_CORRECTION,
-                                mark,
-                                "action %d, computed %s then and %s now".formatted(one.number(), then, now),
-                                Released.RECOMPUTED.of(one.number(), then, now));
-                    } else if (!computed.equals(one.points())) {
-                        checkTestMax(mark, one);
-                    }
-                });
-    }
-
-    /** A failed test scores 0 under any weights, so only its maximum shows that a correction is on another scale. */
-    private void checkTestMax(Mark mark, Correction one) {
-        Optional<Integer> max = mark.attempt().flatMap(attempt -> Correction.testMaxIn(attempt.score(), one.testId()));
-        if (max.isPresent() && one.testMax().isPresent() && !max.equals(one.testMax())) {
-            int then = one.testMax().get();
-            add(
-                    ProblemType.OUTDATED_CORRECTION,
-                    mark,
-                    "action %d, the test was worth %s then and %s now"
-                            .formatted(one.number(), StoredScore.points(then), StoredScore.points(max.get())),
-                    Evidence.of(one.number(), then, max.get()));
-        }
     }
 
     private void add(ProblemType type, Mark mark) {

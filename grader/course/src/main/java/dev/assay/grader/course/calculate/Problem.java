@@ -16,24 +16,35 @@ import java.util.stream.Stream;
  *
  * @param labId empty if it concerns every lab
  * @param students the ids of the students whom its cases name or could affect
+ * @param isSpared whether it concerns only grades that version 0.11.0 released, which stay released until they change
  */
-public record Problem(ProblemType type, String labId, List<Case> cases, Set<String> students) {
+public record Problem(ProblemReason type, String labId, List<Case> cases, Set<String> students, boolean isSpared) {
     private static final int ID_DIGITS = 6;
-    private static final Set<ProblemType> LISTED_BY_LINE = Set.of(
-            ProblemType.NOT_TESTED, ProblemType.DOUBTFUL_COPY, ProblemType.FORBIDDEN_CALL, ProblemType.LOWERED_SCORE);
+    private static final Set<ProblemReason> LISTED_BY_LINE = Set.of(
+            DoubtReason.NOT_TESTED,
+            DoubtReason.DOUBTFUL_COPY,
+            DoubtReason.FORBIDDEN_CALL,
+            DoubtReason.LOWERED_SCORE,
+            DoubtReason.LOWERED_GRADE);
 
     /**
      * One occurrence.
      *
      * @param studentId empty if it is not about one student
      * @param evidence a digest of the facts; an acceptance lasts until it changes
+     * @param labs for a doubt, the labs in which it could change the student's grade; otherwise empty
      */
-    public record Case(String studentId, String description, String evidence) {}
+    public record Case(String studentId, String description, String evidence, Set<String> labs) {}
+
+    /** The same problem with only some of its cases. */
+    Problem with(List<Case> some, boolean areSpared) {
+        return new Problem(type, labId, some, students, areSpared);
+    }
 
     /** What {@code update --accept} takes. It changes with the cases, so nothing unseen is accepted. */
     public String id() {
         // The evidence of a fall is only its number, which a dry run and a later regrade give to different scores.
-        Stream<String> scores = type == ProblemType.LOWERED_SCORE
+        Stream<String> scores = type == DoubtReason.LOWERED_SCORE
                 ? cases.stream().map(Case::description).sorted()
                 : Stream.empty();
         String facts = Stream.concat(evidence().stream(), scores).collect(Collectors.joining(" "));
@@ -44,15 +55,15 @@ public record Problem(ProblemType type, String labId, List<Case> cases, Set<Stri
         return cases.stream().map(Case::evidence).sorted().toList();
     }
 
-    /** Whether it is more than a note. */
+    /** Whether it withholds grades. */
     public boolean isBlocking() {
-        return type.kind != ProblemType.Kind.NOTE;
+        return type.kind() != ProblemReason.Kind.NOTE && !isSpared;
     }
 
     /** The decision that accepts these cases. */
     public Decision acceptance() {
         return new Decision.Accept(
-                "%s (%s%s)".formatted(id(), prefix(), type.text.replaceFirst(";.*", "")), evidence());
+                "%s (%s%s)".formatted(id(), prefix(), type.text().replaceFirst(";.*", "")), evidence());
     }
 
     /** The kind and id, the lab, the doubt with its remedy, and the cases. */
@@ -92,12 +103,13 @@ public record Problem(ProblemType type, String labId, List<Case> cases, Set<Stri
 
     /** The lab, the doubt and the number of cases, without the remedy. */
     public String summary() {
-        return "%s%s (%s)".formatted(prefix(), type.text.replaceFirst(";.*", ""), Wording.count(cases.size(), "case"));
+        return "%s%s (%s)"
+                .formatted(prefix(), type.text().replaceFirst(";.*", ""), Wording.count(cases.size(), "case"));
     }
 
     /** Whether it says that something has changed since the grades were computed. */
     public boolean isStale() {
-        return type.kind == ProblemType.Kind.STALE;
+        return type.kind() == ProblemReason.Kind.STALE;
     }
 
     /** The same with only some cases. */
@@ -109,10 +121,11 @@ public record Problem(ProblemType type, String labId, List<Case> cases, Set<Stri
                 .distinct()
                 .collect(Collectors.joining(", "));
         return Wording.oneLine((isBlocking() || type.isAcceptable()
-                        ? "[%s %s] ".formatted(type.kind.name().toLowerCase(Locale.ROOT), id())
+                        ? "[%s %s] ".formatted(type.kind().name().toLowerCase(Locale.ROOT), id())
                         : "")
                 + prefix()
-                + type.text
+                + (isSpared ? "released before the upgrade, and not withheld: " : "")
+                + type.text()
                 + (all.isEmpty() ? "" : ": " + all));
     }
 

@@ -2,8 +2,11 @@ package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.model.PlatformStatus;
 
-/** Every reason to doubt a final grade, with its remedy. The names are part of stored acceptances, and the texts are not. */
-public enum ProblemType {
+/**
+ * The notes, and the problems for which no other grade can be calculated; see {@link DoubtReason} for the rest. The
+ * names are part of stored acceptances, and the texts are not.
+ */
+public enum ProblemType implements ProblemReason {
     UNGRADED(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
@@ -32,25 +35,10 @@ public enum ProblemType {
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
             "GitHub did not list all repositories, so pushes may be missing; run `assay class update --github` again"),
-    NOT_TESTED(
-            Kind.INCOMPLETE,
-            Reach.ATTEMPTS,
-            "this work was not tested; fix the student's copy in repairs/ and run `assay class update`, or accept the problem"
-                    + " to release the grades as they are"),
-    DOUBTFUL_COPY(
-            Kind.CONFLICTING,
-            Reach.ATTEMPTS,
-            "the upload has another version of the work that may deserve a higher grade; to count it, put it into the"
-                    + " student's code in repairs/ and run `assay class update`, or accept the problem to keep the grades"),
     UNREAD_REPAIR(
             Kind.STALE,
             Reach.ATTEMPTS,
             "a repair has not been read; run `assay class update`, after fixing any error in it"),
-    REPAIR_READ_AGAIN(
-            Kind.CONFLICTING,
-            Reach.ATTEMPTS,
-            "an upload that was repaired with an earlier version of Assay may have been read again, and now counts without its repair; use"
-                    + " `assay class withdraw` on the new attempt, or accept the problem"),
     CONFLICTING_REPAIRS(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
@@ -66,37 +54,11 @@ public enum ProblemType {
             Reach.ATTEMPTS,
             "GitHub no longer lists the student's repository, so pushes may be missing; give the token access to all"
                     + " repositories, or accept the problem if it was deleted or transferred"),
-    ONLY_OTHER_BRANCH(
-            Kind.INCOMPLETE,
-            Reach.ATTEMPTS,
-            "the default branch earns no points, but there is work on a branch that is not graded; have the student"
-                    + " merge it, and use `assay class retime` if that is late, or accept the problem"),
-    LATE_MERGE(
-            Kind.IMPLAUSIBLE,
-            Reach.ATTEMPTS,
-            "a late push may only merge work that was on time on another branch; if so, run `assay class retime` with"
-                    + " the branch's time, or else accept the problem to count it as late"),
-    STAFF_SUBMISSION(
-            Kind.CONFLICTING,
-            Reach.ATTEMPTS,
-            "staff changed the sources, and that push does not count; if it is the student's work, set the"
-                    + " grade in the course file, or have the student push a change and use `assay class retime` if"
-                    + " that is late; otherwise accept the problem"),
     RENAMED_REPOSITORY(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
             "a repository was renamed, so its earlier pushes count for one account and its later ones for another; if"
                     + " both are one student's, run `assay class link`, or else accept the problem"),
-    UNRECORDED_PUSH(
-            Kind.IMPLAUSIBLE,
-            Reach.ATTEMPTS,
-            "an attempt that could count looks late, but GitHub had no record of its push; check the repository's Activity page,"
-                    + " and run `assay class retime` or accept the problem"),
-    SEVERAL_REPOSITORIES(
-            Kind.CONFLICTING,
-            Reach.ATTEMPTS,
-            "the student has attempts in several repositories, and the last one counts; if it is the wrong one, set the"
-                    + " grade in the course file or have the student push again, and accept the problem once the right one counts"),
     UNREAD_GROUPS(
             Kind.STALE, Reach.LAB_ATTEMPTS, "the groups cannot be read; fix the file, or its path in the course file"),
     UNREAD_RUBRIC(
@@ -113,16 +75,6 @@ public enum ProblemType {
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
             "the lab has changed since grading; regrade it with `assay class update --regrade` or `assay class regrade --lab LAB`"),
-    UNREAD_TESTS(
-            Kind.STALE,
-            Reach.ATTEMPTS,
-            "the work was stored without the student's tests, before the lab graded them; restore the submitted files and"
-                    + " run `assay class update` (with --github for pushes), or accept the problem to grade it without tests"),
-    ACTION_BEFORE_GOALS(
-            Kind.STALE,
-            Reach.ATTEMPTS,
-            "a submission was read again because the lab now grades students' own tests, so its withdrawal or retiming no longer applies;"
-                    + " repeat that command, or use `assay class undo`"),
     OLD_COPY(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
@@ -135,36 +87,6 @@ public enum ProblemType {
     WORKSHEET_MISMATCH(
             Kind.STALE, Reach.ATTEMPTS, "the worksheet and the download are from different times; download both again"),
     NOT_IN_DOWNLOAD(Kind.INCOMPLETE, Reach.ATTEMPTS, PlatformStatus.ABSENT.forInstructor()),
-    NO_TIME(
-            Kind.INCOMPLETE,
-            Reach.ATTEMPTS,
-            "no submission time, so no late penalty applies; set the time with a worksheet, a roster with"
-                    + " a submitted_at column, or `assay class retime`"),
-    LATE_IN_CANVAS(
-            Kind.INCOMPLETE,
-            Reach.ATTEMPTS,
-            "marked LATE by Canvas, but there is no submission time, so no late penalty applies; set the"
-                    + " time with a roster or `assay class retime`, or write \"late\": \"canvas\" if Canvas deducts the penalty"),
-    CPU_TIME(
-            Kind.INCOMPLETE,
-            Reach.ATTEMPTS,
-            "a test was stopped at a limit that depends on the machine; run `assay class regrade --lab LAB`"
-                    + " on an idle machine, or accept the problem if the code is at fault"),
-    UNSUPPORTED_CALL(
-            Kind.INCOMPLETE,
-            Reach.ATTEMPTS,
-            "a test failed after a network call that Assay does not support, so the code may be correct; run the test with"
-                    + " plain JUnit, use `assay class correct` if it passes, and accept the problem in either case"),
-    FORBIDDEN_CALL(
-            Kind.INCOMPLETE,
-            Reach.ATTEMPTS,
-            "a forbidden call or an exit has cost points, and the code may be correct; allow the classes as `assay class"
-                    + " update` explains, get a copy to repair with its option --repair LAB/STUDENT, or accept the problem to release the grades as they are"),
-    LOWERED_SCORE(
-            Kind.CONFLICTING,
-            Reach.ATTEMPTS,
-            "a regrade has lowered a score, possibly by chance; keep the earlier scores with `assay class correct --lab LAB"
-                    + " --keep-scores --reason TEXT`, or accept the problem to release the lower ones"),
     NO_RUBRIC_POINTS(
             Kind.INCOMPLETE,
             Reach.POINTS,
@@ -249,25 +171,10 @@ public enum ProblemType {
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
             "a student's entry in the course file contradicts another one or the deadline; correct or remove it"),
-    CONTRADICTED_ACTION(
-            Kind.CONFLICTING,
-            Reach.ATTEMPTS,
-            "the file has given the submission another time since it was withdrawn or retimed; use `assay"
-                    + " class undo`, and repeat the command if it still applies"),
-    CHANGED_AFTER_WITHDRAWAL(
-            Kind.CONFLICTING,
-            Reach.ATTEMPTS,
-            "an upload has changed since a withdrawal, but no new number, time or commit shows that the student submitted"
-                    + " again; restore the withdrawn files, use `assay class withdraw` again, or accept the problem to count it"),
     ABOVE_MAXIMUM(
             Kind.IMPLAUSIBLE,
             Reach.POINTS,
             "above the lab's maximum; check the rubric, testPoints and maxPoints, or give a bonus as" + " extraCredit"),
-    BACKDATED_COMMIT(
-            Kind.IMPLAUSIBLE,
-            Reach.ATTEMPTS,
-            "the commit was not there when the repository was read after its date and after the deadline;"
-                    + " check when it was pushed, and use `assay class retime`"),
     OVERWRITTEN_ATTEMPT(
             Kind.IMPLAUSIBLE,
             Reach.ATTEMPTS,
@@ -279,16 +186,6 @@ public enum ProblemType {
             Reach.LAB_ATTEMPTS,
             "no submission can be graded, or most lack an assigned class; if they are for another lab, replace the file and use"
                     + " `assay class withdraw --run N` for each run that read it (see `assay class history`), or else accept the problem"),
-    UNUSED_CORRECTION(
-            Kind.INEFFECTIVE,
-            Reach.ATTEMPTS,
-            "a correction has no effect on the final grade, because its submission or test does not"
-                    + " count; set grade in the course file, or use `assay class undo`"),
-    OUTDATED_CORRECTION(
-            Kind.STALE,
-            Reach.ATTEMPTS,
-            "the computed points have changed since they were corrected; correct them again, or use"
-                    + " `assay class undo`"),
     LEFTOVER_POINTS(
             Kind.INEFFECTIVE,
             Reach.POINTS,
@@ -318,35 +215,6 @@ public enum ProblemType {
             Reach.LAB_ATTEMPTS,
             "no student is in a section that has a deadline; fix its name in sectionDue, or add a column named section"
                     + " to the file that classList names"),
-    UNCLEAR_SECTION(
-            Kind.CONFLICTING,
-            Reach.ATTEMPTS,
-            "the student's deadline is unclear; fix the class list, set the student's own due, give any lecture"
-                    + " {\"ignore\": true} in sections, or accept the problem to use their sections' latest"
-                    + " deadline, or the lab's if they have no section"),
-    UNDECLARED_SECTION(
-            Kind.CONFLICTING,
-            Reach.ATTEMPTS,
-            "a section is not declared; fix the class list, or add it to sections, with {\"ignore\": true} if it decides no deadline"),
-    CHANGED_SECTION(
-            Kind.STALE,
-            Reach.ATTEMPTS,
-            "a later change of section would change a grade; to keep the former deadline, paste the proposed entry under \"students\" in the"
-                    + " course file, or accept the problem to use the new section's"),
-    UNMOVED_SECTION(
-            Kind.STALE,
-            Reach.ATTEMPTS,
-            "due was extended, but the section's deadline was not; move it in sectionDue, or accept the problem if it stays"),
-    UNCLEAR_EXTENSION(
-            Kind.CONFLICTING,
-            Reach.ATTEMPTS,
-            "Moodle's later date may be its ordinary due date or an extension; for each student who has an"
-                    + " extension, paste the proposed entry under \"students\" in the course file, and accept the problem for the others"),
-    EARLIER_THAN_CANVAS(
-            Kind.STALE,
-            Reach.ATTEMPTS,
-            "the deadline has moved earlier since Canvas called the work on time; set the same date in Canvas and download"
-                    + " again, or accept the problem if the work is still on time"),
     RENAMED_ASSIGNMENT(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
@@ -361,6 +229,11 @@ public enum ProblemType {
             Kind.INCOMPLETE,
             Reach.LAB_POINTS,
             "everything that was read is withdrawn; replace the file and run `assay class update`, or use `assay class undo`"),
+    WITHHELD_BY_STAFF(
+            Kind.INCOMPLETE,
+            Reach.POINTS,
+            "staff have withheld this grade; `assay class explain` shows why, and removing withhold from the student's"
+                    + " entry in the course file releases it"),
     NO_ZERO_YET(
             "no 0 for missing work yet, because Assay cannot tell whether the submissions are complete; if you downloaded them"
                     + " after these students' deadline, run `assay class update --accept ID --reason Complete` with this id,"
@@ -372,7 +245,6 @@ public enum ProblemType {
             "the rubric is not declared, so Assay assumes this formula; check the proposed items, and paste them into the lab in the course file"),
     CHANGED_HINTS("hints have changed since grading; `assay class update --regrade` puts them into the feedback"),
     UNTOUCHED_TEMPLATE("no submission, because the repository still has the template's sources"),
-    OTHER_BRANCH("work on a branch that is not graded; it counts once it is merged into the default branch"),
     STAFF_PUSH("a push by staff after the deadline does not count"),
     UNKNOWN_PUSHER("the counted attempt is late, and another account pushed it; if that is a member of staff, add it to"
             + " staff in the lab's github block"),
@@ -380,8 +252,6 @@ public enum ProblemType {
             "dropped, but on a newer class list; if they have enrolled again, remove dropped from the course file, or undo the drop"),
     SEVERAL_SUBMITTERS(
             "members of a group have submitted work with different scores, and share one score; if it is a section, remove \"groups\" from the course file or the column group from the roster"),
-    CHANGED_UPLOAD("the code has changed, but its row has kept its time; fix the time if this is a resubmission,"
-            + " and ignore this if the code was only read again because the lab now grades students' own tests"),
     SIMILAR_ITEMS("two rubric items with similar names both count; check the spelling"),
     IGNORED_COLUMNS("rubric columns with numbers do not count; if one holds points, declare it in the lab's items"),
     LAB_NOT_FOUND("the lab's folder is gone, so Assay cannot tell whether it has changed; set ASSAY_LABS to its pack"),
@@ -410,22 +280,9 @@ public enum ProblemType {
     PARTIAL_RESUBMISSION(
             "a resubmission lacks a class that the previous attempt had, and was graded without that work"),
     BROKEN_COPY("a spare copy of the work does not compile, and was ignored"),
-    POSSIBLY_UNTESTED(
-            "some of this work was not tested, and its grade is not withheld; to fix it, run `assay class update"
-                    + " --repair LAB/STUDENT`, edit the copy in repairs/, and update again"),
     ATTEMPT_AFTER_REPAIR("submitted again since a repair, which applies only to the earlier attempt"),
     UNGRADABLE("cannot be graded"),
     TOO_LATE("too late to count");
-
-    /** Every kind except a note blocks the grades that it reaches. */
-    public enum Kind {
-        INCOMPLETE,
-        STALE,
-        CONFLICTING,
-        IMPLAUSIBLE,
-        INEFFECTIVE,
-        NOTE
-    }
 
     /** What a problem puts in doubt. Doubtful attempts also put free late days in doubt, and so later labs. */
     enum Reach {
@@ -437,9 +294,9 @@ public enum ProblemType {
         LAB_ATTEMPTS
     }
 
-    final Kind kind;
+    private final Kind kind;
     final Reach reach;
-    final String text;
+    private final String text;
 
     /** A note, which withholds nothing. */
     ProblemType(String text) {
@@ -452,7 +309,18 @@ public enum ProblemType {
         this.text = text;
     }
 
-    /** Whether an instructor can accept it. Work that was not read, graded or declared cannot be accepted. */
+    @Override
+    public Kind kind() {
+        return kind;
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+
+    /** Work that was not read, graded or declared cannot be accepted. */
+    @Override
     public boolean isAcceptable() {
         return switch (this) {
             case UNGRADED,
@@ -463,15 +331,11 @@ public enum ProblemType {
                     UNREAD_RUBRIC,
                     UNREAD_REPAIR,
                     UNDECLARED_RUBRIC,
+                    WITHHELD_BY_STAFF,
                     OTHER_SETTINGS -> false;
             case NO_ZERO_YET, SKIPPED_ENTRY -> true;
             default -> kind != Kind.NOTE;
         };
-    }
-
-    /** False for a note that only says that a rule of the course was applied. */
-    public boolean needsAttention() {
-        return this != LATER_DEADLINE && this != TOO_LATE;
     }
 
     /** Whether another person's submission may count for the student, who then must not see it. */

@@ -9,11 +9,12 @@ import dev.assay.grader.io.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -23,7 +24,8 @@ final class Problems {
     private static final int EVIDENCE_DIGITS = 16;
 
     private final Set<String> accepted = new HashSet<>();
-    private final Map<String, Map<ProblemType, Found>> cases = new TreeMap<>();
+    private static final Comparator<ProblemReason> ORDER = Comparator.comparingInt(ProblemReason.all()::indexOf);
+    private final Map<String, Map<ProblemReason, Found>> cases = new TreeMap<>();
 
     private final Map<String, String> renames;
 
@@ -73,11 +75,22 @@ final class Problems {
             Evidence evidence) {
         if (!isAccepted(type, labId, studentId, evidence)) {
             String digest = digest(type, labId, studentId, evidence.text());
-            Found found = cases.computeIfAbsent(labId, _ -> new EnumMap<>(ProblemType.class))
-                    .computeIfAbsent(type, _ -> new Found(new LinkedHashSet<>(), new HashSet<>()));
-            found.cases().add(new Problem.Case(studentId, description, digest));
-            found.students().addAll(affected);
+            add(type, labId, new Problem.Case(studentId, description, digest, Set.of()), affected);
         }
+    }
+
+    /** Adds a doubt that matters. */
+    void add(OpenDoubt doubt, String description) {
+        String studentId = doubt.mark().student().id();
+        Problem.Case one = new Problem.Case(studentId, description, digest(doubt), doubt.labs());
+        add(doubt.reason(), doubt.mark().labId(), one, List.of(studentId));
+    }
+
+    private void add(ProblemReason type, String labId, Problem.Case one, List<String> affected) {
+        Found found = cases.computeIfAbsent(labId, _ -> new HashMap<>())
+                .computeIfAbsent(type, _ -> new Found(new LinkedHashSet<>(), new HashSet<>()));
+        found.cases().add(one);
+        found.students().addAll(affected);
     }
 
     /** Adds a case, and returns whether the instructor has accepted it. */
@@ -94,7 +107,18 @@ final class Problems {
                                 one.getKey(), labId, attempt.student().id(), one.getValue()));
     }
 
-    boolean isAccepted(ProblemType type, String labId, String studentId, Evidence evidence) {
+    boolean isAccepted(ProblemReason type, String labId, String studentId, Evidence evidence) {
+        return !accepted.isEmpty()
+                && acceptance(type, labId, studentId, evidence).isPresent();
+    }
+
+    /** Whether an {@link #acceptance} has not been undone. */
+    boolean isInForce(String acceptance) {
+        return accepted.contains(acceptance);
+    }
+
+    /** The digest under which a case is accepted; empty if it is not. */
+    Optional<String> acceptance(ProblemReason type, String labId, String studentId, Evidence evidence) {
         List<String> names = new ArrayList<>(List.of(labId));
         Set<String> texts = new HashSet<>(Set.of(evidence.text()));
         renames.forEach((former, name) -> {
@@ -105,22 +129,32 @@ final class Problems {
         });
         return names.stream()
                 .flatMap(name -> texts.stream().map(text -> digest(type, name, studentId, text)))
-                .anyMatch(accepted::contains);
+                .filter(accepted::contains)
+                .findFirst();
     }
 
-    private static String digest(ProblemType type, String labId, String studentId, String evidence) {
+    /** The evidence of a doubt's case. */
+    static String digest(OpenDoubt doubt) {
+        Mark mark = doubt.mark();
+        return digest(
+                doubt.reason(),
+                mark.labId(),
+                mark.student().id(),
+                doubt.evidence().text());
+    }
+
+    private static String digest(ProblemReason type, String labId, String studentId, String evidence) {
         return Sha256.hex(String.join("\n", type.name(), labId, studentId, evidence)
                         .getBytes(StandardCharsets.UTF_8))
                 .substring(0, EVIDENCE_DIGITS);
     }
 
-    /** Blocking problems first. */
+    /** By lab, and then by reason. */
     List<Problem> all() {
         List<Problem> all = new ArrayList<>();
-        cases.forEach((labId, byType) -> byType.forEach(
-                (type, found) -> all.add(new Problem(type, labId, List.copyOf(found.cases()), found.students()))));
-        return all.stream()
-                .sorted(Comparator.comparing(problem -> !problem.isBlocking()))
-                .toList();
+        cases.forEach((labId, byType) -> byType.forEach((type, found) ->
+                all.add(new Problem(type, labId, List.copyOf(found.cases()), found.students(), false))));
+        all.sort(Comparator.comparing(Problem::labId).thenComparing(Problem::type, ORDER));
+        return all;
     }
 }

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Gives students the deadlines of their sections. {@link DeadlineChecks} reports where that is in doubt. */
+/** Gives students the deadlines of their sections. {@link DeadlineDoubts} reads where that is in doubt. */
 final class Sections {
     /** Canvas writes a student's sections as "A and B" or "A, B, and C". */
     private static final String SEPARATOR = ",\\s+and\\s+|\\s*[,;]\\s*|\\s+and\\s+";
@@ -35,6 +35,9 @@ final class Sections {
 
     /** The sections that have students now. */
     final Set<String> present;
+
+    /** The sections that have ever had students. */
+    final Set<String> used;
 
     private final Ledger ledger;
     private final Pattern nextName;
@@ -58,6 +61,9 @@ final class Sections {
         present = names(ledger.classList().people().stream()
                 .flatMap(one -> ledger.sections(one).stream())
                 .toList());
+        used = names(history.values().stream()
+                .flatMap(list -> list.values().stream().flatMap(Set::stream))
+                .collect(Collectors.toSet()));
     }
 
     /** The sections that have their own deadline in a lab. */

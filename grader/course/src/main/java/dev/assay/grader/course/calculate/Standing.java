@@ -49,12 +49,25 @@ public record Standing(
         return with(attempts.stream().filter(isKept).toList(), readUntil);
     }
 
-    Standing replacing(Attempt attempt, Attempt replacement) {
-        return with(
-                attempts.stream()
-                        .map(one -> one.equals(attempt) ? replacement : one)
-                        .toList(),
-                readUntil);
+    Standing withAttempts(List<Attempt> others) {
+        return with(others, readUntil);
+    }
+
+    /** The same work under another platform deadline and other points. */
+    Standing under(Optional<Instant> platformDeadline, CourseFile.LabSettings settings) {
+        return new Standing(
+                platformDeadline,
+                isLocalClock,
+                settings,
+                manualPoints,
+                setGrade,
+                facts,
+                attempts,
+                isWaiting,
+                whyNothing,
+                readUntil,
+                accepted,
+                upgraded);
     }
 
     Standing withReadUntil(Optional<Instant> time) {

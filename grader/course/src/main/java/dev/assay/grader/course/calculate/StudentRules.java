@@ -29,6 +29,7 @@ final class StudentRules {
     private final Collection<String> labs;
     private final Problems problems;
     private final Map<String, Map<String, CourseFile.SetGrade>> grades = new HashMap<>();
+    private final Map<String, Map<String, String>> withheld = new HashMap<>();
     private final Policy policy;
 
     /** @param labs the ids that a rule may name */
@@ -89,6 +90,7 @@ final class StudentRules {
 
     private void readCourseEntry(String text, CourseFile.StudentSettings student) {
         student.grades().forEach((lab, grade) -> put(grades, text, lab, grade, (_, last) -> last));
+        student.withheld().forEach((lab, reason) -> put(withheld, text, lab, reason, (_, last) -> last));
         boolean isOnlyInRubric = ledger.hasLeftUnlisted(text)
                 && ledger.rubrics().values().stream()
                         .flatMap(Rubric::cells)
@@ -231,6 +233,11 @@ final class StudentRules {
 
     Optional<CourseFile.SetGrade> setGrade(String labId, String studentId) {
         return Optional.ofNullable(grades.getOrDefault(studentId, Map.of()).get(labId));
+    }
+
+    /** The reason for which the course file withholds a grade; empty if it does not. */
+    Optional<String> withheld(String labId, String studentId) {
+        return Optional.ofNullable(withheld.getOrDefault(studentId, Map.of()).get(labId));
     }
 
     Stream<String> labsWithSetGrades() {

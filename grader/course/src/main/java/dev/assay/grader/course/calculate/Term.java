@@ -6,11 +6,13 @@ import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Fact;
-import dev.assay.grader.course.model.LateRule;
+import dev.assay.grader.course.model.LoweredScore;
 import dev.assay.grader.course.model.Membership;
 import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Push;
+import dev.assay.grader.course.model.Release;
+import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.StoredScore;
@@ -28,7 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,9 +43,11 @@ public final class Term {
     private final Ledger ledger;
     private final Policy policy;
     private final Sections sections;
-    private final List<Problem> problems;
-    private final List<UntestedWork> untested = new ArrayList<>();
-    private final Map<String, StandardRuntimeChecks> standardRuntime = new HashMap<>();
+    private final StudentRules rules;
+    private final Withholding withholding;
+    private final InheritedGrades inherited;
+    private final List<OpenDoubt> doubts = new ArrayList<>();
+    private final Map<ReportedGrade.Key, Inquiry> inquiries = new LinkedHashMap<>();
     private final Map<String, List<Mark>> byLab = new LinkedHashMap<>();
     private final Map<String, List<Mark>> byStudent = new LinkedHashMap<>();
 
@@ -68,11 +72,11 @@ public final class Term {
         Set<String> known = new TreeSet<>(installedLabs);
         known.addAll(ledger.labs());
         listed.keySet().stream()
-                .filter(lab -> listed.get(lab).withholdsDoubtful())
+                .filter(lab -> listed.get(lab).hasGradingFields())
                 .forEach(known::add);
         known.removeIf(lab -> !ledger.replacements(lab).isEmpty());
         sections = new Sections(ledger, stated);
-        StudentRules rules = new StudentRules(ledger, stated, sections, known, found);
+        rules = new StudentRules(ledger, stated, sections, known, found);
         policy = rules.policy();
 
         Map<String, ManualPoints> manual = new HashMap<>();
@@ -101,7 +105,7 @@ public final class Term {
                 policyFile,
                 manual.keySet(),
                 ledger.students(),
-                (lab, student) -> standing(lab, student, manual.get(lab), rules, found))) {
+                (lab, student) -> standing(lab, student, manual.get(lab), found))) {
             Mark mark = withAcceptedZero(calculated, policyFile, found);
             byLab.computeIfAbsent(mark.labId(), _ -> new ArrayList<>()).add(mark);
             byStudent
@@ -113,20 +117,24 @@ public final class Term {
         people.checkAccounts(labs());
         Stream.concat(Stream.of(""), listed.keySet().stream())
                 .forEach(lab -> new LabChecks(ledger, policy, lab, found).checkFiles(byLab.containsKey(lab)));
+        findDoubts(found);
         byLab.forEach((lab, marks) -> {
             List<Mark> calculated = marks.stream()
                     .filter(mark -> !mark.isExcused() && !mark.isSet())
                     .toList();
             LabChecks checks = new LabChecks(ledger, policy, lab, found);
             checks.checkGrades(calculated);
-            standardRuntime.put(lab, new StandardRuntimeChecks(ledger, lab, found));
+            PushChecks pushes = new PushChecks(ledger, lab, found);
+            List<Attempt> untested = doubts(lab, Set.of()).untested().stream()
+                    .map(UntestedWork::attempt)
+                    .toList();
             for (Mark mark : calculated) {
-                BiPredicate<Attempt, Attempt> wouldRise =
-                        (attempt, other) -> Calculation.wouldRise(policy, mark, attempt, other, freeDaysBefore(mark));
-                checks.checkUnsupportedCalls(mark, wouldRise);
-                standardRuntime.get(lab).check(mark, wouldRise);
-                untested.addAll(UntestedWork.check(
-                        mark, wouldRise, attempt -> StandardRuntimeChecks.predatesChecks(ledger, lab, attempt), found));
+                pushes.check(inquiry(mark));
+                new UploadNotes(ledger, mark, found).add(untested);
+            }
+            for (Mark mark : marks) {
+                rules.withheld(lab, mark.student().id())
+                        .ifPresent(_ -> found.add(ProblemType.WITHHELD_BY_STAFF, lab, mark.student()));
             }
             marks.forEach(checks::checkMaximum);
             manual.get(lab).check(calculated, settings(lab));
@@ -134,8 +142,40 @@ public final class Term {
             new ReusedDownloads(ledger, labs(), lab).check(calculated, found);
             people.checkGroups(lab);
         });
-        new DeadlineChecks(ledger, sections, policy, found).check(labs(), byStudent);
-        problems = found.all();
+        Withholding strict = new Withholding(policy, byStudent, found.all());
+        inherited = new InheritedGrades(ledger, doubts, strict);
+        Map<ReportedGrade.Key, Predicate<Problem.Case>> spared = new ConcurrentHashMap<>();
+        withholding = !inherited.mayExist()
+                ? strict
+                : strict.sparing(mark -> mark.isExcused()
+                        ? _ -> false
+                        : spared.computeIfAbsent(key(mark), _ -> inherited.spared(inquiry(mark))));
+    }
+
+    private void findDoubts(Problems found) {
+        DeadlineProposals proposals = new DeadlineProposals(ledger, sections, policy);
+        proposals.checkNames(labs(), found);
+        Map<String, LabPushes> pushes = new HashMap<>();
+        labs().forEach(lab -> pushes.put(lab, new LabPushes(ledger, lab)));
+        for (List<Mark> marks : byStudent.values()) {
+            List<Inquiry> grades = marks.stream()
+                    .filter(mark -> !mark.isExcused())
+                    .map(mark -> new Inquiry(ledger, policy, sections, found, pushes.get(mark.labId()), marks, mark))
+                    .toList();
+            grades.forEach(grade -> inquiries.put(key(grade.mark()), grade));
+            List<OpenDoubt> open = Doubts.of(grades);
+            open.forEach(one -> found.add(one, one.describe(proposals.entry(one, open), marks)));
+            doubts.addAll(open);
+        }
+        proposals.addDeclarations(doubts, found);
+    }
+
+    private static ReportedGrade.Key key(Mark mark) {
+        return new ReportedGrade.Key(mark.labId(), mark.student().id());
+    }
+
+    private Inquiry inquiry(Mark mark) {
+        return inquiries.get(key(mark));
     }
 
     /** Only the instructor can say that a download is complete, and that nothing skipped in it is a student's work. */
@@ -187,27 +227,50 @@ public final class Term {
         }
     }
 
-    private int freeDaysBefore(Mark mark) {
-        return policy.freeDaysOf(mark.student().id())
-                - byStudent.get(mark.student().id()).stream()
-                        .takeWhile(other -> !other.labId().equals(mark.labId()))
-                        .mapToInt(Mark::freeDays)
-                        .sum();
+    /** What is behind a lab's open doubts. */
+    public OpenDoubts doubts(String labId) {
+        return doubts(
+                labId,
+                problems().stream()
+                        .filter(Problem::isSpared)
+                        .flatMap(problem -> problem.cases().stream().map(Problem.Case::evidence))
+                        .collect(Collectors.toSet()));
     }
 
-    /** The attempts in a lab that withhold a grade because they were not tested. */
-    public List<UntestedWork> untested(String labId) {
-        return untested.stream().filter(one -> one.mark().labId().equals(labId)).toList();
+    private OpenDoubts doubts(String labId, Set<String> spared) {
+        return new OpenDoubts(
+                ledger,
+                doubts.stream().filter(one -> one.mark().labId().equals(labId)).toList(),
+                spared);
     }
 
-    /** What is behind a lab's open problems with forbidden calls and lowered scores; empty if it has no grades. */
-    public Optional<StandardRuntimeChecks> standardRuntimeChecks(String labId) {
-        return Optional.ofNullable(standardRuntime.get(labId));
+    /**
+     * What to record when the grades of these labs are released. After an upgrade, the first call also has the grades
+     * that were released before it, in all labs.
+     */
+    public List<Release.Row> releases(Collection<String> labIds) {
+        List<Release.Row> rows = new ArrayList<>();
+        for (Inquiry grade : inquiries.values()) {
+            Optional<Release.Row> earlier = inherited.areRecorded() ? Optional.empty() : inherited.derive(grade);
+            if (earlier.isPresent()) {
+                rows.add(earlier.get());
+            } else if (labIds.contains(grade.labId()) && !isWithheld(grade.mark())) {
+                ReleasedGrades.rows(grade).forEach(rows::add);
+            }
+        }
+        return rows;
+    }
+
+    /** Why staff have withheld a grade in the course file; empty if they have not. Students must not see this. */
+    public Optional<String> withheldByStaff(Mark mark) {
+        return rules.withheld(mark.labId(), mark.student().id());
     }
 
     /** The scores of an attempt's graded sources that regrades have lowered, oldest first. */
     public List<StoredScore> loweredScores(String labId, Attempt attempt) {
-        return ledger.loweredScores(labId, attempt.graded().digest());
+        return ledger.loweredScores(labId, attempt.student(), attempt.graded().digest()).stream()
+                .map(LoweredScore::score)
+                .toList();
     }
 
     private Set<String> labsWithPoints() {
@@ -235,7 +298,7 @@ public final class Term {
                         .isPresent();
     }
 
-    private Standing standing(String labId, Student student, ManualPoints manual, StudentRules rules, Problems found) {
+    private Standing standing(String labId, Student student, ManualPoints manual, Problems found) {
         Person person = ledger.classList().withId(student.id()).orElseThrow();
         List<Step> facts = new ArrayList<>();
         List<Membership> rows = ledger.memberships(labId, person);
@@ -257,10 +320,6 @@ public final class Term {
             } else {
                 counted.add(one);
             }
-        }
-        if (rules.setGrade(labId, student.id()).isEmpty()
-                && !policy.of(student.id()).excused().contains(labId)) {
-            counted.forEach(withdrawals::check);
         }
         Set<String> accounts =
                 counted.stream().map(one -> one.stored().account()).collect(Collectors.toSet());
@@ -365,7 +424,12 @@ public final class Term {
 
     /** The same, and whether exports withhold it. */
     public String cellWithState(Mark mark) {
-        return cell(mark) + (isWithheld(mark) && mark.points().isPresent() ? " (withheld)" : "");
+        return cell(mark, isWithheld(mark));
+    }
+
+    /** The same for a grade that is known to be withheld or released. */
+    public static String cell(Mark mark, boolean isWithheld) {
+        return cell(mark) + (isWithheld && !mark.isWaiting() ? " (withheld)" : "");
     }
 
     /** How many days late work at this time would be for the student of a final grade; 0 if it would be on time. */
@@ -404,36 +468,12 @@ public final class Term {
 
     /** All open problems, the blocking ones first. */
     public List<Problem> problems() {
-        return problems;
+        return withholding.problems();
     }
 
     /** The problems that concern a grade, including those in earlier labs that could change its free late days. */
     public List<Problem> problemsOf(Mark mark) {
-        LateRule rule = policy.lateIn(mark.labId());
-        boolean needsFreeDays = mark.daysLate() > 0
-                && rule.penalty(1) > 0
-                && !mark.isSet()
-                && Math.min(rule.maxFreeDays(), policy.freeDaysOf(mark.student().id())) > 0;
-        List<Mark> earlier = byStudent.get(mark.student().id()).stream()
-                .takeWhile(other -> !other.labId().equals(mark.labId()))
-                .toList();
-        return problems.stream()
-                .filter(problem -> reaches(problem, mark)
-                        || (needsFreeDays
-                                && problem.type().reach != ProblemType.Reach.POINTS
-                                && problem.type().reach != ProblemType.Reach.LAB_POINTS
-                                && earlier.stream().anyMatch(other -> reaches(problem, other))))
-                .toList();
-    }
-
-    private boolean reaches(Problem problem, Mark mark) {
-        boolean isNamed = problem.students().contains(mark.student().id());
-        return (problem.labId().isEmpty() || problem.labId().equals(mark.labId()))
-                && switch (problem.type().reach) {
-                    case POINTS, ATTEMPTS -> isNamed;
-                    case OWNER -> isNamed || (mark.attempt().isEmpty() && !mark.isSet() && !mark.isExcused());
-                    case LAB_POINTS, LAB_ATTEMPTS -> true;
-                };
+        return withholding.problemsOf(mark);
     }
 
     /** Whether a problem names most of the class, and too many students to list. */
@@ -441,13 +481,13 @@ public final class Term {
         long named = problem.namedStudents();
         List<Mark> all = problem.labId().isEmpty() ? marks() : marks(problem.labId());
         return named > MAX_LISTED
-                && problem.type() != ProblemType.FORBIDDEN_CALL
+                && problem.type() != DoubtReason.FORBIDDEN_CALL
                 && 2 * named > all.stream().map(Mark::student).distinct().count();
     }
 
     /** Whether exports and feedback leave a grade out. */
     public boolean isWithheld(Mark mark) {
-        return mark.lab().withholdsDoubtful() && problemsOf(mark).stream().anyMatch(Problem::isBlocking);
+        return problemsOf(mark).stream().anyMatch(Problem::isBlocking);
     }
 
     /** The grades of a lab as exports and feedback show them. */
@@ -458,8 +498,8 @@ public final class Term {
     }
 
     private Mark withheld(Mark mark) {
-        boolean isShared =
-                problemsOf(mark).stream().noneMatch(problem -> problem.type().doubtsOwnership());
+        boolean isShared = problemsOf(mark).stream()
+                .noneMatch(problem -> problem.type() instanceof ProblemType type && type.doubtsOwnership());
         return mark.withheld(attempt -> isShared
                 || ledger.classList()
                         .owner(attempt.stored().account())
@@ -473,21 +513,22 @@ public final class Term {
     public List<Problem> news() {
         Set<String> shown = new HashSet<>(
                 List.of(ledger.setting("", Setting.SHOWN_NOTES).orElse("").split(" ", -1)));
-        return problems.stream()
+        return problems().stream()
                 .map(problem -> problem.isBlocking()
-                                || problem.type().isAcceptable()
+                                || (problem.type().isAcceptable() && !problem.isSpared())
                                 || (problem.type() == ProblemType.ASSUMED_RUBRIC
-                                        && problems.stream()
+                                        && problems().stream()
                                                 .anyMatch(other -> other.type() == ProblemType.DOUBTFUL_ITEM
                                                         && other.labId().equals(problem.labId())))
                         ? problem
-                        : new Problem(
-                                problem.type(),
-                                problem.labId(),
+                        : problem.with(
                                 problem.cases().stream()
-                                        .filter(one -> !shown.contains(one.evidence()))
+                                        .filter(one -> problem.isSpared()
+                                                ? problem.cases().stream()
+                                                        .anyMatch(any -> !shown.contains(any.evidence()))
+                                                : !shown.contains(one.evidence()))
                                         .toList(),
-                                problem.students()))
+                                problem.isSpared()))
                 .filter(problem -> !problem.cases().isEmpty())
                 .toList();
     }
@@ -503,7 +544,7 @@ public final class Term {
 
     /** A line for each problem, except for the notes that only say that a rule was applied. */
     public List<String> attention() {
-        return problems.stream()
+        return problems().stream()
                 .filter(one -> one.type().needsAttention())
                 .map(Problem::describe)
                 .toList();

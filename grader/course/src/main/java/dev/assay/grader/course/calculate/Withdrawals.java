@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Doubts the uploads that follow a student's withdrawal, until a platform or staff confirm a resubmission. */
 final class Withdrawals {
-    private static final ProblemType TYPE = ProblemType.CHANGED_AFTER_WITHDRAWAL;
+    private static final DoubtReason TYPE = DoubtReason.CHANGED_AFTER_WITHDRAWAL;
 
     private final Ledger ledger;
     private final String labId;
@@ -35,11 +35,6 @@ final class Withdrawals {
                 .filter(entry -> entry.decision() instanceof Decision.Withdraw)
                 .toList();
         isWithdrawn = withdrawals.isEmpty() ? Map.of() : ledger.deliveries(labId, student.id());
-    }
-
-    /** Adds the problem if the attempt is in doubt. */
-    void check(Attempt attempt) {
-        doubt(attempt).ifPresent(evidence -> problems.add(TYPE, labId, student, attempt.source(), evidence));
     }
 
     boolean isAccepted(Attempt attempt) {
@@ -63,7 +58,8 @@ final class Withdrawals {
                 || before(last).noneMatch(one -> one.run().source().name().equals(name));
     }
 
-    private Optional<Evidence> doubt(Attempt attempt) {
+    /** Empty if the attempt is not in doubt. */
+    Optional<Evidence> doubt(Attempt attempt) {
         Run first = attempt.provenance().firstRun();
         return withdrawals.reversed().stream()
                 .filter(withdrawal -> follows(first, withdrawal))

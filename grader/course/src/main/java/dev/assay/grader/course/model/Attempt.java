@@ -2,6 +2,7 @@ package dev.assay.grader.course.model;
 
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.score.Scorecard;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -55,31 +56,52 @@ public record Attempt(
         return Receipt.work(stored, receipt);
     }
 
-    /** The attempt as it would be if it passed every test. */
-    public Attempt withFullScore() {
-        StoredScore full = new StoredScore(
-                score().labTitle(),
-                true,
-                score().max(),
-                score().max(),
+    /** An attempt that was never submitted, such as the work on a branch, as it would count. */
+    public static Attempt hypothetical(Student student, String digest, Instant time, StoredScore score) {
+        Run run = new Run(0, Source.of("", Source.Role.COMMAND, "", Optional.empty()), 0, Optional.of(time), true, 0);
+        GradeKey key = new GradeKey(digest, GradeInputs.ofKey("", "", ""));
+        return new Attempt(
+                student,
+                new Submission(student.id(), digest, Optional.of(time), "git:", 0, 0),
+                new StoredGrade(key, "", score, new StoredGrade.Cost(0, 0), Map.of()),
+                new Provenance(run, run, false, Optional.empty(), false, false),
+                Optional.empty(),
+                Optional.empty(),
                 List.of(),
                 Optional.empty(),
-                score().isMetered());
-        return with(full, List.of());
+                Optional.empty(),
+                "",
+                Map.of());
+    }
+
+    /** The attempt as it would be with other corrections. */
+    public Attempt withCorrections(List<Correction> others) {
+        return with(score(), others, retiming);
+    }
+
+    /** The attempt as it would be if it had been submitted at another time. */
+    public Attempt at(Instant time) {
+        Decision retime = new Decision.Retime(reference("", stored.account()), time);
+        return with(score(), corrections, Optional.of(new Entry(0, time, "", retime)));
+    }
+
+    /** Whether both stand for the same upload or commit, whatever their scores and decisions are. */
+    public boolean isSameAs(Attempt other) {
+        return stored.equals(other.stored) && upload.equals(other.upload);
     }
 
     /** The attempt as it would be with another computed score. */
     public Attempt withScore(StoredScore other) {
-        return with(other, corrections);
+        return with(other, corrections, retiming);
     }
 
-    private Attempt with(StoredScore score, List<Correction> kept) {
+    private Attempt with(StoredScore score, List<Correction> kept, Optional<Entry> time) {
         return new Attempt(
                 student,
                 stored,
                 new StoredGrade(grade.key(), grade.digest(), score, grade.cost(), grade.chains()),
                 provenance,
-                retiming,
+                time,
                 withdrawal,
                 kept,
                 receipt,

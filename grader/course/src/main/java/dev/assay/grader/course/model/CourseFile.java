@@ -6,8 +6,10 @@ import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.score.Scorecard;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -84,8 +86,7 @@ public record CourseFile(
      * @param submissions downloads and rosters
      * @param items what the rubric gives points for; empty if the titles of its columns decide
      * @param github where on GitHub its submissions are; empty if they are not there
-     * @param withholdsDoubtful whether the lab uses a field that version 0.1.0 did not have, so that exports may
-     *     withhold its doubtful grades without breaking a released workflow
+     * @param hasGradingFields whether the entry says how its work is collected or marked, so that its name is no typo
      */
     public record LabSettings(
             Optional<String> lab,
@@ -105,7 +106,7 @@ public record CourseFile(
             List<Path> rubric,
             List<RubricItem> items,
             Optional<GitHubSettings> github,
-            boolean withholdsDoubtful) {
+            boolean hasGradingFields) {
         /** For a lab that no course file lists. */
         public static final LabSettings DEFAULT = new LabSettings(
                 Optional.empty(),
@@ -131,6 +132,29 @@ public record CourseFile(
         public String titleOf(String name, LabManifest manifest) {
             return title.orElse(
                     name.equals(manifest.id()) ? manifest.title() : "%s (%s)".formatted(manifest.title(), name));
+        }
+
+        /** The same settings on another scale, in hundredths of a point. */
+        public LabSettings withPoints(int ofTests, int max) {
+            return new LabSettings(
+                    lab,
+                    title,
+                    formerly,
+                    steps,
+                    notes,
+                    sectionDue,
+                    overrides,
+                    groups,
+                    ofTests,
+                    max,
+                    column,
+                    repositoryPrefix,
+                    submissions,
+                    worksheet,
+                    rubric,
+                    items,
+                    github,
+                    hasGradingFields);
         }
 
         /** A scorecard with that title, on the scale of the tests' points if they have any. */
@@ -164,8 +188,13 @@ public record CourseFile(
      * @param grades by lab id
      * @param accounts further ids of the student
      * @param dropped why the student has left the course; empty if they have not
+     * @param withheld why staff withhold a grade, by lab id; only staff may see the reason
      */
-    public record StudentSettings(Map<String, SetGrade> grades, List<String> accounts, Optional<String> dropped) {}
+    public record StudentSettings(
+            Map<String, SetGrade> grades,
+            List<String> accounts,
+            Optional<String> dropped,
+            Map<String, String> withheld) {}
 
     /**
      * A final grade that the instructor has set, in hundredths of a point.
@@ -187,6 +216,23 @@ public record CourseFile(
     /** What a lab is worth, in hundredths of a point. */
     public int maxPoints(String labId) {
         return lab(labId).orElse(LabSettings.DEFAULT).maxPoints();
+    }
+
+    /** The last punctual moment under each deadline that a student could have in an assignment, extensions included. */
+    public List<Instant> possibleCutoffs(String name) {
+        List<ZonedDateTime> regular = new ArrayList<>(
+                lab(name).orElse(LabSettings.DEFAULT).sectionDue().values());
+        Optional.ofNullable(policy.due().get(name)).ifPresent(regular::add);
+        List<ZonedDateTime> all = new ArrayList<>(regular);
+        for (Policy.Exceptions student : policy.students().values()) {
+            List<ZonedDateTime> own =
+                    student.due().containsKey(name) ? List.of(student.due().get(name)) : regular;
+            own.forEach(due -> all.add(due.plusDays(student.extraDays().getOrDefault(name, 0))));
+        }
+        return all.stream()
+                .map(due -> due.toInstant().plus(policy.lateIn(name).grace()))
+                .distinct()
+                .toList();
     }
 
     /** The id of the lab that an assignment uses. It is the name itself unless the entry has the field {@code lab}. */

@@ -110,6 +110,13 @@ public sealed interface Decision {
      */
     record Accept(String problem, List<String> evidence) implements Decision {}
 
+    /**
+     * A score was examined with {@code class dispute}. This changes nothing.
+     *
+     * @param isConfirmed whether the regrade gave the same result
+     */
+    record Disputed(String labId, String account, String testId, boolean isConfirmed) implements Decision {}
+
     /** An earlier entry no longer applies. */
     record Undo(long entry) implements Decision {}
 

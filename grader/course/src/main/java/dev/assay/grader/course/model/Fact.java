@@ -40,7 +40,7 @@ public record Fact(String account, Kind kind, String value) {
         EXTENSION,
         /** The {@link Receipt} for one of the account's uploads. */
         RECEIPT,
-        /** A line for each {@link UnmergedBranch} of the student's clone. */
+        /** A line for each {@link CloneFinding} in the student's clones. */
         UNMERGED_BRANCHES,
         /** A {@link PlatformStatus}. */
         STATUS,

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param isLeftOver whether a later reading of the same file no longer has it
  * @param absentAt when the student's work was last read without this code; empty if it was there from the start
  * @param isWorksheetMismatched whether its time changed while the download did not, or the reverse
- * @param isOverwritten whether its roster row had other code with the same path and time
+ * @param isOverwritten whether an earlier run had another upload with the same path and time
  */
 public record Provenance(
         Run run,

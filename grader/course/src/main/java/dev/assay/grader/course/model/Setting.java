@@ -36,6 +36,12 @@ public record Setting(String labId, String name) {
     /** The number of the last action before the upgrade to schema 11; absent if there was none. */
     public static final String LAST_ACTION_OF_SCHEMA_10 = "last action of schema 10";
 
+    /** The number of the last run before the upgrade to schema 12; absent if there was none. */
+    public static final String LAST_RUN_OF_SCHEMA_11 = "last run of schema 11";
+
+    /** Set from the upgrade to schema 12 until the grades that were released before it have been recorded. */
+    public static final String INHERITS_RELEASES = "inherits releases";
+
     /** The classes that students have to write, as {@link #words}. Uploads are read again when they change. */
     public static final String ASSIGNED_CLASSES = "assigned classes";
 
@@ -45,7 +51,7 @@ public record Setting(String labId, String name) {
     /** The evidence of the notes that were open at the last update, separated by spaces. */
     public static final String SHOWN_NOTES = "shown notes";
 
-    /** The test scores before the last regrade that lowered grades, as {@link #words} of the form FINGERPRINT=HUNDREDTHS. */
+    /** The test scores that a regrade of version 0.10.0 has lowered, as {@link #words} of the form FINGERPRINT=HUNDREDTHS. */
     public static final String EARLIER_SCORES = "earlier scores";
 
     /** When the last complete listing of a lab's repositories on GitHub began, as an ISO instant. */
@@ -76,6 +82,11 @@ public record Setting(String labId, String name) {
     /** Set if the scores under a lab digest are from before the last change of overrides or course key. */
     public static String outdated(String labDigest) {
         return "outdated " + labDigest;
+    }
+
+    /** For sources that have no receipt: a line with the unwritten classes, and then one for each doubt of the intake. */
+    public static String audit(String digest) {
+        return "problem with sources " + digest;
     }
 
     /** The digest of the first recorded version of a lab that differs at most in its hints from the one with this digest. */

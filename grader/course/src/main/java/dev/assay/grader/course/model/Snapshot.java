@@ -16,6 +16,8 @@ import java.util.Set;
  * @param students those that were stored before there were runs
  * @param facts by the number of the run that stated them
  * @param labs by id
+ * @param releases by lab id and then by account
+ * @param loadedAt when it was read, which decides whether a deadline has passed
  */
 public record Snapshot(
         List<Entry> history,
@@ -27,7 +29,9 @@ public record Snapshot(
         List<Student> students,
         List<Run> runs,
         Map<Long, List<Fact>> facts,
-        Map<String, Lab> labs) {
+        Map<String, Lab> labs,
+        Map<String, Map<String, List<Release>>> releases,
+        Instant loadedAt) {
     /**
      * What earlier revisions say about the latest ones.
      *
@@ -61,5 +65,5 @@ public record Snapshot(
             Set<Submission.Key> markedLatest,
             List<Push.Repository> repositories,
             List<Push> pushes,
-            Map<String, List<StoredScore>> loweredScores) {}
+            Map<String, List<LoweredScore>> loweredScores) {}
 }

@@ -1,6 +1,7 @@
 package dev.assay.grader.course.model;
 
 import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.RefusedClass;
 import dev.assay.grader.report.NotStarted;
 import dev.assay.grader.report.ScoreJson;
@@ -9,6 +10,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -20,11 +22,12 @@ import java.util.stream.Stream;
  * @param tests all tests of the lab, public ones too
  * @param problem the first thing that kept it from being graded; empty if nothing did
  * @param isMetered whether its lab counts instructions
+  * @param isImported whether its lab was imported from a JUnit project, whose author did not choose the allow-list
  * @param refusedClasses see {@link Scorecard#refusedClasses}
  */
 public record StoredScore(
         String labTitle, boolean isGraded, int score, int max, List<Test> tests, Optional<String> problem,
-        boolean isMetered, List<RefusedClass> refusedClasses) {
+        boolean isMetered, boolean isImported, List<RefusedClass> refusedClasses) {
     /** Copies the lists. */
     public StoredScore {
         tests = List.copyOf(tests);
@@ -35,7 +38,12 @@ public record StoredScore(
     public StoredScore(
             String labTitle, boolean isGraded, int score, int max, List<Test> tests, Optional<String> problem,
             boolean isMetered) {
-        this(labTitle, isGraded, score, max, tests, problem, isMetered, List.of());
+        this(labTitle, isGraded, score, max, tests, problem, isMetered, !isMetered, List.of());
+    }
+
+    /** A score of which only the total is known, in hundredths of a point. */
+    public static StoredScore assumed(int total) {
+        return new StoredScore("", true, total, LabManifest.MAX_POINTS, List.of(), Optional.empty(), true);
     }
 
     /** Whether it is lower than an earlier score, in total or in one test. */
@@ -59,17 +67,33 @@ public record StoredScore(
         return changed.isEmpty() ? "the test weights changed" : String.join(", ", changed);
     }
 
-    /** The score if the tests that reached a forbidden call or an exit had passed, and so had those that waited for another. */
+    /** The score if the tests that reached a forbidden call or an exit had passed. Other labs state what is forbidden. */
     public StoredScore withoutRefusals() {
-        if (tests.stream().noneMatch(Test::wasRefused)) {
+        return isImported ? passing(Test::wasRefused) : this;
+    }
+
+    /** The score if the tests that were stopped at a limit of the machine had passed. */
+    public StoredScore withoutMachineLimits() {
+        return passing(Test::wasStoppedByMachine);
+    }
+
+    /** The most that it could be if Assay had stopped no test and no call. */
+    public StoredScore upperBound() {
+        return testsWithUnsupportedCalls().isEmpty() ? withoutRefusals().withoutMachineLimits() : assumed(max);
+    }
+
+    /** The score if these tests had passed, and so had those that waited for another. */
+    private StoredScore passing(Predicate<Test> isStopped) {
+        if (tests.stream().noneMatch(isStopped)) {
             return this;
         }
         List<Test> best = tests.stream()
-                .map(test -> test.wasRefused() || (test.status().equals("skipped") && test.rule().isEmpty())
+                .map(test -> isStopped.test(test) || (test.status().equals("skipped") && test.rule().isEmpty())
                         ? new Test(test.id(), test.title(), "passed", test.max(), test.max(), Optional.empty(), Optional.empty(), false)
                         : test)
                 .toList();
-        return new StoredScore(labTitle, isGraded, best.stream().mapToInt(Test::score).sum(), max, best, problem, isMetered);
+        int total = best.stream().mapToInt(Test::score).sum();
+        return new StoredScore(labTitle, isGraded, total, max, best, problem, isMetered, isImported, refusedClasses);
     }
 
     /** What came of a test; empty if there was no such test. */
@@ -85,7 +109,7 @@ public record StoredScore(
     /** The id of the first such test, and the first sentence of its message. */
     public Optional<String> machineLimit() {
         return tests.stream()
-                .filter(test -> test.status().equals("spent") && test.rule().filter(Scorecard.MACHINE_RULES::contains).isPresent())
+                .filter(Test::wasStoppedByMachine)
                 .map(test -> test.id() + test.message().map(text -> ": " + text.split("\\.(\\s|$)", 2)[0]).orElse(""))
                 .findFirst();
     }
@@ -130,6 +154,10 @@ public record StoredScore(
             return status.equals("failed") || status.equals("spent");
         }
 
+        private boolean wasStoppedByMachine() {
+            return status.equals("spent") && rule.filter(Scorecard.MACHINE_RULES::contains).isPresent();
+        }
+
         /** Whether it is worth points, and failed in code that the student has written. */
         public boolean showsBug() {
             return max > 0 && hasFailed() && !isNotStarted;
@@ -157,6 +185,7 @@ public record StoredScore(
                 tests,
                 problem(card),
                 card.lab().has(Capability.METERING),
+                card.lab().has(Capability.LINKED_TESTS),
                 card.refusedClasses());
     }
 

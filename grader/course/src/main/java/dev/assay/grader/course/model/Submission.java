@@ -35,9 +35,14 @@ public record Submission(
         return new Submission(repair.account(), repair.digest(), REPAIR_TIME, "", 0, 0);
     }
 
-    /** A spare copy in an upload, by the digest of its sources. It is scored in the same way as a repair. */
+    /** A spare copy or a branch of an account, by the digest of its sources. It is scored in the same way as a repair. */
     public static Submission ofCopy(Submission upload, String sources) {
-        return new Submission(upload.account(), sources, REPAIR_TIME, "", 0, 0);
+        return ofCopy(upload.account(), sources);
+    }
+
+    /** The same for an account that may have no upload. */
+    public static Submission ofCopy(String account, String sources) {
+        return new Submission(account, sources, REPAIR_TIME, "", 0, 0);
     }
 
     /** The same submission under another digest. */

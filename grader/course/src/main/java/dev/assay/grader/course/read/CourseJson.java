@@ -102,6 +102,9 @@ public final class CourseJson {
                     .forEach((lab, grade) -> student.getAsJsonObject("grade")
                             .getAsJsonObject(lab)
                             .addProperty("reason", redact.apply(grade.reason())));
+            settings.withheld()
+                    .forEach((lab, reason) ->
+                            student.getAsJsonObject("withhold").addProperty(lab, redact.apply(reason)));
             if (isErased.test(name)) {
                 json.getAsJsonObject("students").remove(name);
             }
@@ -169,7 +172,7 @@ public final class CourseJson {
                 flag(all, "requireDeclaredRubrics"),
                 paths(file, all, "classList"),
                 paths(file, all, "packs"),
-                PolicyJson.rules(all, due, zone, "grade", "accounts", "dropped"),
+                PolicyJson.rules(all, due, zone, "grade", "accounts", "dropped", "withhold"),
                 labs,
                 PolicyJson.map(all.get("students"), CourseJson::student),
                 PolicyJson.map(all.get("labs"), lab -> publication(lab, zone, howToSubmit)));
@@ -322,7 +325,8 @@ public final class CourseJson {
                                 grade.get("outOf").optional().map(json -> points(json, 1)),
                                 reason(grade.get("reason")))),
                 texts(student, "accounts"),
-                student.get("dropped").optional().map(CourseJson::reason));
+                student.get("dropped").optional().map(CourseJson::reason),
+                PolicyJson.map(student.get("withhold"), CourseJson::reason));
     }
 
     private static String reason(JsonValue json) {

@@ -281,6 +281,11 @@ public final class ClassStore implements AutoCloseable {
         return new ReportedGrades(database);
     }
 
+    /** The grades that have been released. */
+    public Releases releases() {
+        return new Releases(database);
+    }
+
     /** The decisions and recorded settings. */
     public History history() {
         return history;

@@ -61,6 +61,9 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
                         one.points() + ":" + one.place());
             case Decision.Accept one ->
                 new DecisionColumns("ACCEPT", "", "", one.problem(), NONE, String.join(" ", one.evidence()));
+            case Decision.Disputed one ->
+                new DecisionColumns(
+                        "DISPUTE", one.labId(), one.account(), one.testId(), NONE, Boolean.toString(one.isConfirmed()));
             case Decision.Undo one -> plain("UNDO", "", one.entry());
             case Decision.Erased _ -> plain("ERASE", "", "");
         };
@@ -114,6 +117,7 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
                         parts.length > 1 ? Place.parse(parts[1]) : Place.UNKNOWN);
             }
             case "ACCEPT" -> new Decision.Accept(subject, List.of(value.split(" ", -1)));
+            case "DISPUTE" -> new Decision.Disputed(lab, account, subject, Boolean.parseBoolean(value));
             case "UNDO" -> new Decision.Undo(Long.parseLong(value));
             case "ERASE" -> new Decision.Erased();
             default -> throw new StoreException("the grade database has an action of the unknown kind " + kind, null);

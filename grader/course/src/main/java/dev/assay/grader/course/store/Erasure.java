@@ -1,11 +1,13 @@
 package dev.assay.grader.course.store;
 
 import com.google.gson.Gson;
+import dev.assay.grader.course.model.CloneFinding;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Revision;
 import dev.assay.grader.course.model.Rubric;
+import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Similarity;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.Submission;
@@ -31,7 +33,9 @@ public final class Erasure {
             "github_push",
             "github_pusher",
             "github_branch",
-            "left_out");
+            "left_out",
+            "lowered_account",
+            "released_grade");
     private static final List<String> BY_SUBMISSION = List.of("grade", "failure", "recordings", "lowered_score");
     private static final List<String> OTHER_TABLES =
             List.of("student", "similarity", "run", "action", "submission", "revision", "setting", "reported_grade");
@@ -112,10 +116,19 @@ public final class Erasure {
                         + " scheduled_tasks)";
         BY_SUBMISSION.forEach(table -> batches.add(
                 StoreDatabase.Batch.of("delete from " + table + " where submission" + unused.formatted("submission"))));
-        // A spare copy that has not been graded is referred to only by its receipt.
-        batches.add(StoreDatabase.Batch.of("delete from submission where digest" + unused.formatted("digest")
-                + " and not exists (select 1 from fact where kind = 'RECEIPT'"
-                + " and value like '%\"sources\":\"' || submission.digest || '%')"));
+        // A spare copy or a branch that has not been graded is referred to only by its receipt or finding.
+        batches.add(
+                StoreDatabase.Batch.of(
+                        "delete from submission where digest" + unused.formatted("digest")
+                                + " and not exists (select 1 from fact where kind = 'RECEIPT'"
+                                + " and value like '%\"sources\":\"'  || submission.digest || '%')"
+                                + " and not exists (select 1 from fact where kind = 'UNMERGED_BRANCHES'"
+                                + " and value like '%' || submission.digest || '%')"
+                                + " and digest not in (select submission from github_branch union select submission from github_push)"));
+        batches.add(StoreDatabase.Batch.of(
+                "delete from setting where name like ? and name not in (select ? || digest from submission)",
+                Setting.audit("%"),
+                Setting.audit("")));
         batches.add(withoutSimilarity());
         batches.add(HistoryChecksum.reset());
         database.transaction(batches);
@@ -125,6 +138,7 @@ public final class Erasure {
         Predicate<String> isErased = request.isStudent().or(request.accounts()::contains);
         List<StoreDatabase.Batch> batches = new ArrayList<>(List.of(
                 rewrite("fact", "value", "kind in ('GROUP', 'TEAM', 'SKIPPED_ENTRY')", redact),
+                rewrite("fact", "value", "kind = 'UNMERGED_BRANCHES'", lines -> CloneFinding.redacted(lines, redact)),
                 rewrite("fact", "value", "kind = 'RECEIPT'", json -> Receipt.redacted(json, redact)),
                 rewrite("delivery", "origin", "true", redact),
                 rewrite("run", "source", "true", redact),

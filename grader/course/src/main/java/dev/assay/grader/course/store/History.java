@@ -9,9 +9,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
@@ -45,6 +48,23 @@ public final class History {
                                         row.getLong(8),
                                         row.getString(9))
                                 .decision(row.getString(3))));
+    }
+
+    /** The tables whose rows have authors. */
+    public enum Log {
+        ACTION,
+        REVISION,
+        RUN
+    }
+
+    /** The user account that stored each range of rows, by the first row's number. Rows from before schema 12 have none. */
+    public NavigableMap<Long, String> authors(Log log) {
+        NavigableMap<Long, String> authors = new TreeMap<>();
+        database.forEach(
+                "select id, name from author where appended_to = ?",
+                row -> authors.put(row.getLong(1), row.getString(2)),
+                log.name().toLowerCase(Locale.ROOT));
+        return authors;
     }
 
     /** Appends a decision and returns its number. */

@@ -21,7 +21,9 @@ public final class Renaming {
             Map.entry("github_push", "repository, commit_id, pushed_at"),
             Map.entry("github_pusher", "repository, commit_id, pushed_at"),
             Map.entry("github_branch", "repository, name"),
-            Map.entry("lowered_score", "submission, number"));
+            Map.entry("lowered_score", "submission, number"),
+            Map.entry("lowered_account", "submission, number"),
+            Map.entry("released_grade", "account, number"));
 
     private static final List<String> TABLES = Stream.concat(
                     Stream.of("run", "action", "revision"),

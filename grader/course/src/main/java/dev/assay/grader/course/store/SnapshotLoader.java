@@ -17,6 +17,7 @@ import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.score.GradeInputs;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -84,7 +85,18 @@ final class SnapshotLoader {
                 "select id, name, email from student",
                 row -> new Student(row.getString(1), row.getString(2), row.getString(3)));
         return new Snapshot(
-                entries, List.copyOf(latest.values()), origins, course, rubrics, settings, students, runs, facts, labs);
+                entries,
+                List.copyOf(latest.values()),
+                origins,
+                course,
+                rubrics,
+                settings,
+                students,
+                runs,
+                facts,
+                labs,
+                new Releases(database).all(),
+                Instant.now());
     }
 
     private Snapshot.Lab lab(String labId, List<Run> runs) {

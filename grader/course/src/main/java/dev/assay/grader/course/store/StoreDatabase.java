@@ -37,7 +37,7 @@ import org.sqlite.SQLiteJDBCLoader;
  */
 final class StoreDatabase implements AutoCloseable {
     /** Rises whenever store.sql or the meaning of a stored value changes, so that earlier programs refuse the database. */
-    static final int VERSION = 11;
+    static final int VERSION = 12;
     private static final String SQLITE = "jdbc:sqlite:";
     private static final String POSTGRES = "jdbc:postgresql:";
     private static final int PATIENCE_MILLIS = 30_000;
@@ -404,6 +404,8 @@ final class StoreDatabase implements AutoCloseable {
             long number = nextNumber(table);
             List<Batch> batches = new ArrayList<>(List.of(Batch.of("insert into append_token values (?, ?)", token, number)));
             batches.addAll(statements.apply(number));
+            batches.add(Batch.of(
+                    "insert into author values (?, ?, ?) on conflict do nothing", table, number, System.getProperty("user.name")));
             try {
                 transaction(batches);
                 return number;

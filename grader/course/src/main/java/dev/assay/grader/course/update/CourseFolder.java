@@ -56,8 +56,8 @@ public final class CourseFolder {
     /**
      * Records what has changed. May be called once.
      *
-     * @throws UnusableDataException if a class list cannot be read, or the groups of a lab that withholds no grades,
-     *     or if an assignment with submissions now names another lab, or formerly names a separate assignment
+     * @throws UnusableDataException if a class list cannot be read, or if
+     *     an assignment with submissions now names another lab, or formerly names a separate assignment
      */
     public void recordStatements(Runnable beforeFirstChange) throws IOException, UnusableDataException {
         this.beforeFirstChange = beforeFirstChange;
@@ -75,15 +75,8 @@ public final class CourseFolder {
         for (Map.Entry<String, CourseFile.LabSettings> lab : course.labs().entrySet()) {
             String id = lab.getKey();
             List<Path> groups = lab.getValue().groups();
-            if (!lab.getValue().withholdsDoubtful()) {
-                recordLists(id, Source.Role.GROUPS, groups);
-                clearProblem(id, ProblemType.UNREAD_GROUPS);
-            } else {
-                recordProblem(
-                        id,
-                        ProblemType.UNREAD_GROUPS,
-                        failure(groups, () -> recordLists(id, Source.Role.GROUPS, groups)));
-            }
+            recordProblem(
+                    id, ProblemType.UNREAD_GROUPS, failure(groups, () -> recordLists(id, Source.Role.GROUPS, groups)));
             recordProblem(
                     id,
                     ProblemType.UNREAD_RUBRIC,
@@ -216,7 +209,7 @@ public final class CourseFolder {
             throws IOException, UnusableDataException {
         if (!revisions(labId, role).isEmpty()
                 || course.lab(labId)
-                        .filter(CourseFile.LabSettings::withholdsDoubtful)
+                        .filter(CourseFile.LabSettings::hasGradingFields)
                         .isPresent()) {
             return false;
         }

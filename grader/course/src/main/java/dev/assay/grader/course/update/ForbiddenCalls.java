@@ -1,6 +1,6 @@
 package dev.assay.grader.course.update;
 
-import dev.assay.grader.course.calculate.StandardRuntimeChecks;
+import dev.assay.grader.course.calculate.ScoreDoubts;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.intake.Wording;
@@ -28,9 +28,7 @@ public final class ForbiddenCalls {
 
     /** How to allow the classes behind a lab's open problem with forbidden calls; empty if that would not help. */
     public static List<String> remedy(Term term, String labId, LabManifest lab, String regradeCommand) {
-        List<RefusedClass> classes = term.standardRuntimeChecks(labId)
-                .map(StandardRuntimeChecks::refusedClasses)
-                .orElse(List.of());
+        List<RefusedClass> classes = term.doubts(labId).refusedClasses();
         List<String> lines =
                 new ArrayList<>(classes.isEmpty() ? List.of() : ForbiddenUses.howToAllow(classes, lab.setup()));
         if (!lines.isEmpty()) {
@@ -47,8 +45,8 @@ public final class ForbiddenCalls {
                 .filter(mark -> mark.labId().equals(labId))
                 .flatMap(mark -> mark.attempt().stream())
                 .filter(attempt -> areIn(attempt.score()))
-                .filter(attempt -> attempt.score().isMetered()
-                        || StandardRuntimeChecks.predatesChecks(book.ledger(), labId, attempt))
+                .filter(attempt ->
+                        !attempt.score().isImported() || ScoreDoubts.predatesChecks(book.ledger(), labId, attempt))
                 .forEach(attempt -> calls.add(
                         attempt.student().id(), ScoreJson.read(book.store().scoreJson(attempt.grade()))));
         return calls.lines();

@@ -7,7 +7,9 @@ import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Release;
 import dev.assay.grader.course.model.ReportedGrade;
+import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Share;
 import dev.assay.grader.course.model.Similarity;
 import dev.assay.grader.course.people.ClassList;
@@ -38,6 +40,34 @@ public final class Gradebook implements AutoCloseable {
     private Gradebook(ClassStore store, TemporaryFolder temporary) {
         this.store = store;
         this.temporary = temporary;
+        // This must precede the reading of the course's files, whose changes would pass for released grades.
+        if (inheritsReleases()) {
+            ledger().course()
+                    .ifPresent(course ->
+                            inheritReleases(Term.of(ledger(), course.labs().keySet())));
+        }
+    }
+
+    private boolean inheritsReleases() {
+        return history().setting("", Setting.INHERITS_RELEASES).isPresent();
+    }
+
+    /**
+     * Records the grades that were released before an upgrade, unless that has been done. Without a course file, only a
+     * command knows their policy, and it calls this before it changes anything.
+     */
+    public void inheritReleases(Term term) {
+        if (inheritsReleases()) {
+            store.releases().write(term.releases(List.of()));
+        }
+    }
+
+    /** Records each changed grade of these labs that is not withheld, so that a later fall is noticed. */
+    public void recordReleases(Term term, List<String> labIds) {
+        List<Release.Row> rows = term.releases(labIds);
+        if (!rows.isEmpty() || inheritsReleases()) {
+            store.releases().write(rows);
+        }
     }
 
     /** Opens a {@linkplain StoreCopy copy} of a grade database, which is deleted when it is closed. */
@@ -78,6 +108,7 @@ public final class Gradebook implements AutoCloseable {
             if (!released.equals(reported)) {
                 store.reportedGrades().write(released);
             }
+            recordReleases(term, labIds);
         } catch (StoreException readOnly) {
             warn.accept("could not record that these grades are released: " + readOnly.getMessage());
         }

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.update;
 
+import dev.assay.grader.UserFacingException;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.ledger.KnownUploads;
 import dev.assay.grader.course.calculate.ledger.Ledger;
@@ -20,6 +21,7 @@ import dev.assay.grader.course.read.submissions.DownloadOptions;
 import dev.assay.grader.course.read.submissions.UploadFinder;
 import dev.assay.grader.course.store.Readings;
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.Rejected;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -60,12 +62,17 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
                         prefix,
                         book.history().setting(labId, PREFIX_SETTING),
                         maxCommits,
+                        book.ledger()
+                                .course()
+                                .map(course -> course.possibleCutoffs(labId))
+                                .orElse(List.of()),
                         book.ledger().classList()));
     }
 
     /** Stores the sources of uploads, and returns a result for each, in the same order. */
     List<Result> receive(UploadFinder finder, String name) {
         finder.repositoryPrefix().ifPresent(prefix -> book.history().record(labId, PREFIX_SETTING, prefix));
+        keepOtherSources(finder);
         KnownUploads known = book.ledger().knownUploads(labId);
         List<Result> received = receiver.apply(finder.uploads()).stream()
                 .map(one -> one.receipt()
@@ -79,6 +86,19 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
                                 .map(Result::submission)
                                 .map(row -> UnreadTests.key(row.account(), row.digest())));
         return received;
+    }
+
+    /** Stores the work on branches and in working trees, so that it can be tried when a deadline has passed. */
+    void keepOtherSources(UploadFinder finder) {
+        finder.otherSources().forEach((digest, path) -> {
+            try {
+                if (!book.store().hasSources(digest)) {
+                    book.store().keep(intake.read(path));
+                }
+            } catch (Rejected e) {
+                throw new UserFacingException(path + " changed while it was read; run the command again", e);
+            }
+        });
     }
 
     /** What a source says about its accounts, and the receipts for its uploads. */

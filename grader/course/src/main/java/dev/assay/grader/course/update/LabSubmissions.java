@@ -6,6 +6,7 @@ import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
 import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Reading;
 import dev.assay.grader.course.model.Revision;
 import dev.assay.grader.course.model.Run;
@@ -77,12 +78,39 @@ public final class LabSubmissions {
                         labId,
                         Setting.ASSIGNED_CLASSES,
                         String.join(" ", receiver.intake().expected().assigned()));
-        if (compare(Optional.of(receiver))
-                && !hasMachineFailed
-                && course.policy().zeroIfMissing().contains(labId)) {
-            book.history().record(labId, Setting.FILES_CHECKED, now.toString());
+        if (compare(Optional.of(receiver)) && !hasMachineFailed) {
+            examineEarlierClones(receiver);
+            if (course.policy().zeroIfMissing().contains(labId)) {
+                book.history().record(labId, Setting.FILES_CHECKED, now.toString());
+            }
         }
         return !hasMachineFailed;
+    }
+
+    /** Schema 11 stored few findings about clones. They are added without reading any attempt again, which could change it. */
+    private void examineEarlierClones(Imports imports) throws IOException, UnusableDataException {
+        for (Path place : lab.submissions()) {
+            String name = folder.name(place);
+            Source source =
+                    Source.of(labId, Source.Role.COMMAND, "the history of the clones in " + name, course.zone());
+            Optional<Run> last = book.ledger().runs(labId).reversed().stream()
+                    .filter(run ->
+                            List.of(name, source.name()).contains(run.source().name()))
+                    .findFirst();
+            boolean isEarlier = last.filter(run -> book.ledger().isAtMost(run.number(), Setting.LAST_RUN_OF_SCHEMA_11))
+                    .filter(run -> run.submissions() > 0)
+                    .isPresent();
+            if (isEarlier && ContentDigest.hasRepositories(place)) {
+                try (UploadFinder finder =
+                        imports.find(place, course.zone(), Optional.empty(), lab.repositoryPrefix(), MAX_COMMITS)) {
+                    imports.keepOtherSources(finder);
+                    List<Fact> findings = finder.facts().stream()
+                            .filter(fact -> fact.kind() == Fact.Kind.UNMERGED_BRANCHES)
+                            .toList();
+                    Imports.add(book, new Reading(source, findings, List.of()), false);
+                }
+            }
+        }
     }
 
     /** Records a problem if {@link #read} has work to do. */

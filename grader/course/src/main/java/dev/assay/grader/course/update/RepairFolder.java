@@ -230,7 +230,7 @@ public final class RepairFolder {
      */
     public boolean offer(Term term, List<String> students, Consumer<String> print) throws IOException {
         Map<Attempt, List<String>> wanted = new LinkedHashMap<>();
-        term.untested(labId).forEach(one -> wanted.put(one.attempt(), one.reasons()));
+        term.doubts(labId).untested().forEach(one -> wanted.put(one.attempt(), one.reasons()));
         boolean areKnown = true;
         for (String student : students) {
             Optional<Attempt> attempt = book.ledger()

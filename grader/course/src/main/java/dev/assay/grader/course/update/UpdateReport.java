@@ -4,9 +4,9 @@ import dev.assay.grader.course.calculate.GradeChanges;
 import dev.assay.grader.course.calculate.GradeChanges.Change;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Problem;
-import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ public final class UpdateReport {
     public UpdateReport(Gradebook book, Collection<String> installedLabs) {
         this.book = book;
         this.installedLabs = installedLabs;
+        book.inheritReleases(term());
         atStart = GradeChanges.of(term());
         changedByUpgrade = ledger.setting("", Setting.FREE_DAYS_COMPARED).isPresent()
                 ? List.of()
@@ -79,19 +81,8 @@ public final class UpdateReport {
         if (!reported.equals(now)) {
             book.store().reportedGrades().write(now);
         }
+        book.recordReleases(term, term.labs());
         return changes.size();
-    }
-
-    /** Offers to keep the test scores that a regrade has lowered. Call it after {@link #printChanges}. */
-    public void offerEarlierScores(Consumer<String> print) {
-        new EarlierScores(book).offer(earlierGrades, labId -> {
-            boolean isPrintedWithProblem = term().problems().stream()
-                    .anyMatch(one -> one.type() == ProblemType.LOWERED_SCORE
-                            && one.labId().equals(labId));
-            if (!isPrintedWithProblem) {
-                print.accept(EarlierScores.advice(labId));
-            }
-        });
     }
 
     /** Lists the students whose counted attempt has changed since they were marked. Call it after {@link #printChanges}. */
@@ -121,30 +112,42 @@ public final class UpdateReport {
         ForbiddenCalls.of(book, term(), labId).forEach(line -> print.accept(labId + ": " + line));
     }
 
-    /** Records a note about the attempts that count and have no receipt, as far as their stored sources show untested work. */
-    public void noteUntested(String labId, Intake intake) {
-        List<String> cases = new ArrayList<>();
-        for (Mark mark : term().marks(labId)) {
-            mark.attempt()
-                    .filter(one -> one.receipt().isEmpty()
-                            && one.repair().isEmpty()
-                            && one.correctedSum().isEmpty())
-                    .filter(one -> !mark.isSet() && one.points() < one.score().max())
-                    .flatMap(one -> one.score().isGraded()
-                            ? book.store()
-                                    .submission(one.digest())
-                                    .map(intake::audit)
-                                    .flatMap(report -> Stream.concat(
-                                                    report.doubts().stream(),
-                                                    report.unwritten().stream().map(type -> type + " is missing"))
-                                            .findFirst())
-                            : one.score().problem().flatMap(text -> text.lines().findFirst()))
-                    .ifPresent(reason -> cases.add(mark.student().label() + " [" + reason + "]"));
+    /**
+     * Records what the stored sources show of untested work, for the attempts without a receipt that can count: the one
+     * that does, the last, and the last punctual one.
+     */
+    public void audit(String labId, Intake intake) {
+        Term before = term();
+        Map<String, String> findings = new TreeMap<>();
+        for (Mark mark : before.marks(labId)) {
+            List<Attempt> latestFirst = mark.basis().standing().attempts().reversed();
+            Stream<Attempt> punctual = latestFirst.stream()
+                    .filter(one -> one.submittedAt()
+                            .filter(time -> before.daysLate(mark, time) > 0)
+                            .isEmpty());
+            Stream.of(mark.attempt().stream(), latestFirst.stream(), punctual)
+                    .flatMap(attempts -> attempts.limit(1))
+                    .filter(one -> one.receipt().isEmpty() && one.repair().isEmpty())
+                    .filter(one ->
+                            one.score().isGraded() && one.points() < one.score().max())
+                    .forEach(one ->
+                            findings.computeIfAbsent(Setting.audit(one.digest()), _ -> findings(one.digest(), intake)));
         }
-        String setting = ProblemType.POSSIBLY_UNTESTED.setting();
-        if (!cases.isEmpty() || ledger.setting(labId, setting).isPresent()) {
-            book.history().record(labId, setting, String.join(", ", cases));
-        }
+        findings.forEach((setting, text) -> {
+            if (!ledger.setting(labId, setting).orElse("").equals(text)) {
+                book.history().record(labId, setting, text);
+            }
+        });
+    }
+
+    private String findings(String digest, Intake intake) {
+        return book.store()
+                .submission(digest)
+                .map(intake::audit)
+                .map(report -> Stream.concat(Stream.of(String.join(" ", report.unwritten())), report.doubts().stream())
+                        .map(Wording::oneLine)
+                        .collect(Collectors.joining("\n")))
+                .orElse("");
     }
 
     /** Prints the notes that the previous update did not have. A verbose update also repeats those that were shortened. */

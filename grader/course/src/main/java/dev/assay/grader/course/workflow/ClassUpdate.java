@@ -3,7 +3,9 @@ package dev.assay.grader.course.workflow;
 import dev.assay.grader.Grader;
 import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.SkeletonVersions;
 import dev.assay.grader.course.calculate.Term;
@@ -22,7 +24,6 @@ import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.store.StoreCopy;
 import dev.assay.grader.course.store.StoreLock;
 import dev.assay.grader.course.update.CourseFolder;
-import dev.assay.grader.course.update.EarlierScores;
 import dev.assay.grader.course.update.EndedDecisions;
 import dev.assay.grader.course.update.ForbiddenCalls;
 import dev.assay.grader.course.update.Gradebook;
@@ -175,21 +176,18 @@ public record ClassUpdate(
                                 .toList());
                 isComplete &= regrade(assignment, report, grades);
                 isComplete &= tryCopies(assignment, report.term(), grades);
-                report.noteUntested(labId, intake);
+                report.audit(labId, intake);
             }
             // Last, so that a limit on writing cannot keep a lab from being read.
             isComplete &= post(assignments, report, grades);
             Term found = report.term();
             for (String id : request.accepted()) {
-                isValid &= accept(id, found, grades);
+                isValid &= new Acceptances(grades, request.reason(), request.isDryRun(), say, print).accept(id, found);
             }
             Term term = report.term();
             print.accept(Wording.count(report.printChanges(isVerbose, print), "final grade")
                     + (request.isDryRun() ? " would change; nothing was stored" : " changed"));
             report.printMarkAgain(note -> print.accept("note: " + note));
-            if (!request.isDryRun()) {
-                report.offerEarlierScores(print);
-            }
             FeedbackFolder feedback = new FeedbackFolder(request.course(), grades, say);
             for (String id : term.labs()) {
                 for (Assignment assignment : assignments) {
@@ -317,7 +315,7 @@ public record ClassUpdate(
     private boolean regrade(Assignment assignment, UpdateReport report, Gradebook grades) throws InterruptedException {
         String labId = assignment.name();
         Lab lab = assignment.lab();
-        Set<ProblemType> outdated =
+        Set<ProblemReason> outdated =
                 Set.of(ProblemType.CHANGED_LAB, ProblemType.MIXED_VERSIONS, ProblemType.CHANGED_HINTS);
         if (!request.regrades()
                 || report.term().problems().stream()
@@ -338,20 +336,13 @@ public record ClassUpdate(
         return grade(labId, new ClassGrading(assignment, grader, grades.store()), work);
     }
 
-    /** Grades the spare copies that could raise a grade. Those of an outdated attempt wait until it is regraded. */
+    /** Grades the spare copies and branches that could raise a grade. */
     private boolean tryCopies(Assignment assignment, Term term, Gradebook grades) throws InterruptedException {
-        GradeInputs current = grader.identity(assignment.lab());
-        List<Result> work = term.untested(assignment.name()).stream()
-                .filter(one -> one.attempt().grade().key().identity().hasSameLabAs(current))
-                .flatMap(one -> CopyTrials.prepare(one, grades).stream())
-                .distinct()
-                .map(Result::stored)
-                .toList();
+        List<Result> work = CopyTrials.of(term, assignment.name(), grader.identity(assignment.lab()), grades);
         if (work.isEmpty()) {
             return true;
         }
-        say.accept("%s: trying %d spare %s"
-                .formatted(assignment.name(), work.size(), work.size() == 1 ? "copy" : "copies"));
+        say.accept(CopyTrials.announcement(assignment.name(), work));
         return execute(new ClassGrading(assignment, grader, grades.store()), work);
     }
 
@@ -424,29 +415,6 @@ public record ClassUpdate(
         return queue.send(grades.history());
     }
 
-    private boolean accept(String id, Term term, Gradebook grades) {
-        Optional<Problem> problem =
-                term.problems().stream().filter(one -> one.id().equals(id)).findFirst();
-        boolean isAcceptable = problem.filter(one -> one.type().isAcceptable()).isPresent();
-        if (isAcceptable) {
-            long number = grades.history()
-                    .add(problem.get().acceptance(), request.reason().strip());
-            print.accept("problem " + id
-                    + (request.isDryRun()
-                            ? " would be accepted"
-                            : " is accepted (`assay class undo %d` reverts this)".formatted(number)));
-        } else {
-            say.accept(
-                    "--accept %s: %s"
-                            .formatted(
-                                    id,
-                                    problem.isEmpty()
-                                            ? "no open problem has this id; an id changes when the problem's facts do"
-                                            : "this problem cannot be accepted, because something has not been read, graded or declared"));
-        }
-        return isAcceptable;
-    }
-
     /** Returns whether a problem blocks a grade. The problems of a skipped lab cannot be fixed from this folder. */
     private boolean printProblems(Term term, Set<String> skipped) {
         List<Problem> blocking = term.problems().stream()
@@ -479,9 +447,10 @@ public record ClassUpdate(
             }
             blocking.stream()
                     .filter(problem -> problem.type().isAcceptable()
+                            && !Acceptances.isFall(problem)
                             && remedies(problem, term).isEmpty())
                     .findFirst()
-                    .ifPresent(problem -> print.accept(acceptance(problem)));
+                    .ifPresent(problem -> print.accept(Acceptances.advice(List.of(problem))));
         }
         return !blocking.isEmpty();
     }
@@ -489,22 +458,14 @@ public record ClassUpdate(
     /** The commands that settle a problem for the whole lab, if it has such. */
     private List<String> remedies(Problem problem, Term term) {
         List<String> lines = new ArrayList<>();
-        if (problem.type() == ProblemType.FORBIDDEN_CALL) {
+        if (problem.type() == DoubtReason.FORBIDDEN_CALL) {
             request.assignments().stream()
                     .filter(one -> one.name().equals(problem.labId()))
                     .forEach(one -> lines.addAll(ForbiddenCalls.remedy(
                             term, one.name(), one.lab().manifest(), "assay class update --regrade")));
-        } else if (problem.type() == ProblemType.LOWERED_SCORE) {
-            lines.add(EarlierScores.advice(problem.labId()));
-        } else {
-            return List.of();
+            lines.add(Acceptances.advice(List.of(problem)));
         }
-        lines.add(acceptance(problem));
+        lines.addAll(Acceptances.forFalls(problem, term));
         return lines;
-    }
-
-    private static String acceptance(Problem problem) {
-        return "If the grades are right as they are, accept the problem: assay class update --accept %s --reason \"...\""
-                .formatted(problem.id());
     }
 }

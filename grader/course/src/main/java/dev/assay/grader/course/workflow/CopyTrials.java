@@ -1,23 +1,48 @@
 package dev.assay.grader.course.workflow;
 
+import dev.assay.grader.course.calculate.OpenDoubts;
+import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.UntestedWork;
+import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.score.GradeInputs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** Prepares spare copies for grading. A copy may share an error with its attempt, so it is also tried with the repair. */
-final class CopyTrials {
+/**
+ * Prepares the sources that are no attempts for grading: spare copies, branches and the like. A copy may share an error
+ * with its attempt, so it is also tried with the repair.
+ */
+public final class CopyTrials {
     private CopyTrials() {}
 
+    /** The sources whose scores could settle a doubt in a lab. Those of an outdated attempt wait until it is regraded. */
+    public static List<Result> of(Term term, String labId, GradeInputs current, Gradebook book) {
+        OpenDoubts doubts = term.doubts(labId);
+        Stream<Submission> copies = doubts.untested().stream()
+                .filter(one -> one.attempt().grade().key().identity().hasSameLabAs(current))
+                .flatMap(one -> prepare(one, book).stream());
+        Stream<Submission> others = doubts.untried(current).stream()
+                .filter(one -> book.store().submission(one.digest()).isPresent());
+        return Stream.concat(copies, others).distinct().map(Result::stored).toList();
+    }
+
+    /** What a command says before it grades them. */
+    public static String announcement(String labId, List<Result> work) {
+        return "%s: trying %d spare %s"
+                .formatted(labId, work.size(), work.size() == 1 ? "copy or branch" : "copies or branches");
+    }
+
     /** Stores the sources that the untried copies need, and returns what has to be graded. */
-    static List<Submission> prepare(UntestedWork work, Gradebook book) {
+    private static List<Submission> prepare(UntestedWork work, Gradebook book) {
         Attempt attempt = work.attempt();
         List<Submission> trials = new ArrayList<>();
         for (Receipt.Copy copy : work.untriedCopies()) {

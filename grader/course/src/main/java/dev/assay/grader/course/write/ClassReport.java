@@ -5,6 +5,7 @@ import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.Similarity;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,6 +49,7 @@ public final class ClassReport {
     private final String title;
     private final Map<String, Attempt> counted = new TreeMap<>();
     private final List<Mark> marks;
+    private final Predicate<Mark> isWithheld;
     private final Optional<Similarity> similarity;
     private final boolean isAnonymous;
     private final Map<String, String> names = new HashMap<>();
@@ -54,14 +57,17 @@ public final class ClassReport {
     /**
      * @param title the lab's name for people
      * @param marks the final grades of everybody who takes the course; the page describes the attempts that count
+     * @param isWithheld whether the exports leave a grade out, as the mean and the histogram then do
      * @param similarity which submissions look alike; empty if nobody has compared them
      * @param isAnonymous whether numbers stand in place of names
      */
     public ClassReport(
             String title,
             List<Mark> marks,
+            Predicate<Mark> isWithheld,
             Optional<Similarity> similarity,
             boolean isAnonymous) {
+        this.isWithheld = isWithheld;
         this.title = title;
         this.marks = List.copyOf(marks);
         this.similarity = similarity;
@@ -95,9 +101,12 @@ public final class ClassReport {
     public String html(Collection<Attempt> compared, Optional<SolutionMatches> matches) {
         Map<String, Object> page = new HashMap<>();
         List<Integer> points = marks.stream()
+                .filter(isWithheld.negate())
                 .flatMap(mark -> mark.points().stream())
                 .sorted()
                 .toList();
+        long withheld = marks.stream().filter(isWithheld).count();
+        page.put("withheld", withheld == 0 ? "" : Wording.count(withheld, "withheld grade"));
         page.put("style", style());
         page.put("grades", grades());
         page.put("title", title);
@@ -112,7 +121,13 @@ public final class ClassReport {
         page.put("known", similarity.stream().map(one -> known(one.known())).toList());
         page.put("tests", tests());
         page.put("rules", rules());
-        page.put("clusters", clusters());
+        List<Map<String, Object>> clusters = clusters();
+        page.put("clusters", clusters.stream().limit(MOST_CLUSTERS).toList());
+        page.put("moreClusters", omitted(clusters.size(), MOST_CLUSTERS, "rarer pattern"));
+        page.put(
+                "morePairs",
+                omitted(similarity.map(one -> one.pairs().size()).orElse(0), MOST_PAIRS, "less similar pair"));
+        page.put("dearestCount", DEAREST);
         page.put("copies", copies(compared));
         page.put("solutionFiles", matches.stream().map(this::solutionFiles).toList());
         page.put("isCompared", similarity.isPresent());
@@ -141,12 +156,29 @@ public final class ClassReport {
         return Resources.text(HtmlReport.class, "colours.css") + Resources.text(ClassReport.class, "class-report.css");
     }
 
+    /** Says what a list leaves out; empty text if it is complete. */
+    private static String omitted(int size, int limit, String noun) {
+        return size <= limit ? "" : "Not shown: %s.".formatted(Wording.count(size - limit, noun));
+    }
+
+    /** The points that a test has cost after corrections, in hundredths. */
+    private static int lost(Attempt attempt, StoredScore.Test test) {
+        return test.max() - attempt.pointsOfTest(test.id(), LabManifest.MAX_POINTS).orElse(test.score());
+    }
+
+    /** The failures in code that the student has written, unless staff have given the points back. */
+    private static Stream<StoredScore.Test> bugs(Attempt attempt) {
+        return attempt.score().tests().stream()
+                .filter(test -> test.showsBug() && lost(attempt, test) > 0)
+                .filter(_ -> attempt.receipt().filter(Receipt::isStarter).isEmpty());
+    }
+
     /** The highest first; the order of ids would identify anonymous students. */
     private List<Map<String, String>> grades() {
         return marks.stream()
                 .sorted(Comparator.comparingInt((Mark mark) -> -mark.points().orElse(-1))
                         .thenComparing(mark -> names.get(mark.student().id())))
-                .map(mark -> Map.of("student", names.get(mark.student().id()), "grade", Term.cell(mark)))
+                .map(mark -> Map.of("student", names.get(mark.student().id()), "grade", Term.cell(mark, isWithheld.test(mark))))
                 .toList();
     }
 
@@ -173,33 +205,49 @@ public final class ClassReport {
         return bars;
     }
 
-    /** Every test with points: who passed it, what it has cost the class, and by which rules. */
+    /** One student's result in one test. */
+    private record Outcome(Attempt attempt, StoredScore.Test test) {
+        int lost() {
+            return ClassReport.lost(attempt, test);
+        }
+    }
+
+    /** Every test with points, the costliest first: who passed it, what it has cost the class, and by which rules. */
     private List<Map<String, Object>> tests() {
-        Map<String, List<StoredScore.Test>> byId = new LinkedHashMap<>();
+        Map<String, List<Outcome>> byId = new LinkedHashMap<>();
         counted.values().stream()
                 .filter(attempt -> attempt.score().isGraded())
-                .flatMap(attempt -> attempt.score().tests().stream())
-                .filter(test -> test.max() > 0)
-                .forEach(test -> byId.computeIfAbsent(test.id(), unused -> new ArrayList<>()).add(test));
+                .flatMap(attempt -> attempt.score().tests().stream().map(test -> new Outcome(attempt, test)))
+                .filter(one -> one.test().max() > 0)
+                .forEach(one -> byId.computeIfAbsent(one.test().id(), _ -> new ArrayList<>())
+                        .add(one));
         return byId.values().stream()
-                .map(all -> {
-                    long passed = all.stream().filter(test -> test.status().equals("passed")).count();
-                    int lost = all.stream().mapToInt(test -> test.max() - test.score()).sum();
-                    String rules = all.stream()
-                            .filter(StoredScore.Test::showsBug)
-                            .collect(Collectors.groupingBy(
-                                    test -> test.rule().orElse("?"), TreeMap::new, Collectors.counting()))
-                            .entrySet().stream()
-                            .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                            .map(rule -> rule.getKey() + " ×" + rule.getValue())
-                            .collect(Collectors.joining(", "));
-                    return Map.<String, Object>of(
-                            "id", all.getFirst().id(), "title", all.getFirst().title(),
-                            "percent", Math.round(100.0 * passed / all.size()),
-                            "lost", decimal((double) lost / all.size()),
-                            "rules", PrintableText.line(rules, MOST_CHARS));
-                })
+                .sorted(Comparator.comparingInt(
+                        all -> -all.stream().mapToInt(Outcome::lost).sum()))
+                .map(ClassReport::testRow)
                 .toList();
+    }
+
+    private static Map<String, Object> testRow(List<Outcome> all) {
+        long passed = all.stream().filter(one -> one.lost() == 0).count();
+        String rules = all.stream()
+                .filter(one -> bugs(one.attempt()).anyMatch(one.test()::equals))
+                .collect(Collectors.groupingBy(
+                        one -> one.test().rule().orElse("?"), TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .map(rule -> rule.getKey() + " ×" + rule.getValue())
+                .collect(Collectors.joining(", "));
+        // One failure in a large class must not be rounded away, and neither must one success.
+        long percent = Math.round(100.0 * passed / all.size());
+        return Map.of(
+                "id", all.getFirst().test().id(),
+                "title", all.getFirst().test().title(),
+                "passed", passed + " of " + all.size(),
+                "percent", passed == 0 || passed == all.size() ? percent : Math.clamp(percent, 1, 99),
+                "lost", decimal((double) all.stream().mapToInt(Outcome::lost).sum() / all.size()),
+                "rules", PrintableText.line(rules, MOST_CHARS));
     }
 
     /** A submission that broke a rule: the points that it lost by that, and how it came about. */
@@ -207,7 +255,7 @@ public final class ClassReport {
         static Breach of(Attempt attempt, List<StoredScore.Test> tests) {
             return new Breach(
                     attempt,
-                    tests.stream().mapToInt(test -> test.max() - test.score()).sum(),
+                    tests.stream().mapToInt(test -> ClassReport.lost(attempt, test)).sum(),
                     // The shortest one is the best explanation, and the same for who made the same mistake.
                     tests.stream()
                             .flatMap(test -> Optional.ofNullable(attempt.grade().chains().get(test.id())).stream())
@@ -222,8 +270,7 @@ public final class ClassReport {
         Map<String, List<Breach>> byRule = new TreeMap<>();
         long graded = counted.values().stream().filter(attempt -> attempt.score().isGraded()).count();
         for (Attempt attempt : counted.values()) {
-            attempt.score().tests().stream()
-                    .filter(StoredScore.Test::showsBug)
+            bugs(attempt)
                     .collect(Collectors.groupingBy(test -> test.rule().orElse("?")))
                     .forEach((rule, tests) ->
                             byRule.computeIfAbsent(rule, unused -> new ArrayList<>()).add(Breach.of(attempt, tests)));
@@ -236,7 +283,11 @@ public final class ClassReport {
                         "message", PrintableText.line(Wording.firstLine(rule.getValue().getFirst().message()), MOST_CHARS),
                         "count", rule.getValue().size(),
                         "lost", decimal((double) rule.getValue().stream().mapToInt(Breach::lost).sum() / graded),
-                        "ways", ways(rule.getValue())))
+                        "ways", ways(rule.getValue()),
+                        "moreWays",
+                        rule.getValue().stream().map(Breach::chain).distinct().count() <= MOST_WAYS
+                                ? ""
+                                : "Only the %d most common sequences are shown.".formatted(MOST_WAYS)))
                 .toList();
     }
 
@@ -331,8 +382,7 @@ public final class ClassReport {
     private List<Map<String, Object>> clusters() {
         Map<Set<String>, List<Attempt>> groups = new HashMap<>();
         for (Attempt attempt : counted.values()) {
-            Set<String> shape = attempt.score().tests().stream()
-                    .filter(StoredScore.Test::showsBug)
+            Set<String> shape = bugs(attempt)
                     .map(test -> test.id() + test.rule().map(rule -> " (" + rule + ")").orElse(""))
                     .collect(Collectors.toCollection(TreeSet::new));
             if (!shape.isEmpty()) {
@@ -343,14 +393,12 @@ public final class ClassReport {
                 .sorted(Comparator.<Map.Entry<Set<String>, List<Attempt>>>comparingInt(
                                 group -> -group.getValue().size())
                         .thenComparing(group -> group.getKey().toString()))
-                .limit(MOST_CLUSTERS)
                 .map(group -> Map.<String, Object>of(
                         "shape", PrintableText.line(String.join(", ", group.getKey()), MOST_CHARS),
                         "count", group.getValue().size(),
                         "students", named(group.getValue()),
                         "message",
-                                group.getValue().getFirst().score().tests().stream()
-                                        .filter(StoredScore.Test::showsBug)
+                                bugs(group.getValue().getFirst())
                                         .flatMap(test -> test.message().map(Finished::withoutCalls).stream())
                                         .findFirst()
                                         .map(message -> PrintableText.line(Wording.firstLine(message), MOST_CHARS))
@@ -386,7 +434,9 @@ public final class ClassReport {
                         "student", names.getOrDefault(attempt.student().id(), "?"),
                         // Files and folders are often called like those who made them.
                         "why", isAnonymous ? "reason omitted, because file names could identify the student"
-                                : PrintableText.line(attempt.score().problem().orElse(""), MOST_CHARS)))
+                                : PrintableText.line(
+                                        attempt.score().problem().orElse("").strip().replaceAll("\\R\\s*", "; "),
+                                        MOST_CHARS)))
                 .toList();
     }
 }

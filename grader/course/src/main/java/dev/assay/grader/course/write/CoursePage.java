@@ -81,7 +81,7 @@ public final class CoursePage {
                         ? List.of("The details contain student names, so this anonymous page omits them.")
                         : attention,
                 "labs",
-                term.labs().stream().map(lab -> summary(lab, term.marks(lab))).toList(),
+                term.labs().stream().map(lab -> summary(lab, term)).toList(),
                 "isExplained",
                 !isAnonymous,
                 "students",
@@ -91,19 +91,26 @@ public final class CoursePage {
                 .execute(page);
     }
 
-    private static Map<String, Object> summary(String labId, List<Mark> marks) {
-        IntSummaryStatistics points = marks.stream()
+    private static Map<String, Object> summary(String labId, Term term) {
+        List<Mark> marks = term.marks(labId);
+        IntSummaryStatistics points = term.releasedMarks(labId).stream()
                 .flatMap(mark -> mark.points().stream())
                 .mapToInt(one -> one)
                 .summaryStatistics();
         return Map.of(
-                "id", labId,
-                "graded", points.getCount(),
-                "late", marks.stream().filter(mark -> mark.daysLate() > 0).count(),
+                "id",
+                labId,
+                "graded",
+                points.getCount(),
+                "late",
+                marks.stream().filter(mark -> mark.daysLate() > 0).count(),
+                "withheld",
+                marks.stream().filter(term::isWithheld).count(),
                 "missing",
-                        marks.stream()
-                                .filter(mark -> mark.points().isEmpty() && !mark.isExcused())
-                                .count(),
-                "mean", points.getCount() == 0 ? "–" : ClassReport.decimal(points.getAverage()));
+                marks.stream()
+                        .filter(mark -> mark.points().isEmpty() && !mark.isExcused() && !term.isWithheld(mark))
+                        .count(),
+                "mean",
+                points.getCount() == 0 ? "–" : ClassReport.decimal(points.getAverage()));
     }
 }

@@ -34,13 +34,11 @@ public enum MarkTable {
     CSV(Trait.SECTIONS_AND_PARTS) {
         @Override
         public String of(List<Mark> marks, Terms terms) {
-            // Scripts for released course files may rely on the number of columns.
-            int columns = marks.stream().anyMatch(mark -> mark.lab().withholdsDoubtful()) ? 11 : 9;
             Function<Mark, Map<String, Integer>> parts = terms.parts().orElse(_ -> Map.of());
             List<String> ids = marks.stream().flatMap(mark -> parts.apply(mark).keySet().stream()).distinct().toList();
             return CsvText.of(
                     row(List.of("student", "name", "email", "lab", "points", "reached", "days_late", "free_days", "remark",
-                            "max_points", "steps").subList(0, columns),
+                            "max_points", "steps"),
                             terms.section().map(_ -> "section"), ids.stream().map("part_"::concat)),
                     marks.stream().map(mark -> row(List.of(
                             text(mark.student().id()),
@@ -53,7 +51,7 @@ public enum MarkTable {
                             "" + mark.freeDays(),
                             mark.remark(),
                             points(Optional.of(mark.lab().maxPoints())),
-                            mark.steps().stream().map(Step::describe).collect(Collectors.joining("; "))).subList(0, columns),
+                            mark.steps().stream().map(Step::describe).collect(Collectors.joining("; "))),
                             terms.section().map(section -> text(section.apply(mark.student()))),
                             ids.stream().map(parts.apply(mark)::get).map(one -> points(Optional.ofNullable(one))))));
         }
@@ -81,11 +79,12 @@ public enum MarkTable {
                 if (!mark.remark().isEmpty()) {
                     one.addProperty("remark", mark.remark());
                 }
-                if (mark.lab().withholdsDoubtful()) {
-                    one.addProperty("maxPoints", decimal(mark.lab().maxPoints()));
-                    one.addProperty("withheld", mark.basis().isWithheld());
-                    one.add("steps", WRITER.toJsonTree(mark.steps().stream().map(Step::describe).toList()));
-                }
+                one.addProperty("maxPoints", decimal(mark.lab().maxPoints()));
+                one.addProperty("withheld", mark.basis().isWithheld());
+                one.add(
+                        "steps",
+                        WRITER.toJsonTree(
+                                mark.steps().stream().map(Step::describe).toList()));
                 terms.section().ifPresent(section -> one.addProperty("section", section.apply(mark.student())));
                 terms.parts().ifPresent(parts -> {
                     JsonObject byId = new JsonObject();

@@ -269,6 +269,39 @@ select '', 'last action of schema 10', cast(id as text) from action
 where id = (select max(id) from action) and (select max(version) from assay_store) < 11
 on conflict do nothing;
 
+-- Version 12: whose score each row of lowered_score was. Earlier rows concern everyone with those sources.
+create table if not exists lowered_account (
+    lab text not null,
+    submission text not null,
+    number integer not null,
+    account text not null,
+    primary key (lab, submission, number));
+
+-- Version 12: each changed grade that was released, as the JSON of a Release.
+create table if not exists released_grade (
+    lab text not null,
+    account text not null,
+    number integer not null,
+    grade text not null,
+    primary key (lab, account, number));
+
+-- Version 12: the user account that appended actions, a revision or a run. The id is the first of the rows.
+create table if not exists author (
+    appended_to text not null,
+    id bigint not null,
+    name text not null,
+    primary key (appended_to, id));
+
+-- The first command after the upgrade to version 12 records which grades were released before it. See InheritedGrades.
+insert into setting
+select '', 'inherits releases', 'true' where exists (select 1 from handin) and (select max(version) from assay_store) < 12
+on conflict do nothing;
+
+insert into setting
+select '', 'last run of schema 11', cast(id as text) from run
+where id = (select max(id) from run) and (select max(version) from assay_store) < 12
+on conflict do nothing;
+
 -- One row for each committed append, so that a retry adds nothing twice.
 create table if not exists append_token (
     token text primary key,

@@ -3,6 +3,7 @@ package dev.assay.grader.course.github;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.Mark;
 import java.nio.file.Path;
 import java.util.List;
@@ -86,11 +87,14 @@ class CheckpointsTest {
     @Test
     void anAcceptedLateMergeStaysAcceptedWhileWorkContinues() throws Exception {
         push(-1, "work", "done-80");
-        push(1, "main", "done-80");
-        expect("ada=withheld ada=80", 1, 0);
+        push(80, "main", "done-80");
+        assertEquals(List.of(DoubtReason.LATE_MERGE), term.problems());
         term.acceptAll();
-        push(30, "main", "next-80");
-        expect("ada=80 ada=80", 1, 0);
+        String accepted = term.grades();
+        push(90, "main", "next-80");
+
+        assertEquals(accepted, term.grades());
+        assertEquals(List.of(), term.problems());
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.assay.grader.course.github;
 
 import dev.assay.grader.course.FakeCourse;
 import dev.assay.grader.course.calculate.Problem;
-import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
@@ -27,6 +27,9 @@ import java.util.stream.Collectors;
 /** A lab on a {@link SimulatedGitHub} with the real collector, store and poster. A late day costs 10%, for five days. */
 final class GitHubCourse implements AutoCloseable {
     private static final Instant DUE = Instant.parse("2020-10-10T00:00:00Z");
+
+    private static final GradeInputs IDENTITY =
+            new GradeInputs("lab", "grader", "25", Optional.empty(), Optional.empty());
 
     final SimulatedGitHub github;
     final FakeCourse course;
@@ -79,6 +82,7 @@ final class GitHubCourse implements AutoCloseable {
                         client, lab, course.term().cutoffs(name), course.store, this::receive, log::add)
                 .collect();
         course.book.ledger().ungraded(name).forEach(row -> score(name, row, points(row.digest())));
+        course.term().doubts(name).untried(IDENTITY).forEach(branch -> score(name, branch, points(branch.digest())));
         PostQueue queue = new PostQueue(client, log::add);
         new ResultPoster(client, lab, (_, card) -> card, course.book, course.term(), queue).enqueue(log::add);
         return queue.send(course.store.history()) && isRead;
@@ -89,8 +93,7 @@ final class GitHubCourse implements AutoCloseable {
     }
 
     private void score(String name, Submission row, int points) {
-        GradeKey key =
-                new GradeKey(row.digest(), new GradeInputs("lab", "grader", "25", Optional.empty(), Optional.empty()));
+        GradeKey key = new GradeKey(row.digest(), IDENTITY);
         course.store.keep(key, FakeCourse.score(points), new StoredGrade.Cost(1, 1), Map.of());
         course.store.note(name, row, key, FakeCourse.score(points));
     }
@@ -120,7 +123,7 @@ final class GitHubCourse implements AutoCloseable {
                 .collect(Collectors.joining(" "));
     }
 
-    List<ProblemType> problems() {
+    List<ProblemReason> problems() {
         return course.term().problems().stream().map(Problem::type).toList();
     }
 

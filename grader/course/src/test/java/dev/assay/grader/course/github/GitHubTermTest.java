@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.github.SimulatedGitHub.Repository;
 import dev.assay.grader.course.model.Decision;
@@ -131,7 +132,7 @@ class GitHubTermTest {
         push(80, "commented-100");
         var edited = github.now;
         term.run();
-        assertEquals(List.of(ProblemType.STAFF_SUBMISSION), term.problems());
+        assertEquals(List.of(DoubtReason.STAFF_SUBMISSION), term.problems());
         term.course.decide(new Decision.Retime(
                 new Decision.SubmissionRef("kv", "github:ada", "commented-100", Optional.of(edited)), uploaded));
         assertEquals("ada=100 bo=-", term.grades(), term.problems()::toString);
@@ -145,7 +146,8 @@ class GitHubTermTest {
         term.at(13);
         ada.push("ada", "work", "commented-100");
         term.run();
-        assertEquals(List.of(ProblemType.LATE_MERGE, ProblemType.OTHER_BRANCH), term.problems());
+
+        assertEquals(List.of(DoubtReason.LATE_MERGE), term.problems());
     }
 
     @Test
@@ -174,7 +176,7 @@ class GitHubTermTest {
         }
         ada.merge("ada", "work", "combined-100", false);
         term.run();
-        assertTrue(term.problems().contains(ProblemType.LATE_MERGE), term.problems()::toString);
+        assertTrue(term.problems().contains(DoubtReason.LATE_MERGE), term.problems()::toString);
     }
 
     @ParameterizedTest
@@ -204,7 +206,7 @@ class GitHubTermTest {
         ada.activity.removeLast();
         push(12, "work-100");
         term.run();
-        assertEquals(List.of(ProblemType.LATE_MERGE), term.problems());
+        assertEquals(List.of(DoubtReason.LATE_MERGE), term.problems());
     }
 
     @Test
@@ -289,7 +291,7 @@ class GitHubTermTest {
         ada.activity.removeLast();
         push(50, "work-100");
         term.run();
-        assertEquals(List.of(ProblemType.UNRECORDED_PUSH), term.problems());
+        assertEquals(List.of(DoubtReason.UNRECORDED_PUSH), term.problems());
     }
 
     @Test

@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.TemporaryFolder;
-import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.DoubtReason;
+import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.github.SimulatedGitHub.Repository;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,14 +116,16 @@ class RunOrderPropertyTest {
                             .map(step -> new Step(step.hours(), step.change(), Run.NONE))
                             .toList());
             term.run();
-            List<ProblemType> doubts = new ArrayList<>(term.problems());
-            doubts.retainAll(List.of(ProblemType.STAFF_SUBMISSION, ProblemType.LATE_MERGE));
+            List<ProblemReason> doubts = new ArrayList<>(term.problems());
+            doubts.retainAll(List.of(DoubtReason.STAFF_SUBMISSION, DoubtReason.LATE_MERGE));
 
             term.at(Math.max(1, steps.stream().mapToInt(Step::hours).sum() - 58));
             List.copyOf(ada.branches.keySet()).forEach(branch -> edit(term.github, ada, branch));
             term.run();
 
-            assertTrue(term.problems().containsAll(doubts), term.problems() + " after " + doubts);
+            // Another reason may take over, such as the edited branch.
+            assertTrue(
+                    doubts.isEmpty() || term.grades().startsWith("ada=withheld"), term.problems() + " after " + doubts);
         }
     }
 

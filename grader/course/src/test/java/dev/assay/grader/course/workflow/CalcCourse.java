@@ -218,6 +218,11 @@ final class CalcCourse {
         }
     }
 
+    /** Accepts the falls that a regrade or an edit of the course's rules has caused. */
+    void acceptFalls() {
+        term().problems().stream().filter(Acceptances::isFall).forEach(fall -> decide(fall.acceptance()));
+    }
+
     /** The exported grades in the order of the students' ids, with "-" for one that is withheld. */
     String exported() {
         return term().releasedMarks("kv").stream()

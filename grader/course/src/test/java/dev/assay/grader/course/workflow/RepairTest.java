@@ -70,7 +70,8 @@ class RepairTest {
         }
         Folders.delete(folder.resolve("repairs"));
         course.pointsPerClass = 40;
-        assertUpdate(Outcome.UP_TO_DATE, "69.5", "ben");
+        assertUpdate(Outcome.BLOCKED, "-", "ben");
+        course.acceptFalls();
         assertEquals(CalcCourse.STATS, Files.readString(folder.resolve(COPY)));
         assertUpdate(Outcome.UP_TO_DATE, "69.5");
     }
@@ -119,7 +120,7 @@ class RepairTest {
         course.decide(new Decision.Undo(3));
 
         assertTrue(course.term().marks().getLast().points().isEmpty());
-        assertEquals(List.of(), course.term().untested("kv"));
+        assertEquals(List.of(), course.term().doubts("kv").untested());
         assertUpdate(Outcome.UP_TO_DATE, "100 100");
         assertTrue(course.output.toString().contains("from 97.5 to 100"), course.output::toString);
     }
@@ -270,7 +271,7 @@ class RepairTest {
     }
 
     @Test
-    void anAttemptWithoutAReceiptGetsANote() throws Exception {
+    void anAttemptWithoutAReceiptIsExaminedToo() throws Exception {
         course.submit("in/ben", "package calc;");
         course.update();
         try (Gradebook book = course.open();
@@ -279,7 +280,7 @@ class RepairTest {
             statement.execute("delete from fact where kind = 'RECEIPT'");
             statement.execute("delete from setting where name like '%checksum%'");
         }
-        assertUpdate(Outcome.UP_TO_DATE, "100 50");
+        assertUpdate(Outcome.BLOCKED, "100 -");
         assertTrue(course.output.toString().contains("ben [calc.Stats may be in Stats.java"), course.output::toString);
     }
 

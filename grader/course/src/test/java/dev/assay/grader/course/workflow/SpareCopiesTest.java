@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.update.Gradebook;
 import java.nio.file.Files;
@@ -83,7 +83,9 @@ class SpareCopiesTest {
         assertFalse(course.output.toString().contains("trying"), course.output::toString);
 
         course.pointsPerClass = 40;
-        assertUpdate("80 -", "would score 80 instead of 40");
+        assertUpdate("- -", "would score 80 instead of 40");
+        course.acceptFalls();
+        assertEquals("80 -", course.exported());
     }
 
     @Test
@@ -92,7 +94,7 @@ class SpareCopiesTest {
         course.submit("in/cy", stats("unknown"));
         course.update();
         course.term().problems().stream()
-                .filter(problem -> problem.type() == ProblemType.DOUBTFUL_COPY)
+                .filter(problem -> problem.type() == DoubtReason.DOUBTFUL_COPY)
                 .forEach(problem -> course.decide(problem.acceptance()));
 
         assertUpdate("100 50 -", "cannot be compiled");

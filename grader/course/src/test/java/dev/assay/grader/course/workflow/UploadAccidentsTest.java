@@ -91,7 +91,7 @@ class UploadAccidentsTest {
             Uploaded upload = uploadOf(mark, uploads);
             boolean isHarmless = upload.accidents().stream().allMatch(one -> one.harm() == Harm.NONE);
             if (isHarmless
-                    || term.untested("kv").stream()
+                    || term.doubts("kv").untested().stream()
                             .noneMatch(one -> one.mark().student().equals(mark.student()))) {
                 assertEquals(
                         Optional.of(100_00),

@@ -104,6 +104,7 @@ class UploadIdentityTest {
 
         configure("last", "'in'");
         download(LATE + "hw.zip", project(report));
+        course.acceptFalls();
         assertGrade("40", 2);
     }
 

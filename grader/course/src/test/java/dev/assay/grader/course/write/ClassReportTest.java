@@ -64,7 +64,7 @@ class ClassReportTest {
                 tooLate.student(), "raft", Optional.empty(), 0, Optional.empty(), 9, 0, false, Optional.empty(), Fixtures.NO_BASIS);
         List<Mark> marks = List.of(counting(List.of(best)).getFirst(), bob);
 
-        String page = new ClassReport("Raft", marks, Optional.empty(), false).html(List.of(best, tooLate), Optional.empty());
+        String page = new ClassReport("Raft", marks, _ -> false, Optional.empty(), false).html(List.of(best, tooLate), Optional.empty());
 
         assertTrue(page.contains("No graded submission violated a rule."), page);
         assertTrue(page.contains("No two students submitted identical sources"), page);
@@ -85,7 +85,7 @@ class ClassReportTest {
         Similarity similarity = new Similarity(
                 List.of(new Similarity.Pair("ann", "bob", 87)), List.of(List.of("ann", "bob")), List.of("h"),
                 new Similarity.Known(0, 1, List.of(new Similarity.Match("bob", "2025/yuri", false, 93))));
-        return new ClassReport("Raft", marks, Optional.of(similarity), isAnonymous)
+        return new ClassReport("Raft", marks, _ -> false, Optional.of(similarity), isAnonymous)
                 .html(attempts, Optional.empty());
     }
 
@@ -109,7 +109,7 @@ class ClassReportTest {
                         Optional.empty(), List.of(), List.of(), true, Optional.empty(), Optional.empty(), Set.of(), Set.of()),
                         List.of(), Optional.empty(), false, false, List.of())));
         String page =
-                new ClassReport("Raft", marks, Optional.empty(), false).html(List.of(), Optional.empty());
+                new ClassReport("Raft", marks, _ -> false, Optional.empty(), false).html(List.of(), Optional.empty());
         assertTrue(page.contains("<h2>Not graded yet</h2>\n<p>zoe</p>"), page);
         assertTrue(page.contains("No submission is missing."), page);
         assertTrue(!page(false).contains("Not graded yet"));
@@ -121,7 +121,7 @@ class ClassReportTest {
         String page = page(false);
         assertTrue(page.contains("averaged over all graded submissions"), page);
         // 30 points lost by two of three.
-        assertTrue(page.contains("<strong>MA1</strong><div class=\"quiet\">Two leaders in term 4.</div></td>"
+        assertTrue(page.contains("<strong>MA1</strong><div class=\"quiet\">For example: Two leaders in term 4.</div></td>"
                 + "<td class=\"number\" data-label=\"students\">2</td>"
                 + "<td class=\"number\" data-label=\"mean points lost\">20.0</td>"
                 + "<td><div>boot → RequestVote: <span class=\"quiet\">ann, bob</span></div></td>"), page);
@@ -159,10 +159,10 @@ class ClassReportTest {
                         attempt.student(), "raft", Optional.of(attempt.points()), attempt.points(), Optional.empty(), 0,
                         0, false, Optional.of(attempt), Fixtures.NO_BASIS))
                 .toList();
-        String page = new ClassReport("Raft", marks, Optional.empty(), false).html(attempts, Optional.empty());
+        String page = new ClassReport("Raft", marks, _ -> false, Optional.empty(), false).html(attempts, Optional.empty());
         assertTrue(page.contains("<li>2 students, 60 points: Ann Lee (4711), bob</li>"), page);
         assertTrue(page.contains("<li>Ann Lee (4711): A1 corrected from 0 to 10 points: Bob&#39;s idea</li>"), page);
-        String anonymous = new ClassReport("Raft", marks, Optional.empty(), true).html(attempts, Optional.empty());
+        String anonymous = new ClassReport("Raft", marks, _ -> false, Optional.empty(), true).html(attempts, Optional.empty());
         assertFalse(anonymous.contains("4711") || anonymous.contains("Bob"), anonymous);
     }
 
@@ -190,7 +190,7 @@ class ClassReportTest {
                 Fixtures.attempt(bob.student(), Optional.empty(), "beef", bob.score(), bob.grade().cost(), Map.of()));
         List<Mark> marks = counting(attempts);
         Similarity similarity = new Similarity(List.of(), List.of(), List.of());
-        String page = new ClassReport("Raft", marks, Optional.of(similarity), true).html(attempts, Optional.empty());
+        String page = new ClassReport("Raft", marks, _ -> false, Optional.of(similarity), true).html(attempts, Optional.empty());
         assertTrue(page.contains("<td class=\"number\" data-label=\"students\">1</td><td data-label=\"names\">student 2</td>"), page);
         assertFalse(page.contains("Not compared (too small"), page);
     }
@@ -203,9 +203,9 @@ class ClassReportTest {
         List<Attempt> attempts = List.of(Fixtures.attempt(
                 Student.of("ann"), Optional.empty(), "0", none, new StoredGrade.Cost(1, 0), Map.of()));
         List<Mark> marks = counting(attempts);
-        assertTrue(new ClassReport("Raft", marks, Optional.empty(), false)
+        assertTrue(new ClassReport("Raft", marks, _ -> false, Optional.empty(), false)
                 .html(attempts, Optional.empty()).contains("<li>ann: ann-lee/A.java:3: cannot find symbol</li>"));
-        assertFalse(new ClassReport("Raft", marks, Optional.empty(), true)
+        assertFalse(new ClassReport("Raft", marks, _ -> false, Optional.empty(), true)
                 .html(attempts, Optional.empty()).contains("ann-lee"));
     }
 
@@ -215,7 +215,7 @@ class ClassReportTest {
         StoredScore score = new StoredScore("Raft", true, 0, 9_000, List.of(), Optional.empty(), false);
         List<Attempt> attempts = List.of(Fixtures.attempt(
                 Student.of("ann"), Optional.empty(), "0", score, new StoredGrade.Cost(2_000, 2_000_000_000), Map.of()));
-        assertFalse(new ClassReport("Raft", counting(attempts), Optional.empty(), false)
+        assertFalse(new ClassReport("Raft", counting(attempts), _ -> false, Optional.empty(), false)
                 .html(attempts, Optional.empty()).contains("million instructions"));
         assertTrue(page(false).contains("million instructions"));
     }
@@ -224,7 +224,7 @@ class ClassReportTest {
     @DisplayName("lists unwritten code apart from failures")
     void unwrittenCode() {
         List<Attempt> attempts = List.of(attempt(Student.of("ann"), "B1", "B1 unwritten"));
-        String page = new ClassReport("Raft", counting(attempts), Optional.empty(), false).html(attempts, Optional.empty());
+        String page = new ClassReport("Raft", counting(attempts), _ -> false, Optional.empty(), false).html(attempts, Optional.empty());
         assertTrue(page.contains("<h2>Not started</h2>"), page);
         assertFalse(page.contains("MB1"), page);
     }

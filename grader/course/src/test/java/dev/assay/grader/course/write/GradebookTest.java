@@ -159,7 +159,7 @@ class GradebookTest {
                 false,
                 Optional.empty(),
                 Fixtures.NO_BASIS);
-        assertEquals("'=cmd(),'+1,'@x,raft,-0.5,0,0,0,", MarkTable.CSV.of(List.of(mark), TERMS).lines().toList().getLast());
+        assertEquals("'=cmd(),'+1,'@x,raft,-0.5,0,0,0,,100,", MarkTable.CSV.of(List.of(mark), TERMS).lines().toList().getLast());
     }
 
     @Test
@@ -192,14 +192,13 @@ class GradebookTest {
     }
 
     @Test
-    @DisplayName("changes no byte of the exports of those of whom there is nothing to say")
+    @DisplayName("keeps the names and the order of the exports' columns")
     void unchanged() throws Exception {
         List<Mark> marks = Fixtures.marks(
                 policy(POLICY), List.of(ANN), Map.of("raft", List.of(attempt(ANN, "2026-10-09T11:00:00Z", 90))));
-        assertEquals(
-                "student,name,email,lab,points,reached,days_late,free_days,remark\r\n"
-                        + "ann,Ann Lee,ann@example.org,raft,90,90,0,0,\r\n",
-                MarkTable.CSV.of(marks, TERMS));
+        String csv = MarkTable.CSV.of(marks, TERMS);
+        assertTrue(csv.startsWith("student,name,email,lab,points,reached,days_late,free_days,remark,max_points,steps\r\n"
+                + "ann,Ann Lee,ann@example.org,raft,90,90,0,0,,100,\"deadline: "), csv);
         assertEquals("""
                 [
                   {
@@ -210,7 +209,14 @@ class GradebookTest {
                     "submittedAt": "2026-10-09T11:00:00Z",
                     "daysLate": 0,
                     "freeDays": 0,
-                    "excused": false
+                    "excused": false,
+                    "maxPoints": 100,
+                    "withheld": false,
+                    "steps": [
+                      "deadline: 2026-10-09 12:00:00 Z, with 10 minutes of grace (course.json, due)",
+                      "attempt: 0 at 2026-10-09 11:00:00",
+                      "score: 90"
+                    ]
                   }
                 ]
                 """, MarkTable.JSON.of(marks, TERMS));

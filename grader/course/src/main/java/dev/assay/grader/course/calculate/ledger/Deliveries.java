@@ -32,21 +32,30 @@ final class Deliveries {
     private final Map<String, List<Delivery>> byAccount = new HashMap<>();
     private final Map<String, List<Delivery>> history = new HashMap<>();
     private final Receipts receipts;
-    private final Map<RosterRow, String> firstCodeOfRow = new HashMap<>();
+    private final CloneReadings clones;
+    private final Map<Slot, Delivery> firstInSlot = new HashMap<>();
     private final Map<Code, String> successors = new HashMap<>();
     private final List<Delivery> graded = new ArrayList<>();
     private final List<Submission> ungraded = new ArrayList<>();
 
-    private record RosterRow(String account, String origin, Optional<Instant> time) {
-        static RosterRow of(Submission row) {
-            return new RosterRow(row.account(), row.origin(), row.submittedAt());
+    /** A path with the time, or the platform's number, under which it was delivered. */
+    private record Slot(String account, String origin, Optional<Instant> time, long sequence) {
+        static Slot of(Submission row) {
+            return new Slot(row.account(), row.origin(), row.submittedAt(), row.sequence());
         }
     }
 
     private record Code(String account, String digest) {}
 
     /** @param runs all runs of the lab; the sets have the numbers of those that no longer count */
-    Deliveries(Snapshot.Lab lab, List<Run> runs, Set<Long> withdrawn, Set<Long> replaced, Receipts receipts) {
+    Deliveries(
+            Snapshot.Lab lab,
+            List<Run> runs,
+            Set<Long> withdrawn,
+            Set<Long> replaced,
+            Receipts receipts,
+            CloneReadings clones) {
+        this.clones = clones;
         this.withdrawn = withdrawn;
         this.replaced = replaced;
         this.receipts = receipts;
@@ -64,8 +73,8 @@ final class Deliveries {
             String upload = row.submittedAt().isEmpty() ? receipts.upload(one) : "";
             latest.computeIfAbsent(row.key(), _ -> new LinkedHashMap<>())
                     .merge(upload, one, (old, next) -> supersedes(next, old) ? next : old);
-            if (isRoster && row.isReceived()) {
-                firstCodeOfRow.putIfAbsent(RosterRow.of(row), row.digest());
+            if (row.isReceived() && (isRoster || !withdrawn.contains(one.run().number()))) {
+                firstInSlot.putIfAbsent(Slot.of(row), one);
             }
             if (!withdrawn.contains(one.run().number()) && row.isReceived()) {
                 history.computeIfAbsent(row.account(), _ -> new ArrayList<>()).add(one);
@@ -74,9 +83,13 @@ final class Deliveries {
                 byAccount.computeIfAbsent(row.account(), _ -> new ArrayList<>()).add(one);
             }
         }
-        findReassigned(latest.values().stream()
+        List<Delivery> distinct = latest.values().stream()
                 .flatMap(uploads -> uploads.values().stream())
-                .toList());
+                .toList();
+        findReassigned(distinct);
+        distinct.stream()
+                .filter(this::isDatedAgain)
+                .forEach(one -> reassigned.add(one.submission().key()));
         record Moment(String account, Optional<Instant> time, String upload) {}
         Map<Moment, List<Delivery>> scored = new LinkedHashMap<>();
         for (Submission.Key key : lab.grades().keySet()) {
@@ -138,6 +151,19 @@ final class Deliveries {
                 .forEach(one -> reassigned.add(one.submission().key()));
     }
 
+    /** Whether a shallow clone has supplied its time, and a later reading has found the commit that wrote its sources. */
+    private boolean isDatedAgain(Delivery one) {
+        Submission row = one.submission();
+        return clones.undated(one.run(), row).isPresent()
+                && of(row.account()).stream()
+                        .filter(later -> counts(later)
+                                && later.run().number() > one.run().number())
+                        .map(Delivery::submission)
+                        .filter(later -> later.digest().equals(row.digest()))
+                        .flatMap(later -> later.submittedAt().stream())
+                        .anyMatch(row.submittedAt().orElseThrow()::isAfter);
+    }
+
     /**
      * Adds the scores of one upload. An unreadable one without a hash gets a new digest from every version of Assay,
      * so only its latest reading is an attempt.
@@ -184,20 +210,35 @@ final class Deliveries {
                 .orElse(0);
         Optional<Instant> absentAt = all.stream()
                 .filter(other -> other.run().number() < first)
+                .takeWhile(other -> !clones.mayHaveHad(other.run(), row))
                 .flatMap(other -> other.run().startedAt().stream())
                 .max(Comparator.naturalOrder());
         boolean isMismatched = row.submittedAt().isPresent()
                 && !delivery.run().source().digests().worksheet().isEmpty()
                 && all.stream().anyMatch(other -> mismatches(delivery, other, first));
-        boolean isOverwritten = row.submittedAt().isPresent()
-                && !firstCodeOfRow.getOrDefault(RosterRow.of(row), row.digest()).equals(row.digest());
         return new Provenance(
                 delivery.run(),
                 firstRun(delivery),
                 reread.contains(delivery.run().number()),
                 absentAt,
                 isMismatched,
-                isOverwritten);
+                isOverwritten(delivery));
+    }
+
+    /** The same files can get another digest when the lab starts to grade students' tests. */
+    private boolean isOverwritten(Delivery delivery) {
+        Submission row = delivery.submission();
+        Delivery first = firstInSlot.getOrDefault(Slot.of(row), delivery);
+        Function<Delivery, String> hash = one ->
+                receipts.of(one).map(receipt -> receipt.identity().hash()).orElse("");
+        return (row.submittedAt().isPresent() || row.sequence() > 0)
+                && first.run().number() < delivery.run().number()
+                && !first.submission().digest().equals(row.digest())
+                && (hash.apply(first).isEmpty() || !hash.apply(first).equals(hash.apply(delivery)));
+    }
+
+    CloneReadings clones() {
+        return clones;
     }
 
     /** An account's deliveries in all runs that are not withdrawn, oldest first. */

@@ -187,8 +187,8 @@ final class Facts {
             case ALIAS -> draft.aliases.add(fact.value());
             case SECTION -> draft.sections.add(fact.value());
             case LISTED -> draft.isListed = true;
-            case TEAM_PLACE, DOUBTFUL_ROW, SKIPPED_ENTRY, RECEIPT -> {}
-            case GROUP, GROUP_ACCOUNT, TEAM, DEADLINE, EXTENSION, STATUS, LOCAL_CLOCK, UNMERGED_BRANCHES -> {
+            case TEAM_PLACE, DOUBTFUL_ROW, SKIPPED_ENTRY, RECEIPT, UNMERGED_BRANCHES -> {}
+            case GROUP, GROUP_ACCOUNT, TEAM, DEADLINE, EXTENSION, STATUS, LOCAL_CLOCK -> {
                 Map<Fact.Kind, Stated> stated = byLab.computeIfAbsent(labId, _ -> new HashMap<>())
                         .computeIfAbsent(fact.account(), _ -> new EnumMap<>(Fact.Kind.class));
                 Stated before = stated.put(fact.kind(), new Stated(run, fact.value()));

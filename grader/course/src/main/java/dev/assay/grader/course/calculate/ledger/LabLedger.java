@@ -148,6 +148,10 @@ final class LabLedger {
         return lab;
     }
 
+    CloneReadings clones() {
+        return deliveries.clones();
+    }
+
     /** The people for whom the submissions of an account count. */
     List<Person> recipients(String account) {
         if (byGroupAccount.containsKey(account)) {

@@ -1,22 +1,25 @@
 package dev.assay.grader.course.calculate.ledger;
 
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.CloneFinding;
 import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Delivery;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.course.model.LoweredScore;
 import dev.assay.grader.course.model.Membership;
 import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Push;
+import dev.assay.grader.course.model.Release;
 import dev.assay.grader.course.model.Revision;
 import dev.assay.grader.course.model.Rubric;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Snapshot;
 import dev.assay.grader.course.model.Source;
-import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.ClassList;
@@ -35,6 +38,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,6 +63,7 @@ public final class Ledger {
     private final Set<String> droppedNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Map<String, List<Entry>>> decisions = new HashMap<>();
     private final SortedMap<String, LabLedger> labs = new ConcurrentSkipListMap<>();
+    private final Map<String, Map<String, List<Person>>> groups = new ConcurrentHashMap<>();
     private ClassList ofAllRuns;
 
     /** Applies the history and the course file to what is stored. */
@@ -107,11 +112,11 @@ public final class Ledger {
             course().flatMap(course -> course.lab(labId))
                     .flatMap(CourseFile.LabSettings::github)
                     .ifPresent(github -> staff.addAll(github.staff()));
-            Receipts receipts = new Receipts(
-                    runs.stream()
-                            .filter(run -> !withdrawn.contains(run.number()))
-                            .toList(),
-                    snapshot.facts());
+            List<Run> kept = runs.stream()
+                    .filter(run -> !withdrawn.contains(run.number()))
+                    .toList();
+            Receipts receipts = new Receipts(kept, snapshot.facts());
+            CloneReadings clones = new CloneReadings(kept, replaced, snapshot.facts());
             return new LabLedger(
                     labId,
                     lab,
@@ -121,7 +126,7 @@ public final class Ledger {
                             staff,
                             push -> Setting.words(setting(labId, Setting.githubMerges(push.repository())))
                                     .contains(push.commit())),
-                    new Deliveries(lab, runs, withdrawn, replaced, receipts),
+                    new Deliveries(lab, runs, withdrawn, replaced, receipts, clones),
                     facts,
                     classList,
                     decisions(labId),
@@ -430,9 +435,43 @@ public final class Ledger {
                 .isPresent();
     }
 
-    /** The scores of the sources with this digest that regrades have lowered since schema 11, oldest first. */
-    public List<StoredScore> loweredScores(String labId, String digest) {
-        return lab(labId).stored().loweredScores().getOrDefault(digest, List.of());
+    /** A student's scores for the sources with this digest that regrades have lowered since schema 11, oldest first. */
+    public List<LoweredScore> loweredScores(String labId, Student student, String digest) {
+        return lab(labId).stored().loweredScores().getOrDefault(digest, List.of()).stream()
+                .filter(fall -> fall.account().isEmpty()
+                        || recipients(labId, fall.account().get()).stream()
+                                .anyMatch(person -> person.id().equals(student.id())))
+                .toList();
+    }
+
+    /** The grades in a lab that were released for an account, oldest first. */
+    public List<Release> releases(String labId, String account) {
+        return snapshot.releases().getOrDefault(labId, Map.of()).getOrDefault(account, List.of());
+    }
+
+    /** What the last reading of an account's clones has found besides its attempts. */
+    public List<CloneFinding> cloneFindings(String labId, String account) {
+        return lab(labId).clones().latest(account);
+    }
+
+    /** Why an attempt may be older than its time; empty if the history before it was read. */
+    public Optional<CloneFinding> undated(String labId, Attempt attempt) {
+        return lab(labId).clones().undated(attempt.provenance().run(), attempt.stored());
+    }
+
+    /** The grade of sources that were {@linkplain Submission#ofCopy tried}, and are no attempt. */
+    public Optional<StoredGrade> tried(String labId, Submission copy) {
+        return Optional.ofNullable(lab(labId).stored().grades().get(copy.key()));
+    }
+
+    /** Whether staff have withdrawn the run with this number. */
+    public boolean isWithdrawn(long run) {
+        return withdrawn.contains(run);
+    }
+
+    /** When the snapshot was read. */
+    public Instant now() {
+        return snapshot.loadedAt();
     }
 
     /** The ids of students with a submission that is not graded yet. */
@@ -459,9 +498,12 @@ public final class Ledger {
 
     /** The members of each group in a lab, by the group's name. */
     public Map<String, List<Person>> groups(String labId) {
-        return people().stream()
-                .filter(person -> group(labId, person).isPresent())
-                .collect(Collectors.groupingBy(person -> group(labId, person).orElseThrow()));
+        return groups.computeIfAbsent(
+                labId,
+                _ -> Collections.unmodifiableMap(people().stream()
+                        .filter(person -> group(labId, person).isPresent())
+                        .collect(Collectors.groupingBy(
+                                person -> group(labId, person).orElseThrow()))));
     }
 
     /** The attempts that count in a lab, by student and time. Attempts without a time come first. */
@@ -488,8 +530,14 @@ public final class Ledger {
 
     /** The other branches of a repository whose sources are not the template's, and were never merged into its default branch. */
     public List<Push.Branch> ungradedBranches(String labId, Push.Repository repository) {
-        return repository.branches().stream()
+        return unmergedVersions(labId, repository).stream()
                 .filter(branch -> branch.asOf().isEmpty())
+                .toList();
+    }
+
+    /** The same, with the versions that branches had at a deadline. */
+    public List<Push.Branch> unmergedVersions(String labId, Push.Repository repository) {
+        return repository.branches().stream()
                 .filter(branch -> !templates(labId).contains(branch.submission())
                         && pushes(labId).stream()
                                 .noneMatch(push -> push.repository() == repository.id()

@@ -180,6 +180,20 @@ public final class ContentDigest {
         }
     }
 
+    /**
+     * Whether a folder or roster has a git repository among its uploads.
+     *
+     * @throws UnusableDataException if it is named like a roster but is none
+     */
+    public static boolean hasRepositories(Path place) throws IOException, UnusableDataException {
+        boolean isRoster = DelimitedTable.isNamedLikeOne(place);
+        if (!isRoster && !Files.isDirectory(place)) {
+            return false;
+        }
+        return (isRoster ? Roster.uploads(place) : DownloadFolder.entries(place))
+                .stream().anyMatch(upload -> Files.isDirectory(upload.resolve(".git")));
+    }
+
     /** The digest of a worksheet. It ignores grades and comments, which an export fills in. */
     public static String of(MoodleWorksheet worksheet) {
         return Sha256.hex(worksheet.participants().stream()

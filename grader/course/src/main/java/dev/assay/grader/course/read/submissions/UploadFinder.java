@@ -165,6 +165,11 @@ public final class UploadFinder implements AutoCloseable {
         return all;
     }
 
+    /** Where the sources that its {@link CloneFinding}s name can be read, by their digests. */
+    public Map<String, String> otherSources() {
+        return git.otherSources();
+    }
+
     /**
      * Refuses a roster with a row that cannot be used, for callers that cannot withhold that student's grade.
      *

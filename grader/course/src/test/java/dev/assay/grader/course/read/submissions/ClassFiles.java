@@ -96,6 +96,7 @@ record ClassFiles(Path folder) {
                         Optional.empty(),
                         Optional.empty(),
                         0,
+                        List.of(),
                         new ClassList(List.of(), List.of())));
     }
 

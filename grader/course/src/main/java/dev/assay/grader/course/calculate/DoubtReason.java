@@ -1,0 +1,232 @@
+package dev.assay.grader.course.calculate;
+
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The reasons for which a grade could be calculated differently. Each has a reader that states the alternatives, and
+ * {@link Doubts} decides which of them matter. The names are part of stored acceptances, and the texts are not.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // The readers are static methods.
+public enum DoubtReason implements ProblemReason {
+    NOT_TESTED(
+            Kind.INCOMPLETE,
+            "this work was not tested; fix the student's copy in repairs/ and run `assay class update`, or"
+                    + " accept the problem to release the grades as they are",
+            UntestedDoubts::notTested),
+    DOUBTFUL_COPY(
+            Kind.CONFLICTING,
+            "the upload has another version of the work that may deserve a higher grade; to count it, put it"
+                    + " into the student's code in repairs/ and run `assay class update`, or accept the problem to keep"
+                    + " the grades",
+            UntestedDoubts::copies),
+    CPU_TIME(
+            Kind.INCOMPLETE,
+            "a test was stopped at a limit that depends on the machine; run `assay class regrade --lab LAB` on"
+                    + " an idle machine, or accept the problem if the code is at fault",
+            ScoreDoubts::machineLimit),
+    UNSUPPORTED_CALL(
+            Kind.INCOMPLETE,
+            "a test failed after a network call that Assay does not support, so the code may be correct; run"
+                    + " the test with plain JUnit, use `assay class correct` if it passes, and accept the problem in"
+                    + " either case",
+            ScoreDoubts::unsupportedCall),
+    FORBIDDEN_CALL(
+            Kind.INCOMPLETE,
+            "a forbidden call or an exit has cost points, and the code may be correct; allow the classes as"
+                    + " `assay class update` explains, get a copy to repair with its option --repair LAB/STUDENT, or"
+                    + " accept the problem to release the grades as they are",
+            ScoreDoubts::forbiddenCall),
+    UNREAD_TESTS(
+            Kind.STALE,
+            "the work was stored without the student's tests, before the lab graded them; restore the submitted"
+                    + " files and run `assay class update` (with --github for pushes), or accept the problem to grade it"
+                    + " without tests",
+            ScoreDoubts::unreadTests),
+    LOWERED_SCORE(
+            Kind.CONFLICTING,
+            "a regrade has lowered a score, possibly by chance; keep the earlier scores with `assay class"
+                    + " correct --lab LAB --keep-scores --reason TEXT`, or accept the problem to release the lower ones",
+            ScoreDoubts::loweredScore),
+    LOWERED_GRADE(
+            Kind.CONFLICTING,
+            "a grade is lower than the one that was released, for a reason other than the student's own work,"
+                    + " rubric rows or exceptions; undo the change, or accept the problem to release the lower grades",
+            ReleasedGrades::fall),
+    ONLY_OTHER_BRANCH(
+            Kind.INCOMPLETE,
+            "the default branch earns no points, but there is work on a branch that is not graded; have the"
+                    + " student merge it, and use `assay class retime` if that is late, or accept the problem",
+            BranchDoubts::onlyWork),
+    OTHER_BRANCH(
+            Kind.INCOMPLETE,
+            "work on a branch that is not graded; it counts once it is merged into the default branch, so have"
+                    + " the student merge it and use `assay class retime` if that is late, or accept the problem",
+            BranchDoubts::betterWork),
+    LATE_MERGE(
+            Kind.IMPLAUSIBLE,
+            "a late push may only merge work that was on time on another branch; if so, run `assay class"
+                    + " retime` with the branch's time, or else accept the problem to count it as late",
+            BranchDoubts::lateMerge),
+    BEHIND_UPSTREAM(
+            Kind.STALE,
+            "a clone lacks commits that it has fetched from the student's repository; run `git pull` in it and"
+                    + " read the submissions again, or accept the problem",
+            CloneDoubts::behindUpstream),
+    UNCOMMITTED_EDITS(
+            Kind.CONFLICTING,
+            "the files in a clone differ from its last commit, and only commits count; discard the edits with"
+                    + " `git stash --include-untracked`, put them into a copy from `assay class update --repair"
+                    + " LAB/STUDENT`, or accept the problem",
+            CloneDoubts::uncommitted),
+    SHALLOW_CLONE(
+            Kind.INCOMPLETE,
+            "a clone is shallow, so earlier commits were not read; run `git fetch --unshallow` in it and read"
+                    + " the submissions again, or accept the problem",
+            CloneDoubts::shallow),
+    TOO_MANY_COMMITS(
+            Kind.INCOMPLETE,
+            "only the last 10,000 commits of a clone were read; name an earlier commit in a submission list as"
+                    + " git:DIR@COMMIT, or accept the problem",
+            CloneDoubts::tooManyCommits),
+    TOO_MANY_ATTEMPTS(
+            Kind.INCOMPLETE,
+            "a clone has more than 100 attempts, and older ones were left out; name such a commit in a"
+                    + " submission list as git:DIR@COMMIT, or accept the problem",
+            CloneDoubts::tooManyAttempts),
+    UNREAD_HISTORY(
+            Kind.INCOMPLETE,
+            "some commits or branches of a clone could not be read; clone it again, delete the branches that"
+                    + " are not needed, or accept the problem",
+            CloneDoubts::unreadable),
+    STAFF_SUBMISSION(
+            Kind.CONFLICTING,
+            "staff changed the sources, and that push does not count; if it is the student's work, set the"
+                    + " grade in the course file, or have the student push a change and use `assay class retime` if that"
+                    + " is late; otherwise accept the problem",
+            PushDoubts::byStaff),
+    SEVERAL_REPOSITORIES(
+            Kind.CONFLICTING,
+            "the student has attempts in several repositories, and the last one counts; if it is the wrong one,"
+                    + " set the grade in the course file or have the student push again, and accept the problem once the"
+                    + " right one counts",
+            PushDoubts::severalRepositories),
+    UNRECORDED_PUSH(
+            Kind.IMPLAUSIBLE,
+            "an attempt that could count looks late, but GitHub had no record of its push; check the"
+                    + " repository's Activity page, and run `assay class retime` or accept the problem",
+            PushDoubts::unrecorded),
+    NO_TIME(
+            Kind.INCOMPLETE,
+            "no submission time, so no late penalty applies; set the time with a worksheet, a roster with a"
+                    + " submitted_at column, or `assay class retime`",
+            TimeDoubts::noTime),
+    LATE_IN_CANVAS(
+            Kind.INCOMPLETE,
+            "marked LATE by Canvas, but there is no submission time, so no late penalty applies; set the time"
+                    + " with a roster or `assay class retime`, or write \"late\": \"canvas\" if Canvas deducts the"
+                    + " penalty",
+            TimeDoubts::lateInCanvas),
+    BACKDATED_COMMIT(
+            Kind.IMPLAUSIBLE,
+            "the commit was not there when the repository was read after its date and after the deadline; check"
+                    + " when it was pushed, and use `assay class retime`",
+            TimeDoubts::backdated),
+    CHANGED_UPLOAD(
+            Kind.IMPLAUSIBLE,
+            "the code has changed, but its row has kept its time; fix the time or use `assay class retime` if"
+                    + " this is a resubmission, or else accept the problem",
+            TimeDoubts::replacedUpload),
+    EARLIER_THAN_CANVAS(
+            Kind.STALE,
+            "the deadline has moved earlier since Canvas called the work on time; set the same date in Canvas"
+                    + " and download again, or accept the problem if the work is still on time",
+            TimeDoubts::earlierThanCanvas),
+    UNCLEAR_SECTION(
+            Kind.CONFLICTING,
+            "the student's deadline is unclear; fix the class list, set the student's own due, give any lecture"
+                    + " {\"ignore\": true} in sections, or accept the problem to use their sections' latest deadline, or"
+                    + " the lab's if they have no section",
+            DeadlineDoubts::unclearSection),
+    UNDECLARED_SECTION(
+            Kind.CONFLICTING,
+            "a section is not declared; fix the class list, or add it to sections, with {\"ignore\": true} if"
+                    + " it decides no deadline",
+            DeadlineDoubts::undeclaredSection),
+    CHANGED_SECTION(
+            Kind.STALE,
+            "a later change of section would change a grade; to keep the former deadline, paste the proposed"
+                    + " entry under \"students\" in the course file, or accept the problem to use the new section's",
+            DeadlineDoubts::changedSection),
+    UNMOVED_SECTION(
+            Kind.STALE,
+            "due was extended, but the section's deadline was not; move it in sectionDue, or accept the problem"
+                    + " if it stays",
+            DeadlineDoubts::unmovedSection),
+    UNCLEAR_EXTENSION(
+            Kind.CONFLICTING,
+            "Moodle's later date may be its ordinary due date or an extension; for each student who has an"
+                    + " extension, paste the proposed entry under \"students\" in the course file, and accept the problem"
+                    + " for the others",
+            DeadlineDoubts::unclearExtension),
+    CONTRADICTED_ACTION(
+            Kind.CONFLICTING,
+            "the file has given the submission another time since it was withdrawn or retimed; use `assay class"
+                    + " undo`, and repeat the command if it still applies",
+            DecisionDoubts::contradicted),
+    ACTION_BEFORE_GOALS(
+            Kind.STALE,
+            "a submission was read again because the lab now grades students' own tests, so its withdrawal or"
+                    + " retiming no longer applies; repeat that command, or use `assay class undo`",
+            DecisionDoubts::beforeGoals),
+    CHANGED_AFTER_WITHDRAWAL(
+            Kind.CONFLICTING,
+            "an upload has changed since a withdrawal, but no new number, time or commit shows that the student"
+                    + " submitted again; restore the withdrawn files, use `assay class withdraw` again, or accept the"
+                    + " problem to count it",
+            DecisionDoubts::changedAfterWithdrawal),
+    REPAIR_READ_AGAIN(
+            Kind.CONFLICTING,
+            "an upload that was repaired with an earlier version of Assay may have been read again, and now"
+                    + " counts without its repair; use `assay class withdraw` on the new attempt, or accept the problem",
+            DecisionDoubts::repairReadAgain),
+    UNUSED_CORRECTION(
+            Kind.INEFFECTIVE,
+            "a correction has no effect on the final grade, because its submission or test does not count; set"
+                    + " grade in the course file, or use `assay class undo`",
+            DecisionDoubts::unusedCorrection),
+    OUTDATED_CORRECTION(
+            Kind.STALE,
+            "the computed points have changed since they were corrected; correct them again, or use `assay"
+                    + " class undo`",
+            DecisionDoubts::outdatedCorrection);
+
+    private final Kind kind;
+    private final String text;
+    private final Function<Inquiry, Stream<Doubt>> reader;
+
+    DoubtReason(Kind kind, String text, Function<Inquiry, Stream<Doubt>> reader) {
+        this.kind = kind;
+        this.text = text;
+        this.reader = reader;
+    }
+
+    Stream<Doubt> read(Inquiry grade) {
+        return reader.apply(grade);
+    }
+
+    @Override
+    public Kind kind() {
+        return kind;
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+
+    @Override
+    public boolean isAcceptable() {
+        return true;
+    }
+}

@@ -1,0 +1,122 @@
+package dev.assay.grader.course.calculate;
+
+import dev.assay.grader.course.model.LateRule;
+import dev.assay.grader.course.model.Policy;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides which grades the open problems reach, and so which are withheld. */
+final class Withholding {
+    private final Policy policy;
+    private final Map<String, List<Mark>> byStudent;
+    private final List<Problem> problems;
+    private final Function<Mark, Predicate<Problem.Case>> spared;
+
+    /** Every problem withholds every grade that it reaches. */
+    Withholding(Policy policy, Map<String, List<Mark>> byStudent, List<Problem> problems) {
+        this(policy, byStudent, problems, _ -> _ -> false);
+    }
+
+    private Withholding(
+            Policy policy,
+            Map<String, List<Mark>> byStudent,
+            List<Problem> problems,
+            Function<Mark, Predicate<Problem.Case>> spared) {
+        this.policy = policy;
+        this.byStudent = byStudent;
+        this.problems = problems.stream()
+                .sorted(Comparator.comparing(problem -> !problem.isBlocking()))
+                .toList();
+        this.spared = spared;
+    }
+
+    /** The same, except that some cases do not withhold some grades. A case that withholds none becomes a note. */
+    Withholding sparing(Function<Mark, Predicate<Problem.Case>> cases) {
+        List<Problem> all = new ArrayList<>();
+        for (Problem problem : problems) {
+            Set<Problem.Case> reaching = new HashSet<>();
+            Set<Problem.Case> withholding = new HashSet<>();
+            if (problem.isBlocking() && problem.type().isAcceptable()) {
+                byStudent.values().stream()
+                        .flatMap(List::stream)
+                        .filter(mark -> concerns(problem, mark))
+                        .forEach(mark -> {
+                            reaching.addAll(cases(problem, mark));
+                            cases(problem, mark).stream()
+                                    .filter(cases.apply(mark).negate())
+                                    .forEach(withholding::add);
+                        });
+            }
+            problem.cases().stream()
+                    .collect(Collectors.partitioningBy(one -> reaching.contains(one) && !withholding.contains(one)))
+                    .forEach((areSpared, some) -> Stream.of(problem.with(some, areSpared))
+                            .filter(_ -> !some.isEmpty())
+                            .forEach(all::add));
+        }
+        return new Withholding(policy, byStudent, all, cases);
+    }
+
+    /** The blocking ones first. */
+    List<Problem> problems() {
+        return problems;
+    }
+
+    List<Problem> problemsOf(Mark mark) {
+        return problems.stream()
+                .filter(problem -> concerns(problem, mark))
+                .filter(problem -> !problem.isBlocking()
+                        || !problem.type().isAcceptable()
+                        || !cases(problem, mark).stream().allMatch(spared.apply(mark)))
+                .toList();
+    }
+
+    /** The cases through which a problem reaches a grade that it concerns. */
+    static List<Problem.Case> cases(Problem problem, Mark mark) {
+        List<Problem.Case> own = problem.cases().stream()
+                .filter(one -> one.studentId().equals(mark.student().id()))
+                .filter(one -> one.labs().isEmpty() || one.labs().contains(mark.labId()))
+                .toList();
+        return own.isEmpty() && problem.type() instanceof ProblemType ? problem.cases() : own;
+    }
+
+    /** A problem with an earlier lab's attempts could also change the free late days that are left for this one. */
+    private boolean concerns(Problem problem, Mark mark) {
+        if (!(problem.type() instanceof ProblemType type)) {
+            return problem.students().contains(mark.student().id())
+                    && !cases(problem, mark).isEmpty();
+        }
+        return reaches(problem, type, mark)
+                || (type.reach != ProblemType.Reach.POINTS
+                        && type.reach != ProblemType.Reach.LAB_POINTS
+                        && needsFreeDays(mark)
+                        && byStudent.get(mark.student().id()).stream()
+                                .takeWhile(other -> !other.labId().equals(mark.labId()))
+                                .anyMatch(earlier -> reaches(problem, type, earlier)));
+    }
+
+    private boolean needsFreeDays(Mark mark) {
+        LateRule rule = policy.lateIn(mark.labId());
+        return mark.daysLate() > 0
+                && rule.penalty(1) > 0
+                && !mark.isSet()
+                && Math.min(rule.maxFreeDays(), policy.freeDaysOf(mark.student().id())) > 0;
+    }
+
+    private static boolean reaches(Problem problem, ProblemType type, Mark mark) {
+        boolean isNamed = problem.students().contains(mark.student().id());
+        return (problem.labId().isEmpty() || problem.labId().equals(mark.labId()))
+                && switch (type.reach) {
+                    case POINTS, ATTEMPTS -> isNamed;
+                    case OWNER -> isNamed || (mark.attempt().isEmpty() && !mark.isSet() && !mark.isExcused());
+                    case LAB_POINTS, LAB_ATTEMPTS -> true;
+                };
+    }
+}

@@ -1,0 +1,113 @@
+package dev.assay.grader.course.workflow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.assay.grader.course.calculate.DoubtReason;
+import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemReason;
+import dev.assay.grader.course.model.CourseFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a clone holds besides its commits, and what it lacks. */
+@Tag("slow")
+class ClonesTest {
+    private static final String CLONE = "clones/kv-ada";
+
+    private ScriptedCourse course;
+
+    @BeforeEach
+    void prepare(@TempDir Path folder) throws IOException {
+        course = new ScriptedCourse(folder);
+        course.configure("", ", 'submissions': 'clones', 'repositoryPrefix': 'kv-'");
+    }
+
+    private static ScriptedCourse.Version version(String script, int minutesLate, boolean isOnBranch) {
+        return new ScriptedCourse.Version(script, ScriptedCourse.DUE.plusSeconds(60L * minutesLate), isOnBranch);
+    }
+
+    private void expect(String grade, ProblemReason... reasons) throws Exception {
+        course.update();
+        assertEquals(
+                List.of(reasons),
+                course.term().problems().stream()
+                        .filter(Problem::isBlocking)
+                        .map(Problem::type)
+                        .toList(),
+                course.output::toString);
+        assertEquals(grade, course.exported().get("ada"));
+    }
+
+    @Test
+    void aFetchedCloneWaitsForThePull() throws Exception {
+        course.repository("origin", "ada", List.of(version("50", -20, false), version("100", -10, false)));
+        course.git(".", "", "clone", "-q", "origin", CLONE);
+        course.git(CLONE, "", "reset", "-q", "--hard", "HEAD~");
+        expect("withheld", DoubtReason.BEHIND_UPSTREAM);
+
+        course.git(CLONE, "", "pull", "-q");
+        expect("100");
+    }
+
+    @Test
+    void aShallowCloneWaitsForItsHistory() throws Exception {
+        course.repository("origin", "ada", List.of(version("100", -20, false), version("100", 10, false)));
+        course.git(
+                ".",
+                "",
+                "clone",
+                "-q",
+                "--depth=1",
+                course.folder.resolve("origin").toUri().toString(),
+                CLONE);
+        expect("withheld", DoubtReason.SHALLOW_CLONE);
+
+        course.git(CLONE, "", "fetch", "-q", "--unshallow");
+        expect("100");
+    }
+
+    @Test
+    void uncommittedEditsAreNoAttempt() throws Exception {
+        course.repository(CLONE, "ada", List.of(version("50", -20, false)));
+        course.write(
+                CLONE + "/" + ScriptedCourse.SOURCE, version("100", 0, false).text("staff"));
+        expect("withheld", DoubtReason.UNCOMMITTED_EDITS);
+
+        course.git(CLONE, "", "checkout", "-q", ".");
+        expect("50");
+    }
+
+    @Test
+    void theLastPunctualCommitSurvivesTheLimitOnAttempts() throws Exception {
+        course.repository(
+                CLONE,
+                "ada",
+                IntStream.rangeClosed(0, 105)
+                        .mapToObj(i -> version(i == 0 ? "100" : "50", i, false))
+                        .toList());
+
+        expect("100");
+    }
+
+    @Test
+    void aBranchIsGradedOnlyIfItCouldRaiseTheGradeAfterTheDeadline() throws Exception {
+        course.repository(CLONE, "ada", List.of(version("75", -20, false), version("50", -10, true)));
+        course.repository("clones/kv-bo", "bo", List.of(version("100", -20, false), version("25", -10, true)));
+        String file = Files.readString(course.folder.resolve(CourseFile.NAME));
+        course.write(CourseFile.NAME, file.replace("2020-10-09", "2999-10-09"));
+        expect("75");
+        assertEquals(Set.of("75", "100"), Set.copyOf(course.graded));
+
+        course.write(CourseFile.NAME, file);
+        expect("75");
+        assertEquals(Set.of("75", "100", "50"), Set.copyOf(course.graded));
+    }
+}
