@@ -67,8 +67,15 @@ class ClassIT {
 
         Program.Result moodle =
                 run("class", "export", "--lab", "raft-election", "--format", "moodle", "--out", "new/moodle.csv");
-        assertEquals(0, moodle.exitCode(), moodle.err());
+        assertEquals(1, moodle.exitCode(), moodle.err());
+        assertTrue(moodle.err().contains("2 grades withheld"), moodle.err());
         assertTrue(moodle.err().contains("6 students have no e-mail address"), moodle.err());
+
+        String problem = moodle.err().replaceFirst("(?s).*?\\[incomplete (\\w+)].*", "$1");
+        Program.Result accepted = run("class", "update", "--accept", problem, "--reason", "Nothing was submitted.");
+        assertEquals(0, accepted.exitCode(), accepted.toString());
+        assertEquals(0, run("class", "export").exitCode());
+        assertTrue(run("class", "history").out().contains("submitted. [by %s]".formatted(System.getProperty("user.name"))));
 
         Program.Result report =
                 run("class", "report", "--lab", "raft-election", "--anonymous", "--out", "pages/class.html");

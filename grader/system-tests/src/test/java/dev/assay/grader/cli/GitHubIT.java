@@ -111,7 +111,7 @@ class GitHubIT {
         runSteps(grading, "grade.yml");
 
         assertEquals(Set.of("page", "limit"), happened);
-        assertEquals(Map.of("ada", "100", "bo", "0", "idle", ""), grades());
+        assertEquals(Map.of("ada", "100", "bo", "", "idle", ""), grades());
         assertEquals(
                 List.of(FULL + ". The sources are unchanged, so this is not a new attempt.", FULL), descriptions(ada));
         assertEquals(List.of(), staff.statuses);

@@ -22,7 +22,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -51,14 +50,13 @@ final class ClassHistoryCommand extends LabCommand {
             lines(grades).stream()
                     .sorted(Comparator.comparing(line -> line.time().orElse(Instant.MIN)))
                     .forEach(line -> terminal.out()
-                            .println("%-25s %-12s %s"
+                            .println("%-25s %s"
                                     .formatted(
                                             line.time()
                                                     .map(time -> ClassStatusCommand.time(
                                                             time.truncatedTo(ChronoUnit.SECONDS), zone))
                                                     .orElse("-"),
-                                            PrintableText.line(line.author(), Integer.MAX_VALUE),
-                                            PrintableText.line(line.text(), Integer.MAX_VALUE))));
+                                            PrintableText.line(line.text() + line.author(), Integer.MAX_VALUE))));
         }
         return ExitCode.HOLDS;
     }
@@ -68,8 +66,8 @@ final class ClassHistoryCommand extends LabCommand {
     /** Versions before 0.12.0 recorded no author. */
     private static String author(NavigableMap<Long, String> authors, long number) {
         return Optional.ofNullable(authors.floorEntry(number))
-                .map(Map.Entry::getValue)
-                .orElse("-");
+                .map(entry -> " [by %s]".formatted(entry.getValue()))
+                .orElse("");
     }
 
     private static List<Line> lines(Gradebook grades) {
