@@ -95,6 +95,24 @@ final class ClassProblemsTest {
     }
 
     @Test
+    void anExportFailsUntilStaffHaveChosenAboutAnEnteredValue() throws Exception {
+        Path canvas = Files.writeString(
+                folder.resolve("canvas.csv"),
+                "Student,ID,SIS Login ID,Raft (7)\nPoints Possible,,,100\nAnna Berg,501,anna,93\n");
+        String export = "export|--lab|raft-election|--column|Raft|--into|" + canvas;
+        Result kept = run(export.split("\\|"));
+        assertEquals(1, kept.exitCode(), kept.toString());
+        assertTrue(kept.out().contains("anna,93") && kept.err().contains("93 (Assay has 100)"), kept.toString());
+
+        assertEquals(
+                2, run((export + "|--keep|anna|--replace|anna").split("\\|")).exitCode());
+        assertEquals(0, run((export + "|--keep|anna").split("\\|")).exitCode());
+        Result remembered = run(export.split("\\|"));
+        assertTrue(remembered.exitCode() == 0 && remembered.out().contains("anna,93"), remembered.toString());
+        assertTrue(run((export + "|--replace|anna").split("\\|")).out().contains("anna,100"));
+    }
+
+    @Test
     void withheldGradesHaveNoParts() throws Exception {
         Result released = run("export", "--lab", "raft-election", "--format", "json", "--parts");
         assertTrue(released.out().contains("\"A\": "), released.toString());

@@ -20,6 +20,7 @@ import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.write.CellChoices;
 import dev.assay.grader.course.write.ExportedCells;
 import dev.assay.grader.score.GradeInputs;
 import java.time.Instant;
@@ -115,6 +116,6 @@ public final class Fixtures {
 
     /** The record of a course that has never exported a grade. */
     public static ExportedCells noExports() {
-        return new ExportedCells(_ -> Map.of(), new ClassList(List.of(), List.of()));
+        return new ExportedCells(_ -> Map.of(), new ClassList(List.of(), List.of()), CellChoices.NONE);
     }
 }

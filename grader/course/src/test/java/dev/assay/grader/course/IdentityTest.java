@@ -7,6 +7,7 @@ import dev.assay.grader.course.calculate.ComparedAttempts;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.read.PolicyJson;
 import dev.assay.grader.course.write.CanvasColumn;
@@ -52,7 +53,8 @@ class IdentityTest {
                 Map.of("Lab", course.term().marks(FakeCourse.LAB)),
                 student -> course.person(student.id()).identifiers(),
                 List.of(),
-                Fixtures.noExports());
+                Fixtures.noExports(),
+                Policy.LENIENT);
     }
 
     private static String text(CanvasColumn filled) {

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.course.write.CellChoices;
+import dev.assay.grader.course.write.ExportedCells;
 import dev.assay.grader.course.write.FilledWorksheet;
 import dev.assay.grader.course.write.feedback.ClassFeedback;
 import dev.assay.grader.course.write.feedback.UploadPackages;
@@ -83,7 +85,10 @@ class MoodleWorksheetTest {
                 MoodleWorksheet.read(folder.resolve(worksheet)),
                 course.term().marks(lab),
                 course.book.ledger().classList(),
-                Fixtures.noExports());
+                new ExportedCells(
+                        _ -> Map.of(),
+                        course.book.ledger().classList(),
+                        new CellChoices(Map.of(), Optional.of(CellChoices.Choice.REPLACE))));
     }
 
     private List<String> column(byte[] file, String... titles) throws Exception {

@@ -9,6 +9,7 @@ import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.read.CourseJson;
@@ -17,6 +18,7 @@ import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.UpdateReport;
 import dev.assay.grader.course.write.CanvasColumn;
+import dev.assay.grader.course.write.CellChoices;
 import dev.assay.grader.course.write.ExportedCells;
 import dev.assay.grader.course.write.FilledWorksheet;
 import java.io.IOException;
@@ -481,7 +483,7 @@ class RemedyTest {
 
     private ExportedCells cells() {
         return new ExportedCells(
-                course.book.history()::exported, course.book.ledger().classList());
+                course.book.history()::exported, course.book.ledger().classList(), CellChoices.NONE);
     }
 
     /** Exports into a Canvas gradebook with these cells, and returns the new ones. */
@@ -495,7 +497,8 @@ class RemedyTest {
                 Map.of("Lab", course.term().releasedMarks("kv")),
                 student -> course.person(student.id()).identifiers(),
                 List.of(),
-                cells);
+                cells,
+                Policy.LENIENT);
         cells.save(course.book.history());
         return new String(filled.file(), StandardCharsets.UTF_8)
                 .lines()

@@ -9,6 +9,7 @@ import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Reading;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Share;
@@ -207,7 +208,8 @@ class SyllabusTest {
                         Map.of("KV", marks),
                         one -> course.person(one.id()).identifiers(),
                         List.of(),
-                        Fixtures.noExports())
+                        Fixtures.noExports(),
+                        Policy.LENIENT)
                 .file();
         assertTrue(new String(filled, StandardCharsets.UTF_8).endsWith("bo,55\nC,3,cy,0\n"));
         assertFalse(MarkTable.LTI

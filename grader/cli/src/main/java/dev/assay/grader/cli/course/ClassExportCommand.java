@@ -56,11 +56,12 @@ import picocli.CommandLine.Option;
             "With --into, the command fills in a Canvas gradebook or a Moodle offline grading worksheet that you"
                     + " downloaded. In a Canvas gradebook, it fills in all labs unless you select one with --lab. The"
                     + " rest of the file is unchanged, and students without a final grade keep their existing entry,"
-                    + " unless an earlier export wrote it."
+                    + " unless an earlier export wrote it. A value that Assay did not write is kept and listed."
         },
         exitCodeList = {
             "0:The grades were exported.",
-            "1:Some grades were withheld because of a problem, and the others were exported.",
+            "1:Some grades were withheld because of a problem, or the file has values that need --keep or --replace. The"
+                    + " other grades were exported.",
             "2:A file, lab or column does not exist or cannot be used.",
             "4:The output could not be written."
         },
@@ -95,6 +96,9 @@ final class ClassExportCommand extends LabCommand {
             description = "A Canvas gradebook export or a Moodle grading worksheet to fill in. A worksheet is changed"
                     + " in place unless you give --out. Repeat the option to fill in the worksheets of several labs.")
     private List<Path> into = List.of();
+
+    @Mixin
+    private CellOptions entered;
 
     @Option(
             names = "--column",
@@ -160,6 +164,9 @@ final class ClassExportCommand extends LabCommand {
 
     @Override
     public Integer call() throws IOException {
+        if (entered.isGiven() && into.isEmpty()) {
+            throw usage("--keep, --replace, --keep-all and --replace-all work only with --into");
+        }
         if (code != null || isByTest) {
             exportForStaff();
             return ExitCode.HOLDS;
@@ -192,11 +199,16 @@ final class ClassExportCommand extends LabCommand {
             Set<String> read = new LinkedHashSet<>(labs);
             ledger.course().filter(_ -> labId == null).ifPresent(course -> read.addAll(course.labs().keySet()));
             read.forEach(lab -> GitHubFreshness.of(ledger, term, lab).ifPresent(store::say));
-            ExportedCells cells = new ExportedCells(grades.history()::exported, ledger.classList());
+            ExportedCells cells = new ExportedCells(grades.history()::exported, ledger.classList(),
+                    entered.choices(store, grades, labId == null ? "" : labId));
             for (Path file : into) {
                 fill(file, labs, new FillRequest(ledger, term, Optional.ofNullable(labId), Optional.ofNullable(column),
                         lab -> released(term, lab), cells, store::say, this::usage));
                 save(cells, grades);
+            }
+            if (cells.needsChoice()) {
+                isIncomplete = true;
+                store.say(CellOptions.REMEDY);
             }
             if (into.isEmpty()) {
                 List<Mark> all = labs.stream().flatMap(lab -> released(term, lab).stream()).toList();
@@ -277,7 +289,7 @@ final class ClassExportCommand extends LabCommand {
         try {
             cells.save(grades.history());
         } catch (StoreException readOnly) {
-            store.say("could not record the exported grades, so a later export will not clear them: " + readOnly.getMessage());
+            store.say("could not record the exported grades and your choices, so a later export will ask about them: " + readOnly.getMessage());
         }
     }
 

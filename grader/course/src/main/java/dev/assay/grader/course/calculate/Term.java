@@ -378,6 +378,11 @@ public final class Term {
         return policy.checkpoints().contains(labId);
     }
 
+    /** The rules that apply, with each student's exceptions under their id. */
+    public Policy policy() {
+        return policy;
+    }
+
     /** Whether the best attempt counts, and not the last. */
     public boolean countsBestAttempt() {
         return policy.attempts() == Policy.Attempts.BEST;

@@ -5,6 +5,7 @@ import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.people.Person;
@@ -12,6 +13,7 @@ import dev.assay.grader.course.read.table.CsvRow;
 import dev.assay.grader.course.read.table.EditableTable;
 import dev.assay.grader.course.read.table.LocalNumber;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.io.Sha256;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -50,7 +52,6 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
             "root account");
     /** Stands where an assignment is not for a student. */
     private static final String NOT_ASSIGNED = "n/a";
-    private static final Set<String> EXCUSED = Set.of("ex", "excused");
 
     /** Copies the list. */
     public CanvasColumn {
@@ -77,7 +78,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         CanvasColumn filled = in(
                 export, columns, student -> ledger.classList().withId(student.id()).orElseThrow().identifiers(),
                 ledger.classList().people().stream().map(Person::student).filter(one -> ledger.isDropped(one.id())).toList(),
-                request.cells());
+                request.cells(), term.policy());
         request.say().accept("filled in \"%s\"".formatted(filled.column()));
         filled.notes().forEach(request.say());
         List<String> remarks = columns.values().stream().flatMap(List::stream)
@@ -99,11 +100,12 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
      * @param labs the marks of each lab by the title of its column, with or without Canvas's number in brackets
      * @param identifiers all that a student is known by
      * @param dropped the students who get no grades, and are reported if the file has them
+     * @param policy tells late work, whose cell Canvas may have changed by itself
      * @throws UnusableDataException if this is no Canvas gradebook, or no column can be filled in
      */
     public static CanvasColumn in(
             Path export, Map<String, List<Mark>> labs, Function<Student, List<Identifier>> identifiers,
-            List<Student> dropped, ExportedCells cells)
+            List<Student> dropped, ExportedCells cells, Policy policy)
             throws IOException, UnusableDataException {
         EditableTable table = EditableTable.read(export, CanvasColumn::isHeader)
                 .orElseThrow(() -> new UnusableDataException(
@@ -118,6 +120,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         labs.values().forEach(marks -> marks.forEach(mark -> students.computeIfAbsent(mark.student(), identifiers)));
         dropped.forEach(student -> students.computeIfAbsent(student, identifiers));
         CanvasRows rows = new CanvasRows(entries(export, table, columns), students);
+        CanvasPolicies canvas = new CanvasPolicies(policy, Sha256.hex(table.bytes()));
         List<String> filled = new ArrayList<>();
         List<String> unmatched = new ArrayList<>();
         List<String> notes = new ArrayList<>();
@@ -130,7 +133,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                 }
                 int column = found.getFirst();
                 String title = table.header().text(column);
-                new Filling(export, table, column, columns).with(lab.getValue(), rows, cells)
+                new Filling(export, table, column, columns).with(lab.getValue(), rows, cells, canvas)
                         .forEach(note -> notes.add(labs.size() == 1 ? note : title + ": " + note));
                 filled.add(title);
             } catch (UnusableDataException e) {
@@ -216,7 +219,8 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
      */
     private record Filling(Path place, EditableTable table, int column, Map<String, Integer> columns) {
         /** Returns what the instructor should know. */
-        List<String> with(List<Mark> marks, CanvasRows rows, ExportedCells cells) throws UnusableDataException {
+        List<String> with(List<Mark> marks, CanvasRows rows, ExportedCells cells, CanvasPolicies canvas)
+                throws UnusableDataException {
             Optional<CsvRow> aboutPoints = rowOfPointsPossible();
             Optional<BigDecimal> possible =
                     aboutPoints.isPresent() ? Optional.of(pointsPossible(aboutPoints.get())) : Optional.empty();
@@ -224,8 +228,6 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
             List<String> unknown = new ArrayList<>();
             List<String> several = new ArrayList<>();
             List<String> notAssigned = new ArrayList<>();
-            List<String> replaced = new ArrayList<>();
-            List<String> kept = new ArrayList<>();
             int filled = 0;
             List<String> lowered = new ArrayList<>();
             SkippedStudents without = new SkippedStudents();
@@ -248,25 +250,12 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                     several.add(id);
                 } else if (letters(own.getFirst().text(column)).equals(NOT_ASSIGNED)) {
                     notAssigned.add(id);
-                } else if (EXCUSED.contains(letters(old)) && !mark.isExcused() && !cells.wrote(mark, old)) {
-                    without.add("excused in Canvas, so the cell is unchanged; add excused to the course file, or clear"
-                            + " the cell to export the grade", id);
-                } else if (cells.isTypedForMissing(mark, old)) {
-                    without.add("no submission counts, so the existing grade is kept", id + " with " + old);
                 } else {
-                    String before = own.getFirst().text(column);
                     String now = mark.isExcused() ? "EX" : scaled(mark, possible).replace('.', decimalMark);
-                    boolean isOther = !before.isEmpty() && !isSame(before, now);
-                    if (isOther && mark.isZeroByDefault() && !cells.wrote(mark, before)) {
-                        // Somebody has looked at what no test could look at.
-                        kept.add("%s (%s)".formatted(id, before));
+                    if (!cells.fill(mark, old, now, canvas.author(mark, old, cells), without)) {
                         continue;
                     }
-                    if (isOther) {
-                        replaced.add("%s (%s -> %s)".formatted(id, before, now));
-                    }
                     table.replace(own.getFirst(), column, now);
-                    cells.add(mark, now);
                     filled++;
                     if (mark.daysLate() > mark.freeDays()) {
                         lowered.add(id);
@@ -279,8 +268,6 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                             .orElseGet(() -> StoredScore.points(marks.getFirst().lab().maxPoints())
                                     + " (the export has no \"Points Possible\" row)")));
             notes.addAll(without.notes());
-            note(notes, "cannot be graded, so the existing grade is kept", kept);
-            note(notes, "had a different grade, which was replaced", replaced);
             note(notes, "not in the export", unknown);
             note(notes, "in several rows of the export, so those rows are unchanged", several);
             note(notes, "not assigned this assignment in Canvas, so no grade was filled in", notAssigned);
@@ -293,14 +280,6 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
             if (!whom.isEmpty()) {
                 notes.add(what + ": " + String.join(", ", whom));
             }
-        }
-
-        private static boolean isSame(String before, String now) {
-            Optional<BigDecimal> one = LocalNumber.read(before);
-            Optional<BigDecimal> other = LocalNumber.read(now);
-            return one.isPresent() && other.isPresent()
-                    ? one.get().compareTo(other.get()) == 0
-                    : before.equalsIgnoreCase(now);
         }
 
         /** The row with its title; where somebody has lost that, the first one with points and no student. */

@@ -4,32 +4,56 @@ import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.read.table.LocalNumber;
 import dev.assay.grader.course.store.History;
+import dev.assay.grader.course.write.CellChoices.Choice;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The values that exports have written into platforms' files, which tells them from what an instructor has entered
- * there. All of a student's values are kept, because only the instructor knows which export was uploaded.
+ * there. All of a student's values are kept, because only the instructor knows which export was uploaded. Staff's
+ * choices between an entered value and Assay's are kept with them, as {@code CHOICE:ENTERED:ASSAY'S}.
  */
 public final class ExportedCells {
+    /** Who has put a value into a cell, if it was no export. */
+    enum Author {
+        STAFF,
+        MISSING_POLICY,
+        LATE_POLICY
+    }
+
+    private static final Pattern CHOICE = Pattern.compile("(KEEP|REPLACE|FIRST):.*");
+    private static final String EXCUSED = "EX";
+
     private final Function<String, Map<String, Set<String>>> earlier;
     private final ClassList people;
+    private final CellChoices choices;
     private final Map<String, Map<String, Set<String>>> stored = new HashMap<>();
     private final Map<String, Map<String, Set<String>>> added = new HashMap<>();
+    private boolean needsChoice;
 
     /** @param earlier see {@link History#exported} */
-    public ExportedCells(Function<String, Map<String, Set<String>>> earlier, ClassList people) {
+    public ExportedCells(Function<String, Map<String, Set<String>>> earlier, ClassList people, CellChoices choices) {
         this.earlier = earlier;
         this.people = people;
+        this.choices = choices;
     }
 
     private Set<String> values(Mark mark) {
+        Optional<Set<String>> changed = people.withId(mark.student().id())
+                .map(person -> added.getOrDefault(mark.labId(), Map.of()).get(person.key()));
+        if (changed.isPresent()) {
+            return new TreeSet<>(changed.get());
+        }
         Map<String, Set<String>> byAccount = stored.computeIfAbsent(mark.labId(), earlier);
         return people.withId(mark.student().id()).stream()
                 .flatMap(person -> person.accounts().stream())
@@ -40,31 +64,106 @@ public final class ExportedCells {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Whether an export has written this value for the student and lab. */
-    boolean wrote(Mark mark, String cell) {
-        return values(mark).contains(normalized(cell));
+    /** The values that exports have written for the student and lab. */
+    Set<String> written(Mark mark) {
+        Set<String> values = values(mark);
+        values.removeIf(CHOICE.asMatchPredicate());
+        return values;
+    }
+
+    /** Whether no other download has got a value for the student. Repeating an export thus gives the same result. */
+    boolean isFirstDownload(Mark mark, String digest) {
+        Set<String> values = values(mark);
+        if (written(mark).isEmpty()) {
+            values.add("FIRST:" + digest);
+            record(mark, values);
+        }
+        return values.contains("FIRST:" + digest);
     }
 
     /** Whether a cell has a value from an export, although the student no longer has a grade and awaits none. */
     boolean isObsolete(Mark mark, String cell) {
-        return mark.points().isEmpty() && !mark.basis().isWithheld() && !mark.isWaiting() && wrote(mark, cell);
+        return mark.points().isEmpty()
+                && !mark.basis().isWithheld()
+                && !mark.isWaiting()
+                && written(mark).contains(normalized(cell));
     }
 
-    /** Whether the 0 for missing work would replace something that the instructor has entered. */
-    boolean isTypedForMissing(Mark mark, String cell) {
-        return mark.isMissing() && !cell.isEmpty() && !wrote(mark, cell);
-    }
-
-    void add(Mark mark, String cell) {
+    /**
+     * Decides whether Assay's value goes into a cell, and records the value or staff's choice.
+     *
+     * @param now Assay's value
+     * @param author of {@code before}, in case no export wrote it
+     * @param notes receives each cell that differs from Assay's value, under the reason for the decision
+     */
+    boolean fill(Mark mark, String before, String now, Author author, SkippedStudents notes) {
         Set<String> values = values(mark);
-        if (values.add(normalized(cell))) {
+        String label = mark.student().label();
+        if (normalized(before).equals(normalized(now))) {
+            // The file has Assay's value, so a later edit is a new one.
+            values.removeIf(CHOICE.asMatchPredicate());
+        } else if (!before.isEmpty()) {
+            Optional<String> whyKept =
+                    values.contains(normalized(before)) ? Optional.empty() : whyKept(mark, before, now, author, values);
+            if (whyKept.isPresent()) {
+                notes.add(whyKept.get(), "%s with %s (Assay has %s)".formatted(label, before, now));
+                record(mark, values);
+                return false;
+            }
+            notes.add("had a different grade, which was replaced", "%s (%s -> %s)".formatted(label, before, now));
+        }
+        values.add(normalized(now));
+        record(mark, values);
+        return true;
+    }
+
+    /** A choice lasts while both values stay the same, so it cannot hide a later change of either. */
+    private Optional<String> whyKept(Mark mark, String before, String now, Author author, Set<String> values) {
+        String pair =
+                ":%s:%s".formatted(URLEncoder.encode(normalized(before), StandardCharsets.UTF_8), normalized(now));
+        // Whoever excused the student, or graded what Assay could not, knows more than Assay.
+        boolean needsName =
+                mark.isMissing() || mark.isZeroByDefault() || normalized(before).equals(EXCUSED);
+        choices.of(mark.student().id(), needsName).ifPresent(choice -> {
+            boolean isNamed = choices.byStudent().containsKey(mark.student().id());
+            if (isNamed || (author == Author.STAFF && !values.contains(Choice.KEEP + pair))) {
+                values.removeIf(CHOICE.asMatchPredicate());
+                values.add(choice + pair);
+            }
+        });
+        if (values.contains(Choice.KEEP + pair)) {
+            return Optional.of("not written by Assay, and kept as you chose; --replace STUDENT changes that");
+        }
+        if (values.contains(Choice.REPLACE + pair) || author == Author.MISSING_POLICY) {
+            return Optional.empty();
+        }
+        if (author == Author.LATE_POLICY) {
+            // If Assay's grade has ever changed, Canvas may have lowered an outdated one.
+            return written(mark).equals(Set.of(normalized(now)))
+                    ? Optional.of("late, and lowered in Canvas, so the cell is unchanged")
+                    : Optional.empty();
+        }
+        needsChoice = true;
+        return Optional.of(
+                needsName
+                        ? "not written by Assay, so the value is kept, also with --replace-all"
+                        : "not written by Assay, so the value is kept");
+    }
+
+    /** Whether a cell has kept a value about which staff have not chosen. */
+    public boolean needsChoice() {
+        return needsChoice;
+    }
+
+    private void record(Mark mark, Set<String> values) {
+        if (!values.equals(values(mark))) {
             people.withId(mark.student().id())
                     .ifPresent(person -> added.computeIfAbsent(mark.labId(), _ -> new HashMap<>())
                             .put(person.key(), values));
         }
     }
 
-    /** Stores the values that were added. */
+    /** Stores the values and choices that were added. */
     public void save(History history) {
         added.forEach(history::recordExported);
     }
@@ -72,6 +171,6 @@ public final class ExportedCells {
     private static String normalized(String cell) {
         return LocalNumber.read(cell)
                 .map(number -> number.stripTrailingZeros().toPlainString())
-                .orElse(cell.toUpperCase(Locale.ROOT));
+                .orElse(cell.equalsIgnoreCase("excused") ? EXCUSED : cell.toUpperCase(Locale.ROOT));
     }
 }

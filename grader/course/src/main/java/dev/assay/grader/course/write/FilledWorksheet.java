@@ -188,10 +188,6 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
             skipped.add("no final grade, so the row is unchanged (%s)".formatted(mark.remark()), label);
             return false;
         }
-        if (cells.isTypedForMissing(mark, before)) {
-            skipped.add("no submission counts, so the existing grade is kept", label);
-            return false;
-        }
         if (worksheet.isLocked(participant)) {
             skipped.add("locked or overridden in Moodle's gradebook, so the row is unchanged", label);
             return false;
@@ -203,23 +199,13 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
                                 .formatted(worksheet.file(), row.line())));
         BigDecimal scaled = mark.scaledTo(maximum);
         BigDecimal grade = scaled.min(maximum).stripTrailingZeros();
+        if (!cells.fill(mark, before, grade.toPlainString(), ExportedCells.Author.STAFF, skipped)) {
+            return false;
+        }
         if (scaled.compareTo(maximum) > 0) {
             skipped.add("above Moodle's maximum grade, so capped at the maximum", participant.label());
         }
-        if (!before.isEmpty()
-                && LocalNumber.read(before)
-                        .filter(old -> old.compareTo(grade) == 0)
-                        .isEmpty()) {
-            if (mark.isZeroByDefault() && !cells.wrote(mark, before)) {
-                skipped.add("cannot be graded, so the existing grade is kept", label);
-                return false;
-            }
-            skipped.add(
-                    "had a different grade, which was replaced",
-                    "%s (%s -> %s)".formatted(participant.label(), before, grade.toPlainString()));
-        }
         worksheet.table().replace(row, worksheet.gradeColumn(), grade.toPlainString());
-        cells.add(mark, grade.toPlainString());
         if (grade.signum() == 0) {
             skipped.add(
                     "some Moodle versions ignore a grade of 0 in a worksheet, so check these after the upload",

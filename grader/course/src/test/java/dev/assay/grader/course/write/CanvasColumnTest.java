@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.course.Fixtures;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
@@ -58,7 +59,7 @@ class CanvasColumnTest {
         return CanvasColumn.in(
                 Files.write(folder.resolve("canvas.csv"), export),
                 Map.of(title, List.of(marks)),
-                student -> Account.of(student).identifiers(), List.of(), Fixtures.noExports());
+                student -> Account.of(student).identifiers(), List.of(), Fixtures.noExports(), Policy.LENIENT);
     }
 
     private CanvasColumn filled(String export, Mark... marks) throws Exception {
@@ -135,7 +136,7 @@ class CanvasColumnTest {
     }
 
     @Test
-    @DisplayName("keeps a mark that a teacher has given for what cannot be graded, and says which others were replaced")
+    @DisplayName("keeps a mark that a teacher has given for what cannot be graded, and lists other marks beside Assay's")
     void replaced() throws Exception {
         StoredScore none = new StoredScore("Raft", false, 0, 10_000, List.of(), Optional.empty(), true);
         Student max = Student.of("max");
@@ -153,7 +154,7 @@ class CanvasColumnTest {
         assertEquals(EXPORT, text(filled(EXPORT, broken)));
         assertTrue(text(filled(EXPORT.replace("15.00", ""), broken)).contains("502,max,A,0,"));
         CanvasColumn other = filled(EXPORT, mark("max", 10_000));
-        assertTrue(other.notes().toString().contains("which was replaced: max (15.00 -> "), other.notes().toString());
+        assertTrue(other.notes().toString().contains("is kept: max with 15.00 (Assay has 20)"), other.notes().toString());
         assertEquals(1, filled(EXPORT, mark("max", 7_500)).notes().size(), "the same mark");
     }
 

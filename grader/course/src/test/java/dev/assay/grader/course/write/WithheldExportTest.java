@@ -116,7 +116,7 @@ final class WithheldExportTest {
     private String filled(PlatformFile kind, String download) throws Exception {
         Ledger ledger = course.book.ledger();
         Term term = course.term();
-        ExportedCells cells = new ExportedCells(course.book.history()::exported, ledger.classList());
+        ExportedCells cells = new ExportedCells(course.book.history()::exported, ledger.classList(), CellChoices.NONE);
         byte[] file = kind.fill(
                 course.write("download.csv", download),
                 new FillRequest(
