@@ -1,6 +1,7 @@
 package dev.assay.grader.cli;
 
 import dev.assay.grader.UserFacingException;
+import dev.assay.grader.cli.course.OutputGuard;
 import dev.assay.grader.cli.startup.BackgroundPreparation;
 import dev.assay.grader.cli.startup.FixedDefaults;
 import dev.assay.grader.cli.support.ExitCode;
@@ -138,6 +139,9 @@ public final class Assay {
         HelpLayout.apply(all, groups);
         if (!hasCheckout && !stage.get().hasHiddenTests()) {
             forStudents(all);
+        }
+        if (hasCheckout) {
+            OutputGuard.install(all); // The other packages lack the gradebook, and have no --out FILE.
         }
         all.getCommandSpec().versionProvider(new Version(stage));
         return all.setOut(writer(terminal.out()))

@@ -14,11 +14,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the class commands print while a problem withholds grades. */
 final class ClassProblemsTest {
@@ -110,6 +113,67 @@ final class ClassProblemsTest {
         Result remembered = run(export.split("\\|"));
         assertTrue(remembered.exitCode() == 0 && remembered.out().contains("anna,93"), remembered.toString());
         assertTrue(run((export + "|--replace|anna").split("\\|")).out().contains("anna,100"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "class.db",
+                "class.db-wal",
+                "course.json",
+                "course.key",
+                "rubric.csv",
+                "roster.csv",
+                "work/ada/A.java",
+                "policy.json",
+                "pack/labs/fee/lab.json",
+                "work/../rubric.csv",
+                "link"
+            })
+    void noOutputOverwritesAnInput(String name) throws Exception {
+        String course = courseWithFiles();
+        Path file = folder.resolve(name);
+        if (name.equals("link")) {
+            Files.createLink(file, folder.resolve("rubric.csv"));
+        }
+        Optional<String> before = content(file);
+        for (String command : List.of("export", "report")) {
+            String policy = folder.resolve("policy.json").toString();
+            Result refused = run(command, "--course", course, "--policy", policy, "--out", file.toString());
+            assertTrue(refused.exitCode() == 2 && refused.err().contains("would overwrite"), refused.toString());
+            assertEquals(before, content(file));
+        }
+    }
+
+    @Test
+    void anExportMayReplaceItsOwnFileAndTheOneThatItFillsIn() throws Exception {
+        Path canvas = Files.writeString(
+                folder.resolve("canvas.csv"),
+                "Student,ID,SIS Login ID,Raft (7)\nPoints Possible,,,100\nAnna Berg,501,anna,\n");
+        String file = canvas.toString();
+        assertEquals(
+                0,
+                run("export", "--lab", "raft-election", "--column", "Raft", "--into", file, "--out", file)
+                        .exitCode());
+        assertTrue(Files.readString(canvas).contains("anna,100"));
+        assertEquals(0, run("export", "--out", file).exitCode());
+        assertTrue(Files.readString(canvas).startsWith("student,"));
+    }
+
+    private String courseWithFiles() throws Exception {
+        for (String name : List.of("course.key", "rubric.csv", "work/ada/A.java", "pack/labs/fee/lab.json")) {
+            Files.createDirectories(folder.resolve(name).getParent());
+            Files.writeString(folder.resolve(name), "student,design\n");
+        }
+        Files.writeString(folder.resolve("roster.csv"), "student,path\nada,work/ada\n");
+        Files.writeString(folder.resolve("policy.json"), "{\"schema\": \"assay/policy/v1\"}");
+        return Files.writeString(folder.resolve("course.json"), """
+                {"schema": "assay/course/v1", "courseKey": "course.key", "packs": "pack",
+                 "labs": {"raft-election": {"rubric": "rubric.csv", "submissions": "roster.csv"}}}""").toString();
+    }
+
+    private static Optional<String> content(Path file) throws Exception {
+        return Files.exists(file) ? Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1)) : Optional.empty();
     }
 
     @Test

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
             "  assay class answers responses.csv --points 10",
             "  assay class points answers.csv --lab raft-election"
         })
-final class ClassAnswersCommand extends AssayCommand {
+final class ClassAnswersCommand extends AssayCommand implements OutputGuard.Updater {
     private static final BigDecimal MAX_POINTS = BigDecimal.valueOf(1_000);
 
     @Parameters(paramLabel = "FILE", description = "The responses: a CSV file with a row for each student.")
@@ -67,9 +67,24 @@ final class ClassAnswersCommand extends AssayCommand {
             description = "The file for the results (default: ${DEFAULT-VALUE}).")
     private Path out;
 
+    /** The earlier results for the same questions may be a rubric of the course by now. */
+    @Override
+    public boolean updates(Path existing) throws IOException {
+        try {
+            return Files.isRegularFile(keyFile())
+                    && Marking.isResultOf(AnswerKey.read(keyFile()), DelimitedTable.read(existing));
+        } catch (UnusableDataException otherFile) {
+            return false;
+        }
+    }
+
+    private Path keyFile() {
+        return Files.isDirectory(questions) ? questions.resolve(AnswerKey.FILE) : questions;
+    }
+
     @Override
     public Integer call() throws IOException {
-        Path keyFile = Files.isDirectory(questions) ? questions.resolve(AnswerKey.FILE) : questions;
+        Path keyFile = keyFile();
         check(keyFile);
         try {
             AnswerKey key = AnswerKey.read(keyFile);
@@ -98,10 +113,6 @@ final class ClassAnswersCommand extends AssayCommand {
         }
         if (Files.isDirectory(out)) {
             throw usage("--out: %s is a folder; specify a file".formatted(out));
-        }
-        if (Files.exists(out)
-                && (Files.isSameFile(out, TableFile.of(responses).file()) || Files.isSameFile(out, keyFile))) {
-            throw usage("the results would overwrite %s; choose another file with --out".formatted(out));
         }
     }
 

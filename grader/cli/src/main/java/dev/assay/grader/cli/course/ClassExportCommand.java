@@ -72,7 +72,7 @@ import picocli.CommandLine.Option;
             "  assay class export --into worksheet.csv",
             "  assay class export --lab chat --into canvas.csv --column \"Chat lab\" --out for-canvas.csv"
         })
-final class ClassExportCommand extends LabCommand {
+final class ClassExportCommand extends LabCommand implements OutputGuard.Updater {
     private static final BigDecimal HUNDRED = new BigDecimal(100);
     private static final Pattern ADDRESS = Pattern.compile("[\\w.+'%&/=~!#$*?^{|}-]+@[\\w.-]+");
 
@@ -160,6 +160,11 @@ final class ClassExportCommand extends LabCommand {
         public Iterator<String> iterator() {
             return List.of(MarkTable.words()).iterator();
         }
+    }
+
+    @Override
+    public boolean updates(Path existing) throws IOException {
+        return into.size() == 1 && OutputGuard.isSame(existing, into.getFirst()) && !TableFile.of(existing).isWorkbook();
     }
 
     @Override
@@ -364,6 +369,9 @@ final class ClassExportCommand extends LabCommand {
         boolean isInPlace = kind.isPerLab() && out == null;
         if (isInPlace) {
             Path target = TableFile.of(file).isWorkbook() ? Path.of(file + ".csv") : file;
+            if (!target.equals(file)) {
+                new OutputGuard(spec).check(target);
+            }
             OutputFolder.writeFile(target, filled);
             terminal.say("wrote " + target);
         }

@@ -98,6 +98,7 @@ final class ClassFeedbackCommand extends LabCommand {
                     ? Optional.empty()
                     : Optional.of(new UploadPackages(submissions, grades.ledger()));
             ClassFeedback feedback = ClassFeedback.of(grades.store(), lab.manifest(), all, packages, chosen.audience());
+            new OutputGuard(spec).check(out, feedback.files());
             folder.write(feedback.files());
             tell(feedback, all);
             packages.flatMap(UploadPackages::fileTypeNote).ifPresent(store::say);

@@ -15,6 +15,7 @@ import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.PublishedFolder;
 import dev.assay.grader.questions.Questioner;
 import dev.assay.grader.questions.marking.ClassQuestions;
@@ -113,7 +114,9 @@ final class ClassQuestionsCommand extends LabCommand {
                     (student, before) -> line.show("%d of %d: %s".formatted(
                             before + 1, asked.size(), PrintableText.line(student.name(), MOST_CHARS))));
             line.clear();
-            folder.write(questions.files(wanted.formats(), grades.ledger().classList(), packages));
+            Bundle files = questions.files(wanted.formats(), grades.ledger().classList(), packages);
+            new OutputGuard(spec).check(out, files);
+            folder.write(files);
             tell(questions, count);
             packages.ifPresent(this::tell);
             return questions.failed().isEmpty() ? ExitCode.HOLDS : ExitCode.TROUBLE;

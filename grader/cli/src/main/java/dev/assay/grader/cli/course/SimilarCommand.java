@@ -92,6 +92,10 @@ public final class SimilarCommand extends LabCommand {
             throw usage("%s does not exist; download JPlag from https://github.com/jplag/JPlag/releases"
                     .formatted(jar));
         }
+        OutputGuard guard = new OutputGuard(spec);
+        for (String ending : List.of(".jplag", ".zip", "-known.jplag", "-known.zip")) {
+            guard.check(Path.of(out + ending));
+        }
         Path skeleton = program.checkout(lab.id()).resolve("skeletons").resolve(lab.id()).resolve(hasTests ? "src" : "src/main/java");
         try (Gradebook grades = store.asStored().openExisting()) {
             TreeMap<String, SubmittedSources> compared = new TreeMap<>();

@@ -44,8 +44,8 @@ import picocli.CommandLine.Spec;
  * and that wins over the course file.
  */
 final class StoreOption implements LabPacks.OfCourse {
-    private static final String VARIABLE = "ASSAY_STORE";
-    private static final String DEFAULT = "class.db";
+    static final String VARIABLE = "ASSAY_STORE";
+    static final String DEFAULT = "class.db";
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;

@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.publish;
 
+import dev.assay.grader.cli.course.OutputGuard;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabPacks;
@@ -218,6 +219,7 @@ final class GitHubCommand extends LabCommand implements LabPacks.OfCourse {
                 folder.write(projects.get(id));
             } else {
                 Path zip = out.resolve(id + ".zip");
+                new OutputGuard(spec).check(zip);
                 OutputFolder.writeFile(zip, projects.get(id).zipped(id));
                 terminal.say("%s uses the repositories of %s; when it starts, give students %s for `./assay update`"
                         .formatted(id, course.sharingRepositories(id).getFirst(), zip));

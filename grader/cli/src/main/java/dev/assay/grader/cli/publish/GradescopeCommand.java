@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.publish;
 
+import dev.assay.grader.cli.course.OutputGuard;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.FeedbackOption;
 import dev.assay.grader.cli.support.LabCommand;
@@ -128,6 +129,7 @@ final class GradescopeCommand extends LabCommand {
                 terminal.say("warning: %s: %s".formatted(name, JUnitSetup.ALL_NEEDS_SANDBOX));
             }
             Path zip = out.resolve("gradescope-%s.zip".formatted(name));
+            new OutputGuard(spec).check(zip);
             try {
                 Bundle bundle = new GradescopePackage(program, java, isSingleUseContainer)
                         .of(lab, gradeOptions);

@@ -13,6 +13,7 @@ import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.score.GradeInputs;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -50,6 +51,11 @@ public final class ClassStore implements AutoCloseable {
      */
     public static ClassStore open(String place) {
         return new ClassStore(StoreDatabase.open(place));
+    }
+
+    /** The file of the SQLite database at a place; empty for a server. */
+    public static Optional<Path> fileOf(String place) {
+        return StoreDatabase.fileOf(place);
     }
 
     /** How far the history goes; empty if it has not recorded a course file. */

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  */
 public record CourseDatabase(CourseFile course, String place, Consumer<String> say) {
     /** Has a line {@code PLACE=POSITION} for each database. The place is a digest, because a URL may be a secret. */
-    private static final String FILE = ".assay-databases";
+    public static final String FILE = ".assay-databases";
 
     private static final String ANY = "any";
     private static final String TO_KEEP = " (to keep it anyway, run `assay class update --restored`)";

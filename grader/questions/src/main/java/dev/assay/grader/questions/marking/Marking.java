@@ -160,6 +160,23 @@ public final class Marking {
         return CsvText.forSpreadsheet(rows);
     }
 
+    /** Whether a table is one that {@link #csv} wrote for this key. */
+    public static boolean isResultOf(AnswerKey key, DelimitedTable table) {
+        int student = table.column("student");
+        int expected = table.column("expected 1");
+        Set<List<String>> firstAnswers = key.sheets().stream()
+                .map(sheet -> List.of(
+                        sheet.student().id(),
+                        sheet.entries().getFirst().answer().text().strip()))
+                .collect(Collectors.toSet());
+        // A text that a spreadsheet could take for a formula was written behind an apostrophe.
+        return student >= 0
+                && expected >= 0
+                && table.body().stream()
+                        .allMatch(row -> firstAnswers.contains(
+                                List.of(row.text(student), row.text(expected).replaceFirst("^'(?=[-=+@])", ""))));
+    }
+
     private List<String> row(Sheet sheet, BigDecimal maxPoints) {
         int asked = sheet.entries().size();
         long correct =

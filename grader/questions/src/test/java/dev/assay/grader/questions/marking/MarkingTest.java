@@ -71,6 +71,19 @@ final class MarkingTest {
     }
 
     @Test
+    void resultsBelongOnlyToTheirOwnKey() throws Exception {
+        String csv = mark("student,q1,q2\ns1,11,5\n").csv(BigDecimal.TEN);
+        DelimitedTable results = DelimitedTable.read(Files.writeString(folder.resolve("answers.csv"), csv));
+        AnswerKey nextLab = new AnswerKey(List.of(sheet(new Student("s1", "Student One", ""), "9001", "12")));
+        assertEquals(
+                List.of(true, false, false),
+                List.of(
+                        Marking.isResultOf(KEY, results),
+                        Marking.isResultOf(nextLab, results),
+                        Marking.isResultOf(KEY, DelimitedTable.read(folder.resolve("r.csv")))));
+    }
+
+    @Test
     void moodleInAnotherLanguageAndEncoding() throws Exception {
         String table = """
                 Nom de famille;Pr\u00e9nom;Adresse de courriel;Note/2,00;Question 1;R\u00e9ponse 1;Question 2;R\u00e9ponse 2

@@ -47,6 +47,13 @@ public final class ContentDigest {
      * @throws UnusableDataException if it is named like a roster but is none
      */
     public static String of(Path place) throws IOException, UnusableDataException {
+        ContentDigest content = new ContentDigest();
+        files(place).forEach(path -> content.add(path, 0, false));
+        return HexFormat.of().formatHex(content.digest.digest());
+    }
+
+    /** The files and folders that {@link #of} covers, starting with the download or roster itself. */
+    public static List<Path> files(Path place) throws IOException, UnusableDataException {
         List<Path> paths = new ArrayList<>(List.of(TableFile.of(place).file()));
         Matcher part = ClassArchive.PART.matcher(String.valueOf(place.getFileName()));
         if (DelimitedTable.isNamedLikeOne(place)) {
@@ -56,9 +63,7 @@ public final class ContentDigest {
                     .filter(other -> other.getFileName().toString().startsWith(part.group(1)))
                     .forEach(paths::add);
         }
-        ContentDigest content = new ContentDigest();
-        paths.forEach(path -> content.add(path, 0, false));
-        return HexFormat.of().formatHex(content.digest.digest());
+        return paths;
     }
 
     /**
