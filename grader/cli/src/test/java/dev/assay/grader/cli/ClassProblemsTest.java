@@ -1,24 +1,30 @@
 package dev.assay.grader.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.compile.CompilerPool;
+import dev.assay.grader.course.write.feedback.MarkerFolders;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -158,6 +164,24 @@ final class ClassProblemsTest {
         assertTrue(Files.readString(canvas).contains("anna,100"));
         assertEquals(0, run("export", "--out", file).exitCode());
         assertTrue(Files.readString(canvas).startsWith("student,"));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void otherUsersCannotReadANewDatabaseOrExport() throws Exception {
+        Path plain = Files.writeString(folder.resolve("list.csv"), "student,name\nada,Ada\n");
+        Set<PosixFilePermission> expected = Files.getPosixFilePermissions(plain);
+        expected.removeIf(one -> one.name().startsWith("OTHERS"));
+        run("export", "--out", folder.resolve("grades.csv").toString());
+        run("report", "--out", folder.resolve("class.html").toString());
+        run("export", "--lab", "raft-election", "--code", folder.resolve("code").toString());
+        Files.delete(folder.resolve("class.db"));
+        run("import", plain.toString());
+
+        for (String name : List.of("grades.csv", "class.html", "code/" + MarkerFolders.INDEX, "class.db")) {
+            assertEquals(expected, Files.getPosixFilePermissions(folder.resolve(name)), name);
+        }
+        assertFalse(Files.getPosixFilePermissions(folder.resolve("code")).contains(PosixFilePermission.OTHERS_EXECUTE));
     }
 
     private String courseWithFiles() throws Exception {

@@ -1,5 +1,6 @@
 package dev.assay.grader.publish;
 
+import dev.assay.grader.io.Readers;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -36,6 +37,21 @@ public final class Bundle {
     private static final LocalDateTime EPOCH = LocalDateTime.of(1980, 1, 1, 0, 0);
 
     private final TreeMap<String, Item> items = new TreeMap<>();
+    private final Readers readers;
+
+    /** An empty bundle whose files everyone may read. */
+    public Bundle() {
+        this(Readers.EVERYONE);
+    }
+
+    /** @param readers of the files, folders and archives that it creates */
+    public Bundle(Readers readers) {
+        this.readers = readers;
+    }
+
+    Readers readers() {
+        return readers;
+    }
 
     /**
      * A file.
@@ -116,11 +132,11 @@ public final class Bundle {
     public void writeFolder(Path folder) throws IOException {
         for (var item : items.entrySet()) {
             Path file = folder.resolve(item.getKey());
-            Files.createDirectories(file.getParent());
+            readers.createFolders(file.getParent());
             if (!Files.exists(file)) {
-                Files.write(file, item.getValue().bytes());
+                readers.write(file, item.getValue().bytes());
             } else if (!Arrays.equals(Files.readAllBytes(file), item.getValue().bytes())) {
-                Path whole = Files.write(file.resolveSibling("." + file.getFileName() + ".new"), item.getValue().bytes());
+                Path whole = readers.write(file.resolveSibling("." + file.getFileName() + ".new"), item.getValue().bytes());
                 Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE);
             }
             if (item.getValue().isExecutable()) {
@@ -138,7 +154,7 @@ public final class Bundle {
      */
     public void writeZip(Path file, String folder) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
-        try (OutputStream out = Files.newOutputStream(file)) {
+        try (OutputStream out = readers.open(file)) {
             writeZip(out, folder);
         }
     }

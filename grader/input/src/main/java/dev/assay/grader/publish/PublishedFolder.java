@@ -73,8 +73,8 @@ public final class PublishedFolder {
             }
         }
         // First, so that who is interrupted finds all there is to take away.
-        Files.createDirectories(list.getParent());
-        Files.writeString(list, String.join("\n", bundle.items().keySet()) + "\n");
+        bundle.readers().createFolders(list.getParent());
+        bundle.readers().write(list, (String.join("\n", bundle.items().keySet()) + "\n").getBytes(StandardCharsets.UTF_8));
         bundle.writeFolder(folder);
     }
 

@@ -9,6 +9,7 @@ import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.TableFile;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.io.Readers;
 import dev.assay.grader.questions.marking.AnswerKey;
 import dev.assay.grader.questions.marking.Marking;
 import dev.assay.grader.report.WorkflowCommands;
@@ -92,7 +93,8 @@ final class ClassAnswersCommand extends AssayCommand implements OutputGuard.Upda
             OutputFolder.writeFile(
                     out,
                     marking.csv(points == null ? BigDecimal.valueOf(key.count()) : points)
-                            .getBytes(StandardCharsets.UTF_8));
+                            .getBytes(StandardCharsets.UTF_8),
+                    Readers.STAFF);
             tell(marking);
         } catch (UnusableDataException unfit) {
             throw usage(unfit.getMessage());

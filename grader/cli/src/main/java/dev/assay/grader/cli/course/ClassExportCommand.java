@@ -24,6 +24,7 @@ import dev.assay.grader.course.write.PlatformFile;
 import dev.assay.grader.course.write.TestTable;
 import dev.assay.grader.course.write.feedback.MarkerFolders;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.io.Readers;
 import dev.assay.grader.report.ScoreJson;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -372,7 +373,7 @@ final class ClassExportCommand extends LabCommand implements OutputGuard.Updater
             if (!target.equals(file)) {
                 new OutputGuard(spec).check(target);
             }
-            OutputFolder.writeFile(target, filled);
+            OutputFolder.writeFile(target, filled, Readers.STAFF);
             terminal.say("wrote " + target);
         }
         // As for every other export, `> FILE` must not leave an empty file.
@@ -386,7 +387,7 @@ final class ClassExportCommand extends LabCommand implements OutputGuard.Updater
             terminal.out().write(table);
             terminal.out().flush();
         } else {
-            OutputFolder.writeFile(out, table);
+            OutputFolder.writeFile(out, table, Readers.STAFF);
             terminal.say("wrote " + out);
         }
     }

@@ -12,6 +12,7 @@ import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.write.ClassReport;
 import dev.assay.grader.course.write.CoursePage;
 import dev.assay.grader.course.write.SolutionMatches;
+import dev.assay.grader.io.Readers;
 import dev.assay.grader.pack.SolutionDigests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -70,7 +71,7 @@ final class ClassReportCommand extends LabCommand {
                             store.course().flatMap(CourseFile::title).orElse("The course"),
                             marks.term(store, grades),
                             isAnonymous);
-            OutputFolder.writeFile(out, page.getBytes(StandardCharsets.UTF_8));
+            OutputFolder.writeFile(out, page.getBytes(StandardCharsets.UTF_8), Readers.STAFF);
             terminal.say("wrote " + out);
         }
         return ExitCode.HOLDS;

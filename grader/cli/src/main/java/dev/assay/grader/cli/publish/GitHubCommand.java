@@ -9,6 +9,7 @@ import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.io.Readers;
 import dev.assay.grader.io.Shell;
 import dev.assay.grader.io.UserPath;
 import dev.assay.grader.lab.CourseKey;
@@ -220,7 +221,7 @@ final class GitHubCommand extends LabCommand implements LabPacks.OfCourse {
             } else {
                 Path zip = out.resolve(id + ".zip");
                 new OutputGuard(spec).check(zip);
-                OutputFolder.writeFile(zip, projects.get(id).zipped(id));
+                OutputFolder.writeFile(zip, projects.get(id).zipped(id), Readers.EVERYONE);
                 terminal.say("%s uses the repositories of %s; when it starts, give students %s for `./assay update`"
                         .formatted(id, course.sharingRepositories(id).getFirst(), zip));
             }

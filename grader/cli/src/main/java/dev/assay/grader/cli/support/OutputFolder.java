@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.support;
 
+import dev.assay.grader.io.Readers;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileSystemException;
@@ -61,13 +62,17 @@ public final class OutputFolder {
      * @param name its path in the folder, with slashes
      */
     public Path write(String name, byte[] bytes) throws IOException {
+        return write(name, bytes, Readers.EVERYONE);
+    }
+
+    private Path write(String name, byte[] bytes, Readers readers) throws IOException {
         Path file = folder.resolve(name);
         Files.createDirectories(file.getParent());
         Path whole = Files.createTempFile(file.getParent(), "." + file.getFileName(), null);
         try {
             // Not the permissions of a temporary file, which are its owner's only.
             Files.delete(whole);
-            Files.write(whole, bytes);
+            readers.write(whole, bytes);
             if (Files.isRegularFile(file) && file.getFileSystem().supportedFileAttributeViews().contains("posix")
                     && !Files.getPosixFilePermissions(file).equals(Files.getPosixFilePermissions(whole))) {
                 Files.setPosixFilePermissions(whole, Files.getPosixFilePermissions(file));
@@ -146,12 +151,12 @@ public final class OutputFolder {
     }
 
     /** Replaces one file atomically, keeping its permissions and any link to it. A device or a pipe is written to. */
-    public static void writeFile(Path file, byte[] bytes) throws IOException {
+    public static void writeFile(Path file, byte[] bytes, Readers readers) throws IOException {
         if (Files.exists(file) && (!Files.isRegularFile(file) || file.startsWith("/dev"))) {
             Files.write(file, bytes);
         } else {
             Path real = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
-            new OutputFolder(real.getParent()).write(real.getFileName().toString(), bytes);
+            new OutputFolder(real.getParent()).write(real.getFileName().toString(), bytes, readers);
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.io.Readers;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.report.ScoreJson;
@@ -86,7 +87,7 @@ public record Dispute(boolean isTheSame, String difference, boolean canVary, Bun
                 String finding = isTheSame
                         ? "The two results are identical, byte for byte."
                         : explanation(difference, canVary);
-                Bundle evidence = new Bundle()
+                Bundle evidence = new Bundle(Readers.STAFF)
                         .add("score.json", original)
                         .add("score-again.json", again)
                         .add("README.md", README.formatted(

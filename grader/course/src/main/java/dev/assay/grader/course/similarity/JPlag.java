@@ -14,13 +14,14 @@ import dev.assay.grader.io.Folders;
 import dev.assay.grader.io.InvalidJson;
 import dev.assay.grader.io.JsonSyntax;
 import dev.assay.grader.io.JsonValue;
+import dev.assay.grader.io.Readers;
 import dev.assay.grader.io.UnpackedNames;
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -277,8 +278,11 @@ public final class JPlag {
         for (String extension : List.of(".jplag", ".zip")) {
             Path result = work.resolve(RESULTS + extension);
             if (Files.exists(result)) {
-                return Files.copy(
-                        result, report.resolveSibling(report.getFileName() + extension), StandardCopyOption.REPLACE_EXISTING);
+                Path copy = report.resolveSibling(report.getFileName() + extension);
+                try (OutputStream out = Readers.STAFF.open(copy)) {
+                    Files.copy(result, out);
+                }
+                return copy;
             }
         }
         throw new UnusableDataException("it wrote no report");

@@ -4,6 +4,7 @@ import com.github.kagkarlsson.shaded.jdbc.SQLRuntimeException;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool;
+import dev.assay.grader.io.Readers;
 import dev.assay.grader.io.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,6 +91,8 @@ final class StoreDatabase implements AutoCloseable {
             if (url.startsWith(SQLITE)) {
                 file = Optional.of(Path.of(url.substring(SQLITE.length())).toAbsolutePath());
                 Files.createDirectories(file.get().getParent());
+                // SQLite gives its other files the permissions of this one.
+                Readers.STAFF.createIfMissing(file.get());
             }
             HikariConfig few = new HikariConfig();
             few.setDataSource(url.startsWith(SQLITE) ? file(url) : server(url));

@@ -10,6 +10,7 @@ import dev.assay.grader.course.write.feedback.SafePaths;
 import dev.assay.grader.intake.Documents;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.io.Readers;
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,7 +110,7 @@ public final class MarkerDocuments {
     }
 
     private void write(Documents documents, String folder, Path target) throws IOException {
-        Bundle files = new Bundle();
+        Bundle files = new Bundle(Readers.STAFF);
         SafePaths paths = new SafePaths();
         documents.files().forEach((path, bytes) -> files.add(folder + "/documents/" + paths.of(path), bytes));
         files.writeFolder(target);

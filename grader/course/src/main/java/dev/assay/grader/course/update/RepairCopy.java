@@ -17,6 +17,7 @@ import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.io.Folders;
+import dev.assay.grader.io.Readers;
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.io.UnpackedNames;
 import dev.assay.grader.lab.TextFile;
@@ -128,7 +129,7 @@ record RepairCopy(Path folder, Origin origin) {
         Path draft = folder.resolveSibling(DRAFT);
         Folders.delete(draft);
         Path code = draft.resolve(CODE);
-        Files.createDirectories(code.resolve(SOURCE_ROOT));
+        Readers.STAFF.createFolders(code.resolve(SOURCE_ROOT));
         for (SourceFile file : store.submission(attempt.graded().digest())
                 .map(SubmittedSources::files)
                 .orElse(List.of())) {

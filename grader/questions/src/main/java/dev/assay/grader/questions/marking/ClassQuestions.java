@@ -10,6 +10,7 @@ import dev.assay.grader.course.write.feedback.FolderNames;
 import dev.assay.grader.course.write.feedback.UploadPackages;
 import dev.assay.grader.course.write.feedback.UploadPackages.Parcel;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.io.Readers;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.questions.QuestionSheet;
 import dev.assay.grader.questions.Questioner;
@@ -96,7 +97,7 @@ public record ClassQuestions(
      * @param packages gets each student's sheet, if the platform's download is known
      */
     public Bundle files(Collection<QuestionFormat> formats, ClassList people, Optional<UploadPackages> packages) {
-        Bundle files = new Bundle();
+        Bundle files = new Bundle(Readers.STAFF);
         if (sheets.isEmpty()) {
             return files;
         }

@@ -6,6 +6,7 @@ import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.write.CsvText;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.io.Readers;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.report.Failures;
@@ -56,7 +57,7 @@ public record ClassFeedback(
             ClassStore store, LabManifest lab, List<Mark> marks, Optional<UploadPackages> packages, Audience audience) {
         FeedbackWriter writer = new FeedbackWriter(store, lab, audience);
         FolderNames folders = new FolderNames();
-        Bundle files = new Bundle();
+        Bundle files = new Bundle(Readers.STAFF);
         List<List<String>> table = new ArrayList<>(List.of(List.of("student", "name", "email", "folder", "feedback")));
         List<Student> silent = new ArrayList<>();
         List<Boolean> areBare = new ArrayList<>();

@@ -11,6 +11,7 @@ import dev.assay.grader.course.write.CsvText;
 import dev.assay.grader.course.write.TestTable;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.io.Readers;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.report.html.HtmlReport;
@@ -42,7 +43,7 @@ public record MarkerFolders(Bundle files, Map<String, Attempt> attempts) {
 
     /** A folder for each student or group with an attempt that counts, the {@link #INDEX}, and a blank rubric. */
     public static MarkerFolders of(ClassStore store, Ledger ledger, Term term, String labId) {
-        Bundle files = new Bundle();
+        Bundle files = new Bundle(Readers.STAFF);
         FolderNames names = new FolderNames();
         String index = names.of(INDEX);
         List<String> items = term.settings(labId).items().stream()
