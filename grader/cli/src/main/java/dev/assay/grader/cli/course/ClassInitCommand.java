@@ -15,6 +15,7 @@ import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.read.PolicyJson;
+import dev.assay.grader.course.workflow.GitIgnore;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
@@ -126,12 +127,14 @@ final class ClassInitCommand extends LabCommand {
                             .create()
                             .toJson(json(folder, known))
                     + "\n";
-            CourseJson.parse(file, text).nameCollision(known.ids()).ifPresent(message -> {
+            CourseFile course = CourseJson.parse(file, text);
+            course.nameCollision(known.ids()).ifPresent(message -> {
                 throw usage(message);
             });
             OutputFolder out = new OutputFolder(folder);
             out.write(CourseFile.SCHEMA_FILE, CourseJson.schema());
             out.write(file.getFileName().toString(), text.getBytes(StandardCharsets.UTF_8));
+            GitIgnore.update(course, course.store().orElseThrow(), Optional.empty(), terminal::say);
         } catch (UnusableDataException unfit) {
             throw usage(unfit.getMessage());
         }
@@ -146,7 +149,7 @@ final class ClassInitCommand extends LabCommand {
                 + " {\"report\": {\"max\": 20}, \"style\": {\"max\": 5, \"deduction\": true, \"optional\": true}}");
         if (courseKey != null && !Files.exists(courseKey)) {
             createKey();
-            terminal.say("created the course key %s; back it up, and keep it out of git".formatted(courseKey));
+            terminal.say("created the course key %s; back it up".formatted(courseKey));
         }
         return ExitCode.HOLDS;
     }

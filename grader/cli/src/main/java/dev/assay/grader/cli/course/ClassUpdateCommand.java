@@ -13,6 +13,7 @@ import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.workflow.ClassUpdate;
 import dev.assay.grader.course.workflow.CourseDatabase;
+import dev.assay.grader.course.workflow.GitIgnore;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.report.WorkflowCommands;
 import java.io.IOException;
@@ -136,6 +137,9 @@ final class ClassUpdateCommand extends LabCommand {
             new CourseDatabase(course, place, store::say).forget();
         }
         jobs.validate(spec);
+        if (!isDryRun) {
+            GitIgnore.update(course, place, CourseChoices.withoutOptions(spec).keyFile(), store::say);
+        }
         int threads = jobs.count(labs.stream().map(Assignment::lab).toList());
         execution.isForWorkers &= !isDryRun;
         var request = new ClassUpdate.Request(

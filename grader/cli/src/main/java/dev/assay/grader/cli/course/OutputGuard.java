@@ -51,7 +51,7 @@ public final class OutputGuard {
     private Optional<String> unreadableCourse = Optional.empty();
 
     /** Collects what a command must not overwrite. */
-    public OutputGuard(CommandSpec command) throws IOException {
+    public OutputGuard(CommandSpec command) {
         this.command = command;
         for (ArgSpec argument : command.args()) {
             boolean isOutput = argument instanceof OptionSpec option
@@ -132,7 +132,7 @@ public final class OutputGuard {
         }
     }
 
-    private void addCourse(CourseFile course) throws IOException {
+    private void addCourse(CourseFile course) {
         CoursePaths paths = new CoursePaths(course);
         inputs.addAll(paths.settings());
         paths.submissions().values().forEach(inputs::addAll);

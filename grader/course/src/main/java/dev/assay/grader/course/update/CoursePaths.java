@@ -27,13 +27,13 @@ public record CoursePaths(CourseFile course) {
     }
 
     /** Each download or roster, with the other parts of that download or the uploads in that roster. */
-    public Map<Path, List<Path>> submissions() throws IOException {
+    public Map<Path, List<Path>> submissions() {
         Map<Path, List<Path>> all = new LinkedHashMap<>();
         for (CourseFile.LabSettings lab : course.labs().values()) {
             for (Path place : lab.submissions()) {
                 try {
                     all.put(place, TableFile.of(place).exists() ? ContentDigest.files(place) : List.of(place));
-                } catch (UnusableDataException noRoster) {
+                } catch (IOException | UnusableDataException unreadable) {
                     // It names no uploads, and the update that reads it reports why.
                     all.put(place, List.of(place));
                 }
