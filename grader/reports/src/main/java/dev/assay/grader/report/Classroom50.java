@@ -94,7 +94,7 @@ public final class Classroom50 {
         List<TestScore> tests =
                 content.card().tests().stream().filter(test -> !test.isStretchGoal()).toList();
         Function<TestScore, Worth> worth = content.card().max() == 0 ? Worth::ofPublic : Worth::of;
-        return new Json()
+        Json result = new Json()
                 .put("schema", "classroom50/result/v1")
                 .put("classroom", call.classroom())
                 .put("assignment", call.assignment())
@@ -108,8 +108,8 @@ public final class Classroom50 {
                 .put("graded_at", call.time())
                 .put("score", tests.stream().map(worth).mapToInt(Worth::score).sum())
                 .put("max-score", tests.stream().map(worth).mapToInt(Worth::max).sum())
-                .put("tests", tests, test -> test(test, worth.apply(test)))
-                .bytes();
+                .put("tests", tests, test -> test(test, worth.apply(test)));
+        return PlatformResult.bytes(result, "message");
     }
 
     /** What a test has given and could have given, in hundredths. */

@@ -39,7 +39,7 @@ public final class GradescopeJson {
         card.parts().forEach(part -> partNumbers.put(part.id(), partNumbers.size() + 1));
         List<Json> tests = new ArrayList<>(card.tests().stream().map(this::test).toList());
         content.afterDueDate().ifPresent(full -> tests.addAll(afterDueDate(full)));
-        return new Json()
+        Json result = new Json()
                 .put("score", BigDecimal.valueOf(card.score(), 2))
                 .put("output", output())
                 .put("output_format", TEXT)
@@ -53,8 +53,8 @@ public final class GradescopeJson {
                                 .put("submission", card.submission().digest())
                                 .put("lab", card.lab().digest())
                                 .put("grader", card.grader().version())))
-                .put("tests", tests, test -> test)
-                .bytes();
+                .put("tests", tests, test -> test);
+        return PlatformResult.bytes(result, "output");
     }
 
     /** One more entry, without points, for each hidden failure. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * How JSON is written in every file of ours: fields in a fixed order, two spaces, LF, UTF-8, and no text that breaks a
@@ -74,6 +75,33 @@ final class Json {
     private Json put(String name, JsonElement value) {
         object.add(name, value);
         return this;
+    }
+
+    /** Replaces the text, or each text in the list, of all fields with this name, at any depth. */
+    void replaceTexts(String name, UnaryOperator<String> change) {
+        replaceTexts(object, false, name, change);
+    }
+
+    private static JsonElement replaceTexts(JsonElement json, boolean isNamed, String name, UnaryOperator<String> change) {
+        switch (json) {
+            case JsonObject fields -> fields.asMap().replaceAll((key, value) -> replaceTexts(value, key.equals(name), name, change));
+            case JsonArray items -> items.asList().replaceAll(item -> replaceTexts(item, isNamed, name, change));
+            case JsonPrimitive text when isNamed && text.isString() -> {
+                return new JsonPrimitive(change.apply(text.getAsString()));
+            }
+            default -> { }
+        }
+        return json;
+    }
+
+    /** Shortens a list. Returns false if it is empty or missing. */
+    boolean removeLastTenth(String name) {
+        List<JsonElement> items = object.get(name) instanceof JsonArray array ? array.asList() : List.of();
+        if (items.isEmpty()) {
+            return false;
+        }
+        items.subList(items.size() * 9 / 10, items.size()).clear();
+        return true;
     }
 
     byte[] bytes() {

@@ -35,7 +35,34 @@ public final class Markdown {
     public static byte[] bytes(ReportContent content) {
         Markdown markdown = new Markdown(content);
         markdown.write();
-        return markdown.text.toString().getBytes(StandardCharsets.UTF_8);
+        // A character takes at most three bytes, and GitHub refuses a step's summary of more than 1 MiB.
+        return shortened(markdown.text.toString(), PlatformResult.MAX_BYTES / 3, "this page")
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Cuts a report between lines, and closes the code block that the cut falls into.
+     *
+     * @param maxChars without the sentence that is added after a cut
+     * @param place what that sentence says the report is too long for
+     */
+    public static String shortened(String markdown, int maxChars, String place) {
+        if (markdown.length() <= maxChars) {
+            return markdown;
+        }
+        StringBuilder kept = new StringBuilder();
+        String fence = "";
+        for (String line : markdown.lines().toList()) {
+            String next = fence.isEmpty() && line.startsWith("```")
+                    ? line.replaceFirst("[^`].*", "")
+                    : line.equals(fence) ? "" : fence;
+            if (kept.length() + line.length() + next.length() > maxChars) {
+                return kept + fence + "\n\nThe rest of the report is too long for %s.\n".formatted(place);
+            }
+            kept.append(line).append('\n');
+            fence = next;
+        }
+        return kept.toString();
     }
 
     /** A list of the tests that failed or lost points, without reasons. */

@@ -19,23 +19,23 @@ public final class PrairieLearn {
     public static byte[] bytes(ReportContent content) {
         Scorecard card = content.card();
         if (card.status() == Scorecard.Status.UNGRADABLE) {
-            return new Json()
+            Json errors = new Json()
                     .put("gradable", false)
                     .putTexts("format_errors", Finding.of(card).stream()
                             .limit(MOST_ERRORS)
                             .map(finding -> place(finding) + finding.text())
-                            .toList())
-                    .bytes();
+                            .toList());
+            return PlatformResult.bytes(errors, "format_errors");
         }
         List<TestScore> tests =
                 card.tests().stream().filter(test -> !test.isStretchGoal()).toList();
-        return new Json()
+        Json result = new Json()
                 .put("gradable", true)
                 .put("score", share(card))
                 .put("message", Sentences.passed(card))
                 .put("output", output(card))
-                .put("tests", tests, test -> test(content, test))
-                .bytes();
+                .put("tests", tests, test -> test(content, test));
+        return PlatformResult.bytes(result, "output", "message");
     }
 
     private static String output(Scorecard card) {

@@ -82,7 +82,7 @@ final class SampleCards {
                 refusals, List.of(), List.of(), List.of());
     }
 
-    private static TestScore test(String id, String part, boolean isHidden, TestStatus status, int max, String text) {
+    static TestScore test(String id, String part, boolean isHidden, TestStatus status, int max, String text) {
         boolean tells = status == TestStatus.FAILED || status == TestStatus.SPENT;
         Optional<String> said = tells || status == TestStatus.SKIPPED ? Optional.of(text) : Optional.empty();
         Optional<String> told = tells ? Optional.of(text) : Optional.empty();

@@ -37,20 +37,7 @@ final class CommitComment {
                 .formatted(marker(status), shortened(text), pushedAt);
     }
 
-    /** Cuts between lines, and closes the code block that the cut falls into. */
     static String shortened(String markdown) {
-        StringBuilder kept = new StringBuilder();
-        String fence = "";
-        for (String line : markdown.lines().toList()) {
-            String next = fence.isEmpty() && line.startsWith("```")
-                    ? line.replaceFirst("[^`].*", "")
-                    : line.equals(fence) ? "" : fence;
-            if (kept.length() + line.length() + next.length() > MAX_REPORT_CHARS) {
-                return kept + fence + "\n\nThe rest of the report is too long for a comment.\n";
-            }
-            kept.append(line).append('\n');
-            fence = next;
-        }
-        return kept.toString();
+        return Markdown.shortened(markdown, MAX_REPORT_CHARS, "a comment");
     }
 }
