@@ -95,7 +95,17 @@ public final class GitHub {
 
     record Invitation(long id, String login, boolean isExpired) {}
 
-    record Status(String context, String state, String description) {}
+    /** GitHub refuses a description with over 140 characters, or with one that takes four bytes in UTF-8. */
+    record Status(String context, String state, String description) {
+        private static final int MAX_CHARS = 140;
+
+        Status {
+            description = description.replaceAll("[^\\x{0}-\\x{FFFF}]", "?");
+            if (description.length() > MAX_CHARS) {
+                description = description.substring(0, MAX_CHARS - 3) + "...";
+            }
+        }
+    }
 
     Listing repositories(String organization) {
         return listings.computeIfAbsent(organization.toLowerCase(Locale.ROOT), _ -> {

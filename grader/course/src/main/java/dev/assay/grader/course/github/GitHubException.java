@@ -9,30 +9,23 @@ public final class GitHubException extends Exception {
     static final int UNPROCESSABLE = 422;
 
     private final int status;
-    private final boolean isWrite;
 
     GitHubException(String message) {
-        this(message, 0, false);
+        this(message, 0);
     }
 
     GitHubException(String message, Throwable cause) {
         super(message, cause);
         status = 0;
-        isWrite = false;
     }
 
-    GitHubException(String message, int status, boolean isWrite) {
+    GitHubException(String message, int status) {
         super(message);
         this.status = status;
-        this.isWrite = isWrite;
     }
 
     /** The HTTP status; 0 if there was no response, or a rate limit. */
     int status() {
         return status;
-    }
-
-    boolean isRejectedWrite() {
-        return isWrite && status == UNPROCESSABLE;
     }
 }

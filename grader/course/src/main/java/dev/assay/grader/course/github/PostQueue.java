@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /** The statuses and comments of all labs that are due, sent in the order of their use to students. */
 public final class PostQueue {
-    /** After this many refusals in a row, the cause is not in one repository. */
+    /** After this many refused comments in a row, the cause is not in one repository. */
     private static final int MAX_REFUSALS = 3;
 
     enum Priority {
@@ -67,7 +67,7 @@ public final class PostQueue {
     }
 
     /**
-     * Sends as much as GitHub's limits allow, and leaves the rest to the next run.
+     * Sends as much as GitHub's limits allow, and leaves the rest to the next run. A post that fails holds up no other.
      *
      * @param history keeps the times of recent writes, because the hourly limit spans runs
      * @return false if a request failed
@@ -79,19 +79,15 @@ public final class PostQueue {
         int done = 0;
         int posted = 0;
         int failed = 0;
-        int rejectedInARow = 0;
-        while (done < entries.size() && github.canWriteSoon() && rejectedInARow < MAX_REFUSALS) {
+        while (done < entries.size() && github.canWriteSoon()) {
             Entry entry = entries.get(done++);
             try {
                 if (entry.post().send()) {
                     posted++;
-                    rejectedInARow = 0;
                 }
             } catch (GitHubException e) {
                 say.accept("cannot post to %s: %s".formatted(entry.repository(), e.getMessage()));
                 failed++;
-                // GitHub also answers 422 when it takes a client for a spammer.
-                rejectedInARow += e.isRejectedWrite() ? 1 : 0;
             }
             history.record("", Setting.GITHUB_WRITES, pace.saved());
         }

@@ -158,7 +158,7 @@ final class RestClient {
             } else if (isTransient && !isWrite && tries < MAX_TRIES) {
                 pause(Duration.ofMillis(tries * RETRY_MILLIS));
             } else {
-                throw new GitHubException(response.error(), response.status(), isWrite);
+                throw new GitHubException(response.error(), response.status());
             }
         }
         throw new GitHubException("GitHub's rate limit is reached");

@@ -196,10 +196,10 @@ public final class ResultPoster {
         }
         String remark = PushStatus.remark(item, attempt.get(), marks, term);
         if (disclosure instanceof Disclosure.Withheld(Instant until)) {
-            String text = "Daily limit reached. %s push again after %s."
-                    .formatted(
-                            remark.isEmpty() ? "This push counts; to see a result," : remark + " For a result,",
-                            times.format(until));
+            String text = remark.isEmpty()
+                    ? "Daily limit reached. This push counts; to see a result, push again after %s."
+                            .formatted(times.format(until))
+                    : "Daily limit reached until %s. %s".formatted(times.format(until), remark);
             enqueue(remote, push, status("pending", text), Optional.empty(), priority);
             return;
         }

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -325,9 +326,9 @@ class GitHubTermTest {
                         "50 of 100 points",
                         "50 of 100 points. The sources are unchanged, so this is not a new attempt.",
                         "60 of 100 points. This code is accepted as an attempt, 2 days late.",
-                        "Daily limit reached. This code is accepted as an attempt, 2 days late. For a result, push again after 2020-10-12 06:00:00 UTC+00:00.",
+                        "Daily limit reached until 2020-10-12 06:00:00 UTC+00:00. This code is accepted as an attempt, 2 days late.",
                         "80 of 100 points. This code is 13 days late and does not count.",
-                        "Daily limit reached. This code is 13 days late and does not count. For a result, push again after 2020-10-23 12:00:00 UTC+00:00."),
+                        "Daily limit reached until 2020-10-23 12:00:00 UTC+00:00. This code is 13 days late and does not count."),
                 commits.stream().map(ada::status).toList());
         assertEquals(3, ada.comments.size());
     }
@@ -358,7 +359,7 @@ class GitHubTermTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"422 was submitted too quickly", "422 Validation Failed", "403 secondary rate limit"})
+    @ValueSource(strings = {"422 was submitted too quickly", "403 secondary rate limit"})
     void postingStopsWhenGitHubRefusesWrites(String refusal) throws Exception {
         for (int i = 0; i < 10; i++) {
             push(i - 20, "work-" + i);
@@ -372,6 +373,26 @@ class GitHubTermTest {
         github.fault = _ -> "";
         assertTrue(term.run());
         assertEquals(List.of(10, 10), List.of(ada.statuses.size(), ada.comments.size()));
+    }
+
+    @Test
+    void invalidPostsHoldUpNoOthers() throws Exception {
+        for (int i = 0; i < 10; i++) {
+            push(i - 20, "work-" + i);
+        }
+        AtomicInteger posts = new AtomicInteger();
+        github.fault = request ->
+                request.startsWith("POST repos") && posts.incrementAndGet() <= 4 ? "422 Validation Failed" : "";
+        assertFalse(term.run());
+        assertEquals(List.of(6, 6), List.of(ada.statuses.size(), ada.comments.size()));
+    }
+
+    @Test
+    void aStatusFitsGitHubsLimits() {
+        assertEquals("x".repeat(140), new GitHub.Status("a", "error", "x".repeat(140)).description());
+        assertEquals("x".repeat(137) + "...", new GitHub.Status("a", "error", "x".repeat(141)).description());
+        assertEquals(
+                "into ?é", new GitHub.Status("a", "error", "into " + Character.toString(0x1F680) + "é").description());
     }
 
     @Test
