@@ -1,6 +1,7 @@
 package dev.assay.grader.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
@@ -55,6 +56,21 @@ class ClassFeedbackIT {
             }
             Path trace = all.stream().filter(file -> file.toString().contains("traces")).findFirst().orElseThrow();
             assertTrue(run("replay", trace.toString(), "--steps").out().matches("(?s).*(send to S|reply: ).*"));
+        }
+    }
+
+    @Test
+    @DisplayName("gives full feedback only to a student whom staff name, while attempts can count")
+    void fullFeedback() throws Exception {
+        String full = "class feedback --lab raft-election --feedback full --out returned";
+        Program.Result refused = new Program(folder).run(full.split(" "));
+        assertTrue(refused.exitCode() == 2 && refused.err().contains("fullFeedbackFrom"), refused.err());
+        assertFalse(Files.exists(folder.resolve("returned")));
+
+        run((full + " --student 12").split(" "));
+        assertFalse(Files.exists(folder.resolve("returned/students/13")));
+        try (Stream<Path> traces = Files.list(folder.resolve("returned/students/12/traces"))) {
+            assertTrue(traces.anyMatch(file -> !file.getFileName().toString().startsWith("P")));
         }
     }
 

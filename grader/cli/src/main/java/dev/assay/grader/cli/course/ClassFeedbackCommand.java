@@ -10,11 +10,13 @@ import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.write.SkippedStudents;
 import dev.assay.grader.course.write.feedback.ClassFeedback;
+import dev.assay.grader.course.write.feedback.FullFeedback;
 import dev.assay.grader.course.write.feedback.UploadPackages;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.PublishedFolder;
 import dev.assay.grader.score.FeedbackLevel;
 import java.io.IOException;
@@ -23,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,7 +44,8 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:The feedback was written.",
-            "2:The lab or grade database does not exist, or nothing has been graded for this lab.",
+            "2:The lab or grade database does not exist, nothing has been graded for this lab, or `--feedback full`"
+                    + " has to wait.",
             ExitCode.ERROR_HELP
         },
         footer = "  assay class feedback --lab raft-election --submissions submissions.zip --out feedback")
@@ -62,8 +66,15 @@ final class ClassFeedbackCommand extends LabCommand {
             paramLabel = "LEVEL",
             description = "The feedback level, `standard` or `full`. Full feedback adds the values, source line and"
                     + " diagram of failed hidden tests. The default is the level in the course file, or `standard` if"
-                    + " none is set there.")
+                    + " none is set there. Full feedback waits until no attempt of any student can count.")
     private FeedbackLevel level;
+
+    @Option(
+            names = "--student",
+            paramLabel = "STUDENT",
+            description = "Write only this student's feedback. Full feedback then does not wait for the other"
+                    + " students. Repeat the option for several students.")
+    private List<String> only = List.of();
 
     @Mixin
     private MarksOption marks;
@@ -89,10 +100,12 @@ final class ClassFeedbackCommand extends LabCommand {
         Installation program = program();
         try (Gradebook grades = store.openGraded()) {
             Lab lab = program.labFolders().lab(grades.ledger().labOf(labId));
-            boolean isFull = grades.ledger().course().filter(CourseFile::isFullFeedback).isPresent();
-            FeedbackLevel chosen = level != null ? level : isFull ? FeedbackLevel.FULL : FeedbackLevel.STANDARD;
             Term term = marks.termWith(store, grades, labId);
-            List<Mark> all = term.releasedMarks(labId);
+            FeedbackLevel chosen = level(program, grades, term);
+            Set<String> ids = only.stream().map(text -> store.person(grades, text, labId).id()).collect(Collectors.toSet());
+            List<Mark> all = term.releasedMarks(labId).stream()
+                    .filter(mark -> only.isEmpty() || ids.contains(mark.student().id()))
+                    .toList();
             grades.noteReleased(term, List.of(labId), store::say);
             Optional<UploadPackages> packages = submissions == null
                     ? Optional.empty()
@@ -102,13 +115,32 @@ final class ClassFeedbackCommand extends LabCommand {
             folder.write(feedback.files());
             tell(feedback, all);
             packages.flatMap(UploadPackages::fileTypeNote).ifPresent(store::say);
-            if (chosen == FeedbackLevel.FULL) {
-                ClassFeedback.openDeadlines(all, Instant.now()).ifPresent(terminal::say);
-            }
         } catch (UnusableDataException unfit) {
             throw usage("--submissions: " + unfit.getMessage());
         }
         return ExitCode.HOLDS;
+    }
+
+    /** Only an explicit request for full feedback is refused, so that a script that follows the course file goes on. */
+    private FeedbackLevel level(Installation program, Gradebook grades, Term term) {
+        Optional<CourseFile> course = grades.ledger().course();
+        if (level == null ? course.filter(CourseFile::isFullFeedback).isEmpty() : level == FeedbackLevel.STANDARD) {
+            return FeedbackLevel.STANDARD;
+        }
+        // The overrides of a stored course file cannot be read, so all of its lab's tests count then.
+        Function<String, LabManifest> labs = name -> store.course()
+                .map(file -> file.assigned(name, program.labFolders()))
+                .orElseGet(() -> program.labFolders().lab(grades.ledger().labOf(name)))
+                .manifest();
+        Optional<String> held = new FullFeedback(term, course, labs).whyHeld(labId, Instant.now());
+        if (held.isEmpty() || !only.isEmpty()) {
+            return FeedbackLevel.FULL;
+        }
+        if (level != null) {
+            throw usage("nothing was written: %s, or name students with --student".formatted(held.get()));
+        }
+        store.say("%s gets standard feedback for now: %s".formatted(labId, held.get()));
+        return FeedbackLevel.STANDARD;
     }
 
     private void tell(ClassFeedback feedback, List<Mark> all) {

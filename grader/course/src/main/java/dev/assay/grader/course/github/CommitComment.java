@@ -18,14 +18,18 @@ final class CommitComment {
 
     private CommitComment() {}
 
-    /** The invisible first line, by which a later run recognizes the comment for a status. */
-    static String marker(GitHub.Status status) {
+    /**
+     * The invisible first line, by which a later run recognizes the comment for a status.
+     *
+     * @param isInterim whether a comment with full feedback will follow
+     */
+    static String marker(GitHub.Status status, boolean isInterim) {
         byte[] identity = (status.context() + "\n" + status.description()).getBytes(StandardCharsets.UTF_8);
-        return "<!-- assay %s -->".formatted(Sha256.hex(identity));
+        return "<!-- assay %s%s -->".formatted(Sha256.hex(identity), isInterim ? " interim" : "");
     }
 
     /** @param card as this audience may see it */
-    static String of(GitHub.Status status, Scorecard card, Audience audience, String pushedAt) {
+    static String of(String marker, Scorecard card, Audience audience, String pushedAt) {
         byte[] report = ReportFormat.MARKDOWN.bytes(
                 new ReportContent(card, List.of(), Map.of(), audience, "", Optional.empty()));
         String text = new String(report, StandardCharsets.UTF_8);
@@ -34,7 +38,7 @@ final class CommitComment {
                     + "\n" + text;
         }
         return "%s\n\n%s\nPushed at %s. This is the test score, before any late penalty or adjustment.\n"
-                .formatted(marker(status), shortened(text), pushedAt);
+                .formatted(marker, shortened(text), pushedAt);
     }
 
     static String shortened(String markdown) {

@@ -49,6 +49,9 @@ public final class ResultPoster {
 
     private static final String COMMENT_REFUSED = "\ncomment refused";
 
+    /** Follows the description if the comment has standard feedback, and the full feedback is still to come. */
+    private static final String FULL_FEEDBACK_HELD = "\nfull feedback held";
+
     private final GitHub github;
     private final LabRepositories lab;
     private final BiFunction<Audience, Scorecard, Scorecard> view;
@@ -57,6 +60,7 @@ public final class ResultPoster {
     private final Term term;
     private final PostQueue queue;
     private final Audience audience;
+    private final boolean isHeld;
     private final DateTimeFormatter times;
     private final Set<Submission.Key> ungraded;
 
@@ -66,23 +70,28 @@ public final class ResultPoster {
     /** The feedback for a push, and the status without remarks, which identifies the comment. */
     private record Feedback(Status score, Attempt attempt, boolean isFirst) {}
 
-    /** @param view reduces a score to what an audience may see */
+    /**
+     * @param view reduces a score to what an audience may see
+     * @param isHeld whether the course's full feedback has to wait
+     */
     public ResultPoster(
             GitHub github,
             LabRepositories lab,
             BiFunction<Audience, Scorecard, Scorecard> view,
             Gradebook book,
             Term term,
-            PostQueue queue) {
+            PostQueue queue,
+            boolean isHeld) {
         this.github = github;
         this.lab = lab;
         this.view = view;
         this.term = term;
         this.queue = queue;
+        this.isHeld = isHeld;
         store = book.store();
         ledger = book.ledger();
         CourseFile course = ledger.course().orElseThrow();
-        audience = course.isFullFeedback() ? Audience.STUDENT_FULL : Audience.STUDENT;
+        audience = course.isFullFeedback() && !isHeld ? Audience.STUDENT_FULL : Audience.STUDENT;
         times = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'xxx", Locale.ROOT)
                 .withZone(course.zone().orElse(ZoneOffset.UTC));
         release = course.publications()
@@ -246,8 +255,10 @@ public final class ResultPoster {
         if (isOlder && isChanged && shown.replaceFirst(SCORE, "#").equals(text.replaceFirst(SCORE, "#"))) {
             return; // A regrade of every old push would take hours of GitHub's allowance.
         }
+        boolean wasHeld = push.posted().endsWith(FULL_FEEDBACK_HELD);
+        boolean isOwed = wasHeld ? audience == Audience.STUDENT_FULL && !isOlder : !shown.equals(push.posted());
         boolean wantsComment = lab.settings().postsComments()
-                && feedback.filter(one -> !shown.equals(push.posted())
+                && feedback.filter(one -> isOwed
                                 || (!shown.startsWith(one.score().description())
                                         && (one.isFirst() || shown.matches(SCORE + ".*"))))
                         .isPresent();
@@ -256,7 +267,8 @@ public final class ResultPoster {
             queue.add(priority, remote.name(), () -> {
                 failed.add(push);
                 boolean isNew = post(remote, push.commit(), status);
-                store.pushes().recordPosted(lab.labId(), push, text + (wantsComment ? COMMENT_DUE : ""));
+                String settled = wasHeld ? FULL_FEEDBACK_HELD : "";
+                store.pushes().recordPosted(lab.labId(), push, text + (wantsComment ? COMMENT_DUE : settled));
                 failed.remove(push);
                 return isNew;
             });
@@ -286,17 +298,18 @@ public final class ResultPoster {
 
     private boolean comment(GitHub.Repository remote, Push push, String description, Feedback feedback)
             throws GitHubException {
-        String marker = CommitComment.marker(feedback.score());
+        String marker = CommitComment.marker(feedback.score(), isHeld);
         boolean isMissing = github.comments(remote, push.commit()).stream().noneMatch(body -> body.startsWith(marker));
         boolean isRefused = false;
         if (isMissing) {
             Scorecard card = view.apply(
                     audience, ScoreJson.read(store.scoreJson(feedback.attempt().grade())));
-            String markdown = CommitComment.of(feedback.score(), card, audience, times.format(push.pushedAt()))
+            String markdown = CommitComment.of(marker, card, audience, times.format(push.pushedAt()))
                     + (term.isCheckpoint(lab.labId()) ? "It is for the checkpoint `%s`.\n".formatted(lab.labId()) : "");
             isRefused = !queue.comment(remote, push.commit(), markdown);
         }
-        store.pushes().recordPosted(lab.labId(), push, description + (isRefused ? COMMENT_REFUSED : ""));
+        String settled = isHeld ? FULL_FEEDBACK_HELD : "";
+        store.pushes().recordPosted(lab.labId(), push, description + (isRefused ? COMMENT_REFUSED : settled));
         return isMissing && !isRefused;
     }
 

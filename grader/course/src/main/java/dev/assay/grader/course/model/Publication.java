@@ -4,17 +4,19 @@ import java.time.ZonedDateTime;
 import java.util.Optional;
 
 /**
- * How a course publishes one lab on its site. Grading ignores these settings.
+ * What students get of one lab, and when. Grading ignores these settings.
  *
  * @param release when the handout and the project appear; empty if they are there from the start
  * @param howToSubmit the instructor's plain text for this lab, or else the one for the whole course
  * @param hasOpenTests whether the project includes the graded tests
  * @param hasStressTests whether the project includes the stress tests
  * @param allowsOwn whether students may run the public tests on their own solution to an earlier lab
+ * @param fullFeedbackFrom when full feedback no longer waits for the last attempt
  */
 public record Publication(
         Optional<ZonedDateTime> release,
         Optional<String> howToSubmit,
         boolean hasOpenTests,
         boolean hasStressTests,
-        boolean allowsOwn) {}
+        boolean allowsOwn,
+        Optional<ZonedDateTime> fullFeedbackFrom) {}

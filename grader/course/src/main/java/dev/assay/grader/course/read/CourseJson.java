@@ -192,6 +192,7 @@ public final class CourseJson {
                 "openTests",
                 "stressTests",
                 "allowOwn",
+                "fullFeedbackFrom",
                 "overrides",
                 "groups",
                 "testPoints",
@@ -393,7 +394,8 @@ public final class CourseJson {
                 lab.get("howToSubmit").optional().map(JsonValue::string).or(() -> courseHowToSubmit),
                 lab.get("openTests").optional().map(JsonValue::bool).orElse(false),
                 lab.get("stressTests").optional().map(JsonValue::bool).orElse(true),
-                lab.get("allowOwn").optional().map(JsonValue::bool).orElse(false));
+                lab.get("allowOwn").optional().map(JsonValue::bool).orElse(false),
+                lab.get("fullFeedbackFrom").optional().map(json -> release(json, zone)));
     }
 
     /** Unlike a deadline, a release may be a date alone, which means the start of that day in the course's zone. */

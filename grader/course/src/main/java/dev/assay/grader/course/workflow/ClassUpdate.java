@@ -35,10 +35,12 @@ import dev.assay.grader.course.update.SettingFiles;
 import dev.assay.grader.course.update.UpdateReport;
 import dev.assay.grader.course.write.SkippedStudents;
 import dev.assay.grader.course.write.SolutionMatches;
+import dev.assay.grader.course.write.feedback.FullFeedback;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabPack;
 import dev.assay.grader.pack.SolutionDigests;
 import dev.assay.grader.score.GradeInputs;
@@ -194,7 +196,10 @@ public record ClassUpdate(
             for (String id : term.labs()) {
                 for (Assignment assignment : assignments) {
                     if (!request.isDryRun() && assignment.name().equals(id)) {
-                        isValid &= feedback.update(id, assignment.lab().manifest(), term.releasedMarks(id));
+                        Optional<String> held = whyFeedbackIsHeld(id, term);
+                        held.ifPresent(why -> say.accept("%s gets standard feedback for now: %s".formatted(id, why)));
+                        boolean isFull = request.course().isFullFeedback() && held.isEmpty();
+                        isValid &= feedback.update(id, assignment.lab().manifest(), term.releasedMarks(id), isFull);
                     }
                 }
             }
@@ -237,6 +242,16 @@ public record ClassUpdate(
                     ? Outcome.INCOMPLETE
                     : isValid && !folder.hasInvalidFile() ? ofGrades : Outcome.INVALID_INPUT;
         }
+    }
+
+    /** Empty if the course gives standard feedback, or its full feedback need not wait. */
+    private Optional<String> whyFeedbackIsHeld(String name, Term term) {
+        if (!request.course().isFullFeedback()) {
+            return Optional.empty();
+        }
+        Map<String, LabManifest> labs = new TreeMap<>();
+        request.assignments().forEach(one -> labs.put(one.name(), one.lab().manifest()));
+        return new FullFeedback(term, Optional.of(request.course()), labs::get).whyHeld(name, Instant.now());
     }
 
     /** The assignments that this folder must not grade, each with the reason. */
@@ -417,7 +432,9 @@ public record ClassUpdate(
                                         audience.of(card, assignment.lab().manifest()),
                                 grades,
                                 report.term(),
-                                queue)
+                                queue,
+                                whyFeedbackIsHeld(assignment.name(), report.term())
+                                        .isPresent())
                         .enqueue(say);
             }
         }

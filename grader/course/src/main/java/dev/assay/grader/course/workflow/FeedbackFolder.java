@@ -21,7 +21,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -53,10 +52,10 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
      *
      * @return whether the folder could be used
      */
-    boolean update(String name, LabManifest lab, List<Mark> marks) throws IOException {
+    boolean update(String name, LabManifest lab, List<Mark> marks, boolean isFull) throws IOException {
         Path top = course.file().resolveSibling("feedback");
         Path out = top.resolve(name);
-        String stamp = stamp(marks);
+        String stamp = stamp(marks, isFull);
         String earlier = Files.isRegularFile(out.resolve(STAMP)) ? Files.readString(out.resolve(STAMP)) : "";
         if (earlier.startsWith(stamp)
                 && Files.readAllLines(out.resolve(ClassFeedback.LIST)).stream()
@@ -77,8 +76,8 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
         }
         Files.deleteIfExists(out.resolve(STAMP));
         Optional<UploadPackages> packages = UploadPackages.ofStored(book.store(), book.ledger(), name);
-        ClassFeedback feedback = ClassFeedback.of(
-                book.store(), lab, marks, packages, course.isFullFeedback() ? Audience.STUDENT_FULL : Audience.STUDENT);
+        ClassFeedback feedback =
+                ClassFeedback.of(book.store(), lab, marks, packages, isFull ? Audience.STUDENT_FULL : Audience.STUDENT);
         folder.write(feedback.files());
         boolean wasNoted = earlier.endsWith(NOTED);
         Files.writeString(out.resolve(STAMP), stamp + (wasNoted || feedback.isThin() ? NOTED : ""));
@@ -86,9 +85,6 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
         if (feedback.isThin() && !wasNoted) {
             say.accept("note: %s: most failures tell students only that an assertion failed. %s"
                     .formatted(name, Wording.THIN_FEEDBACK_REMEDIES));
-        }
-        if (course.isFullFeedback() && feedback.students() > 0) {
-            ClassFeedback.openDeadlines(marks, Instant.now()).ifPresent(say);
         }
         if (!feedback.unreturned().isEmpty()) {
             say.accept(
@@ -118,12 +114,12 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
         }
     }
 
-    private String stamp(List<Mark> marks) {
+    private String stamp(List<Mark> marks, boolean isFull) {
         MessageDigest digest = Sha256.newDigest();
         for (Mark mark : marks) {
             digest.update(List.of(
                             LAYOUT_VERSION,
-                            course.isFullFeedback(),
+                            isFull,
                             mark.student(),
                             mark.basis().choice(),
                             mark.lab().maxPoints(),

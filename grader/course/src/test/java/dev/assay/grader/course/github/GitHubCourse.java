@@ -13,7 +13,9 @@ import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.GradeInputs;
+import dev.assay.grader.score.Scorecard;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +33,10 @@ final class GitHubCourse implements AutoCloseable {
     final SimulatedGitHub github;
     final FakeCourse course;
     final List<String> log = Collections.synchronizedList(new ArrayList<>());
+    boolean isFullFeedbackHeld;
+
+    /** For whom each comment was written. */
+    final List<Audience> audiences = new ArrayList<>();
 
     GitHubCourse(Path folder, String place, SimulatedGitHub github) throws Exception {
         this.github = github;
@@ -80,8 +86,14 @@ final class GitHubCourse implements AutoCloseable {
                 .collect();
         course.book.ledger().ungraded(name).forEach(row -> score(name, row, points(row.digest())));
         PostQueue queue = new PostQueue(client, log::add);
-        new ResultPoster(client, lab, (_, card) -> card, course.book, course.term(), queue).enqueue(log::add);
+        new ResultPoster(client, lab, this::view, course.book, course.term(), queue, isFullFeedbackHeld)
+                .enqueue(log::add);
         return queue.send(course.store.history()) && isRead;
+    }
+
+    private Scorecard view(Audience audience, Scorecard card) {
+        audiences.add(audience);
+        return card;
     }
 
     void score(Submission row, int points) {

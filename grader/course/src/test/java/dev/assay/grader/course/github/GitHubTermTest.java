@@ -11,6 +11,8 @@ import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.write.GitHubFreshness;
+import dev.assay.grader.score.Audience;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -385,6 +387,24 @@ class GitHubTermTest {
                 request.startsWith("POST repos") && posts.incrementAndGet() <= 4 ? "422 Validation Failed" : "";
         assertFalse(term.run());
         assertEquals(List.of(6, 6), List.of(ada.statuses.size(), ada.comments.size()));
+    }
+
+    @Test
+    void fullFeedbackFollowsOnceForTheLatestPushWhenItIsReleased() throws Exception {
+        Path file = folder.resolve("course.json");
+        Files.writeString(file, Files.readString(file).replaceFirst("\\{", "{\"feedback\": \"full\", "));
+        push(-5, "work-40");
+        push(-4, "work-50");
+        term.isFullFeedbackHeld = true;
+        term.run();
+        term.run();
+        assertEquals(List.of(Audience.STUDENT, Audience.STUDENT), term.audiences);
+
+        term.isFullFeedbackHeld = false;
+        term.run();
+        term.run();
+        assertEquals(List.of(Audience.STUDENT, Audience.STUDENT, Audience.STUDENT_FULL), term.audiences);
+        assertEquals(List.of(2, 3), List.of(ada.statuses.size(), ada.comments.size()));
     }
 
     @Test

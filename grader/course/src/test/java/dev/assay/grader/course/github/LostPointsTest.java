@@ -21,8 +21,7 @@ class LostPointsTest {
     @ValueSource(ints = {1, 300})
     void everyTestIsNamedWithItsPoints(int wordsPerMessage) {
         Scorecard card = card("wrong ".repeat(wordsPerMessage));
-        String comment =
-                CommitComment.of(new GitHub.Status("assay/a", "failure", "0 / 100"), card, Audience.STUDENT, "noon");
+        String comment = CommitComment.of("<!-- marker -->", card, Audience.STUDENT, "noon");
         String summary = FeedbackText.shortened(
                 FeedbackText.withoutAttachments(card, List.of(), Optional.empty()), card, 32_000);
 

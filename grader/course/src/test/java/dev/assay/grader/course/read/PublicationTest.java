@@ -30,10 +30,17 @@ class PublicationTest {
                 "release": "2026-10-01 09:00", "howToSubmit": "Push it.",
                 "openTests": true, "stressTests": false, "allowOwn": true""");
         assertEquals(
-                new Publication(berlin("2026-10-01T09:00+02:00"), Optional.of("Push it."), true, false, true),
+                new Publication(
+                        berlin("2026-10-01T09:00+02:00"), Optional.of("Push it."), true, false, true, Optional.empty()),
                 course.publications().get("chat"));
         assertEquals(
-                new Publication(berlin("2026-11-02T00:00+01:00"), Optional.of("Upload it."), false, true, false),
+                new Publication(
+                        berlin("2026-11-02T00:00+01:00"),
+                        Optional.of("Upload it."),
+                        false,
+                        true,
+                        false,
+                        Optional.empty()),
                 course.publications().get("paxos"));
         assertEquals(CourseFile.LabSettings.DEFAULT, course.labs().get("chat"));
         assertEquals(course("").policy(), course.policy());

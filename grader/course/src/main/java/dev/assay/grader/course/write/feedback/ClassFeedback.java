@@ -5,7 +5,6 @@ import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.write.CsvText;
-import dev.assay.grader.intake.Wording;
 import dev.assay.grader.io.Readers;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.Bundle;
@@ -13,7 +12,6 @@ import dev.assay.grader.report.Failures;
 import dev.assay.grader.report.FeedbackText;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.Scorecard.TestScore;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -86,15 +84,6 @@ public record ClassFeedback(
 
     private static boolean isBare(TestScore test) {
         return test.hint().isEmpty() && test.message().orElse("").contains(DeclaredStatements.GENERIC);
-    }
-
-    /** The warning to give with full feedback; empty if every student's deadline has passed. */
-    public static Optional<String> openDeadlines(List<Mark> marks, Instant now) {
-        List<Instant> open = marks.stream().filter(mark -> !mark.isExcused())
-                .flatMap(mark -> mark.basis().deadline().stream()).filter(now::isBefore).toList();
-        return open.stream().max(Instant::compareTo).map(last ->
-                "warning: %s: full feedback reveals hidden tests, and the deadline of %s is still open; return it after %s"
-                        .formatted(marks.getFirst().labId(), Wording.count(open.size(), "student"), last));
     }
 
     private static UploadPackages.Parcel parcel(StudentFeedback feedback) {

@@ -33,7 +33,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -240,9 +239,6 @@ class ClassFeedbackTest {
                         13.5  Final grade
                     """), changed);
             assertFalse(text(files, "students/bo/report.html").contains("/ 100"));
-            Instant due = Instant.parse("2020-10-09T12:00:00Z");
-            assertTrue(ClassFeedback.openDeadlines(marks, due.minusSeconds(1)).orElseThrow().contains("2 students"));
-            assertEquals(Optional.empty(), ClassFeedback.openDeadlines(marks, due.plusSeconds(60)));
         }
     }
 
