@@ -81,6 +81,56 @@ class CourseSiteIT {
     }
 
     @Test
+    @DisplayName("and the repositories hold back a project whose starter code has an open lab's solution")
+    void solutionInStarterCode() throws Exception {
+        String fee = """
+                //// src/main/java/Fee.java
+                public class Fee {
+                    public static int of(int days) {
+                        int cents = 0;
+                        for (int day = 0; day < days; day++) { cents += day < 7 ? 25 : 50; }
+                        return Math.min(cents, 500);
+                    }
+                }
+                """;
+        String test = """
+                //// src/test/java/ATest.java
+                class ATest {
+                    @org.junit.jupiter.api.Test void a() { org.junit.jupiter.api.Assertions.assertEquals(50, %s); }
+                }
+                """;
+        JUnitProject.write(folder.resolve("fee"), JUnitProject.files(fee + test.formatted("Fee.of(2)")));
+        JUnitProject.write(folder.resolve("bill"), JUnitProject.files(fee + test.formatted("Bill.of(1, 1)") + """
+                //// src/main/java/Bill.java
+                public class Bill { public static int of(int a, int b) { return Fee.of(a) + Fee.of(b); } }
+                """));
+        Program program = new Program(folder);
+        for (String options : List.of("fee --from fee", "bill --from bill --supplied Fee")) {
+            Program.Result imported =
+                    program.run("new-lab %s --dir pack".formatted(options).split(" "));
+            assertEquals(0, imported.exitCode(), imported.out() + imported.err());
+        }
+        Files.writeString(folder.resolve("course.json"), """
+                { "schema": "assay/course/v1", "timeZone": "UTC", "packs": "pack", "labs": {
+                  "fee": { "due": "2126-10-09 12:00" }, "bill": { "github": { "organization": "uni" } } } }
+                """);
+
+        Program.Result site = program.run("publish handouts --course course.json --out site".split(" "));
+        assertEquals(0, site.exitCode(), site.out() + site.err());
+        assertTrue(Files.exists(folder.resolve("site/downloads/fee.zip")));
+        assertFalse(Files.exists(folder.resolve("site/downloads/bill.zip")));
+        assertTrue(Files.readString(folder.resolve("site/index.html")).contains("Opens after the last deadline"));
+        for (String command :
+                List.of("publish github bill --course course.json --out gh", "class repositories --lab bill")) {
+            Program.Result refused = program.run(command.split(" "));
+            assertTrue(
+                    refused.exitCode() == 2 && refused.err().contains("bill contains the solution to fee"),
+                    refused.err());
+        }
+        assertFalse(Files.exists(folder.resolve("gh")));
+    }
+
+    @Test
     @DisplayName("takes an imported README with pictures, badges and HTML, and the import reports unearned points")
     void importedLab() throws Exception {
         JUnitProject.write(folder.resolve("project"), JUnitProject.files("""

@@ -2,6 +2,7 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.ProblemType;
@@ -13,11 +14,15 @@ import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.store.StoreCopy;
 import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.workflow.EarlierSolutions;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.report.WorkflowCommands;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,7 +40,7 @@ import picocli.CommandLine.Option;
         exitCodeList = {
             "0:Every student has access or an invitation.",
             "1:Some students have no repository because of their account or their group's name.",
-            "2:The course file cannot be used, or the template does not exist.",
+            "2:The course file cannot be used, the lab is held back, or the template does not exist.",
             "4:A request to GitHub failed. Run the command again."
         },
         footer = "  assay class repositories --lab raft-election --course github/grading")
@@ -54,6 +59,15 @@ final class ClassRepositoriesCommand extends LabCommand {
             throw usage(("%s has no github block in %s; pass the grading repository that `assay publish github` wrote"
                             + " to --course")
                     .formatted(labId, course.file()));
+        }
+        try {
+            Optional<String> whyHeld =
+                    new EarlierSolutions(LabPacks.asBuilt(spec), course, Instant.now()).whyHeld(labId);
+            if (whyHeld.isPresent()) {
+                throw usage("no repository was created: " + whyHeld.get());
+            }
+        } catch (InvalidLab contradiction) {
+            throw usage(contradiction.getMessage());
         }
         // A copy has the links and drops, and cannot conflict with the database that the workflow saves.
         try (TemporaryFolder temporary = new TemporaryFolder()) {

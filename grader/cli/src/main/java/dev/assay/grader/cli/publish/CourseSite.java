@@ -6,6 +6,7 @@ import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.LateRule;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Publication;
+import dev.assay.grader.course.workflow.EarlierSolutions;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -23,18 +24,16 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Takes from a course file what students may see, and builds the projects that the course site offers. */
 final class CourseSite {
-    /** Built-in labs whose student projects contain the solutions to other labs. */
-    private static final Map<String, List<String>> SOLUTIONS_INSIDE =
-            Map.of("raft-log", List.of("raft-election"), "raft-key-value", List.of("raft-election", "raft-log"));
-
     private final Installation program;
     private final CourseFile file;
     private final Instant now;
@@ -48,13 +47,20 @@ final class CourseSite {
     /**
      * The course with some of its assignments.
      *
-     * @param warn is told about projects that give away a solution before its deadline
+     * @param say is told about projects that are held back because they contain a solution
      * @throws InvalidLab if a lab's dates or overrides cannot be used
      */
-    Course course(List<String> ids, Consumer<String> warn) {
+    Course course(List<String> ids, Consumer<String> say) throws IOException {
         List<Course.Assignment> labs = new ArrayList<>();
+        EarlierSolutions solutions = new EarlierSolutions(program, file, now);
+        Set<String> held = new HashSet<>();
         for (String id : ids) {
-            checkDates(id, warn);
+            checkDates(id);
+            Optional<String> whyHeld = solutions.whyHeld(id);
+            if (whyHeld.isPresent() && file.publications().get(id).release().isEmpty()) {
+                held.add(id);
+                say.accept(whyHeld.get());
+            }
             if (HandoutSite.isReserved(id)) {
                 throw invalid(id, "is also the name of a page of the site; rename the assignment");
             }
@@ -64,7 +70,7 @@ final class CourseSite {
         Map<String, Course.LateRules> own = new HashMap<>();
         policy.lateByLab().forEach((name, rule) -> own.put(name, rules(policy, rule, Map.of())));
         Course.LateRules rules = rules(policy, policy.late(), own);
-        return new Course(file.title().filter(title -> !title.isBlank()).orElse("Labs"), rules, labs, now);
+        return new Course(file.title().filter(title -> !title.isBlank()).orElse("Labs"), rules, labs, held, now);
     }
 
     /**
@@ -140,27 +146,10 @@ final class CourseSite {
     }
 
     /** Checks the whole schedule now, so that a later unattended build does not fail on a release date. */
-    private void checkDates(String id, Consumer<String> warn) {
+    private void checkDates(String id) {
         Optional<ZonedDateTime> release = file.publications().get(id).release();
         if (release.isPresent() && deadlines(id).anyMatch(release.get()::isAfter)) {
             throw invalid(id, "is due before its release; correct one of the two dates");
-        }
-        Instant visible = visibleFrom(id);
-        List<String> givenAway = SOLUTIONS_INSIDE.getOrDefault(file.labOf(id), List.of()).stream()
-                .flatMap(lab -> file.assignmentsOf(lab).stream())
-                .toList();
-        for (String earlier : givenAway) {
-            if (visibleFrom(earlier).isAfter(visible)) {
-                throw invalid(
-                        id,
-                        "contains the solution to %s, which is released later; set its release after that lab's deadline"
-                                .formatted(earlier));
-            }
-            if (deadlines(earlier).anyMatch(time -> time.toInstant().isAfter(visible))) {
-                warn.accept(
-                        "warning: the project of %s contains the solution to %s, and is released before that lab is due"
-                                .formatted(id, earlier));
-            }
         }
     }
 
@@ -175,15 +164,6 @@ final class CourseSite {
                 rule.maxPercent(),
                 rule.isLeftToCanvas(),
                 byAssignment);
-    }
-
-    private Instant visibleFrom(String id) {
-        return file.publications()
-                .get(id)
-                .release()
-                .map(ZonedDateTime::toInstant)
-                .filter(now::isBefore)
-                .orElse(now);
     }
 
     private Stream<ZonedDateTime> deadlines(String id) {

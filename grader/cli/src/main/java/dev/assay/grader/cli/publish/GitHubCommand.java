@@ -9,6 +9,7 @@ import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.course.workflow.EarlierSolutions;
 import dev.assay.grader.io.Readers;
 import dev.assay.grader.io.Shell;
 import dev.assay.grader.io.UserPath;
@@ -25,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +49,7 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeList = {
             "0:The repositories were written.",
-            "2:The lab does not exist, a file cannot be used, or other files in the output folder would be overwritten.",
+            "2:The lab does not exist or is held back, a file cannot be used, or other files in the output folder would be overwritten.",
             ExitCode.ERROR_HELP
         },
         footer = {
@@ -180,6 +182,13 @@ final class GitHubCommand extends LabCommand implements LabPacks.OfCourse {
             }
         }
         CourseFile course = settings.parsed();
+        EarlierSolutions solutions = new EarlierSolutions(program, course, Instant.now());
+        for (String id : ids) {
+            Optional<String> whyHeld = solutions.whyHeld(id);
+            if (whyHeld.isPresent()) {
+                throw usage("nothing was written: " + whyHeld.get());
+            }
+        }
         Map<String, Lab> assigned = settings.assignedLabs(program.labFolders());
         List<Lab> labs = course.labs().keySet().stream()
                 .map(course::labOf)

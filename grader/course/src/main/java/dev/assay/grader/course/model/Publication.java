@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param hasOpenTests whether the project includes the graded tests
  * @param hasStressTests whether the project includes the stress tests
  * @param allowsOwn whether students may run the public tests on their own solution to an earlier lab
+ * @param allowsEarlySolution whether the project is released while it gives away the solution to an open lab
  * @param fullFeedbackFrom when full feedback no longer waits for the last attempt
  */
 public record Publication(
@@ -19,4 +20,5 @@ public record Publication(
         boolean hasOpenTests,
         boolean hasStressTests,
         boolean allowsOwn,
+        boolean allowsEarlySolution,
         Optional<ZonedDateTime> fullFeedbackFrom) {}

@@ -192,6 +192,7 @@ public final class CourseJson {
                 "openTests",
                 "stressTests",
                 "allowOwn",
+                "allowEarlySolution",
                 "fullFeedbackFrom",
                 "overrides",
                 "groups",
@@ -395,6 +396,7 @@ public final class CourseJson {
                 lab.get("openTests").optional().map(JsonValue::bool).orElse(false),
                 lab.get("stressTests").optional().map(JsonValue::bool).orElse(true),
                 lab.get("allowOwn").optional().map(JsonValue::bool).orElse(false),
+                flag(lab, "allowEarlySolution"),
                 lab.get("fullFeedbackFrom").optional().map(json -> release(json, zone)));
     }
 

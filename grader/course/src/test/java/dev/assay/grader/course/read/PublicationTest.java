@@ -31,7 +31,13 @@ class PublicationTest {
                 "openTests": true, "stressTests": false, "allowOwn": true""");
         assertEquals(
                 new Publication(
-                        berlin("2026-10-01T09:00+02:00"), Optional.of("Push it."), true, false, true, Optional.empty()),
+                        berlin("2026-10-01T09:00+02:00"),
+                        Optional.of("Push it."),
+                        true,
+                        false,
+                        true,
+                        false,
+                        Optional.empty()),
                 course.publications().get("chat"));
         assertEquals(
                 new Publication(
@@ -39,6 +45,7 @@ class PublicationTest {
                         Optional.of("Upload it."),
                         false,
                         true,
+                        false,
                         false,
                         Optional.empty()),
                 course.publications().get("paxos"));

@@ -17,9 +17,11 @@ import java.util.stream.Collectors;
  * Everything that a site knows about a course. It has no students and no key, so no page can show them.
  *
  * @param labs in the order in which the site lists them
+ * @param heldBack the names of the assignments that wait for another's last deadline. That time may be one student's
+ *     extension, so the site does not have it
  * @param now the time that decides which labs are released, and which deadlines have passed
  */
-public record Course(String title, LateRules rules, List<Assignment> labs, Instant now) {
+public record Course(String title, LateRules rules, List<Assignment> labs, Set<String> heldBack, Instant now) {
     /** Copies the list. */
     public Course {
         labs = List.copyOf(labs);
@@ -90,10 +92,11 @@ public record Course(String title, LateRules rules, List<Assignment> labs, Insta
 
     /** Whether students may see more of a lab than its title and release date. */
     public boolean isReleased(Assignment assignment) {
-        return assignment
-                .release()
-                .filter(time -> time.toInstant().isAfter(now))
-                .isEmpty();
+        return !heldBack.contains(assignment.name())
+                && assignment
+                        .release()
+                        .filter(time -> time.toInstant().isAfter(now))
+                        .isEmpty();
     }
 
     /** The labs that students may see. */

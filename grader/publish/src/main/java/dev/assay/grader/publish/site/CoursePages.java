@@ -41,6 +41,8 @@ final class CoursePages {
                                                                 .lab()
                                                                 .guidance()
                                                                 .steps()) + "."));
+            } else if (course.heldBack().contains(assignment.name())) {
+                values.put("isHeldBack", true);
             } else {
                 ZonedDateTime release = assignment.release().orElseThrow();
                 values.put("release", date(release));

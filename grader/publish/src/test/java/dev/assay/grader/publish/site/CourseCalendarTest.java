@@ -14,6 +14,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +46,7 @@ class CourseCalendarTest {
                         due.map(ZonedDateTime::parse),
                         Map.of(),
                         Optional.empty())),
+                Set.of(),
                 now));
     }
 

@@ -269,6 +269,7 @@ class HandoutSiteTest {
                                 Optional.of(now.plusDays(30)), Map.of(), Optional.of("<script>{{title}}</script>")),
                         new Course.Assignment("drums", Optional.empty(), List.of(), Optional.empty(), lab("drums", "Drums"), text -> new AssignedHandout(text, Map.of()), 1, 1, Optional.of(now.plusSeconds(1)),
                                 Optional.of(now.plusYears(5)), Map.of(), Optional.of("Unreleased"))),
+                Set.of(),
                 now.toInstant());
         HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
 
@@ -307,6 +308,7 @@ class HandoutSiteTest {
                 new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty(), 100, false, Map.of()),
                 List.of(new Course.Assignment("clocks", Optional.empty(), List.of(), Optional.empty(), CLOCKS, _ -> new AssignedHandout("# Clocks", Map.of()), 1, 1, Optional.empty(), Optional.of(due), Map.of(),
                         Optional.of("Upload it to https://example.edu/clocks."))),
+                Set.of(),
                 due.plusSeconds(1).toInstant());
         HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
 
@@ -326,7 +328,7 @@ class HandoutSiteTest {
                         1, 1, Optional.empty(), Optional.of(due), Map.of("<B>", due.plusDays(1)), Optional.of("Zip\n*it*")))
                 .toList();
         Course course = new Course(
-                "Systems", new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty(), 100, false, Map.of()), both, due.plusHours(1).toInstant());
+                "Systems", new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty(), 100, false, Map.of()), both, Set.of(), due.plusHours(1).toInstant());
         HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
 
         assertEquals(List.of(), site.problems());
