@@ -13,6 +13,7 @@ import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.isolate.SandboxStatus;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.JUnitRuntime;
@@ -66,6 +67,11 @@ public final class Questioner implements AutoCloseable {
                 program, lab, compiler, request -> examiner.examine(request, ExaminationProgress.NONE));
         this.skeleton = skeleton(program, lab.manifest().id());
         this.contract = new URLClassLoader(new URL[] {url(lab.contractJar()), url(program.kitJar())}, null);
+    }
+
+    /** How the submissions that it records are confined. */
+    public SandboxStatus sandboxStatus() {
+        return examiner.sandboxStatus();
     }
 
     private static URL url(Path jar) {

@@ -62,6 +62,9 @@ final class ClassDisputeCommand extends LabCommand {
     @Mixin
     private SandboxLevelOption level;
 
+    @Mixin
+    private SandboxConsent consent;
+
     @Option(
             names = "--out",
             paramLabel = "FILE",
@@ -85,6 +88,7 @@ final class ClassDisputeCommand extends LabCommand {
                 terminal.say("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
+            consent.require(grader.examiner().sandboxStatus(), store::say);
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             store.refuseReplaced(grades, assignment, grader, course);
             String id = store.person(grades, student, labId).id();

@@ -132,6 +132,9 @@ final class ClassGradeCommand extends LabCommand {
     @Mixin
     private SandboxLevelOption level;
 
+    @Mixin
+    private SandboxConsent consent;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (execution.isForWorkers && isAnew) {
@@ -157,6 +160,9 @@ final class ClassGradeCommand extends LabCommand {
             if (tooLow.isPresent()) {
                 terminal.say("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
+            }
+            if (!execution.isForWorkers) {
+                consent.require(grader.examiner().sandboxStatus(), store::say);
             }
             store.refuseReplaced(grades, assignment, grader, course);
             ClassGrading grading = new ClassGrading(assignment, grader, grades.store());

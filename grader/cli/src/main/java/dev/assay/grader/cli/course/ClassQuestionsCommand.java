@@ -81,6 +81,9 @@ final class ClassQuestionsCommand extends LabCommand {
     private StoreOption store;
 
     @Mixin
+    private SandboxConsent consent;
+
+    @Mixin
     private CourseChoices course;
 
     @Option(
@@ -104,6 +107,7 @@ final class ClassQuestionsCommand extends LabCommand {
         ProgressLine line = new ProgressLine(terminal, false);
         try (Gradebook grades = store.asStored().openExisting();
                 Questioner questioner = new Questioner(program, lab, line::announce)) {
+            consent.require(questioner.sandboxStatus(), store::say);
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             List<Mark> asked = chosen(grades, marks.of(store, grades, labId));
             Optional<UploadPackages> packages = submissions == null

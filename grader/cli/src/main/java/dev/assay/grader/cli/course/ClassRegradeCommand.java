@@ -62,6 +62,9 @@ final class ClassRegradeCommand extends LabCommand {
     @Mixin
     private SandboxLevelOption level;
 
+    @Mixin
+    private SandboxConsent consent;
+
     @Option(names = "--verbose", description = "Print each submission on standard error as it is regraded, and list every change.")
     private boolean verbose;
 
@@ -82,6 +85,7 @@ final class ClassRegradeCommand extends LabCommand {
                 terminal.say("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
+            consent.require(grader.examiner().sandboxStatus(), store::say);
             if (!reverts) {
                 store.refuseReplaced(grades, assignment, grader, course);
             }

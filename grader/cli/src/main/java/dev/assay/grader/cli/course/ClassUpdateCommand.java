@@ -106,6 +106,9 @@ final class ClassUpdateCommand extends LabCommand {
     @Mixin
     private SandboxLevelOption level;
 
+    @Mixin
+    private SandboxConsent consent;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (accepted.isEmpty() != reason.isBlank()) {
@@ -161,7 +164,17 @@ final class ClassUpdateCommand extends LabCommand {
                 terminal.say("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
-            ClassUpdate.Grading grading = (lab, work) -> execution.grade(lab, work, threads, false, line);
+            if (consent.isGiven()) {
+                consent.require(grader.examiner().sandboxStatus(), store::say);
+            }
+            // Only now, so that an update which runs no submission here needs neither consent nor a trial of the
+            // sandbox.
+            ClassUpdate.Grading grading = (lab, work) -> {
+                if (!execution.isForWorkers && !consent.isGiven()) {
+                    consent.require(grader.examiner().sandboxStatus(), store::say);
+                }
+                return execution.grade(lab, work, threads, false, line);
+            };
             return switch (new ClassUpdate(
                             request, program, grader, grading, store::say, this::print, execution.isVerbose)
                     .run(place, store::connect)) {

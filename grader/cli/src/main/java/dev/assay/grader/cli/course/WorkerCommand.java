@@ -67,6 +67,9 @@ public final class WorkerCommand extends LabCommand {
     @Mixin
     private SandboxLevelOption level;
 
+    @Mixin
+    private SandboxConsent consent;
+
     @Override
     public Integer call() throws InterruptedException {
         jobs.validate(spec);
@@ -84,6 +87,7 @@ public final class WorkerCommand extends LabCommand {
                 terminal.say("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
+            consent.require(grader.examiner().sandboxStatus(), terminal::say);
             List<Assignment> assignments = (wanted.isEmpty() ? program.labFolders().requireIds() : wanted).stream()
                     .flatMap(text -> store.namesFor(text).stream())
                     .map(name -> store.assignment(name, program, course))

@@ -1,0 +1,61 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Class commands and workers on a machine without a sandbox. */
+final class SandboxConsentIT {
+    private static final String CONSENT = " --allow-no-sandbox";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void noSubmissionRunsUntilStaffHaveConsentedOnThisMachine() throws Exception {
+        StudentProject.in(Files.createDirectories(folder.resolve("in/ada")));
+        Files.writeString(folder.resolve("course.json"), """
+                {"schema": "assay/course/v1", "labs": {"raft-election": {"submissions": "in"}}}""");
+        refused("class update");
+        assertFalse(Files.exists(folder.resolve("feedback")));
+        for (String command : List.of("grade --submissions in", "regrade", "dispute ada A1", "questions")) {
+            refused("class %s --lab raft-election".formatted(command));
+        }
+
+        assertEquals(0, run("laptop", "worker --until-empty" + CONSENT).exitCode());
+        refused("worker --until-empty");
+
+        Program.Result required = run("laptop", "class update --require-level 2" + CONSENT);
+        assertTrue(required.exitCode() == 4 && required.err().contains("level 2 is required"), required.toString());
+
+        assertEquals(0, run("laptop", "class update" + CONSENT).exitCode());
+        assertTrue(Files.exists(folder.resolve("feedback/raft-election/students/ada/feedback.txt")));
+        assertEquals(
+                0,
+                run("laptop", "class grade --submissions in --lab raft-election")
+                        .exitCode());
+        assertEquals(
+                4,
+                run("other", "class grade --submissions in --lab raft-election").exitCode());
+        assertEquals(0, run("other", "class update").exitCode(), "nothing is left to run");
+    }
+
+    private void refused(String command) throws Exception {
+        Program.Result result = run("laptop", command);
+        assertTrue(result.exitCode() == 4 && result.err().contains(CONSENT), command + ": " + result);
+    }
+
+    private Program.Result run(String machine, String command) throws Exception {
+        return new Program(
+                        folder,
+                        Map.of("XDG_CONFIG_HOME", folder.resolve(machine).toString()))
+                .launch(List.of("-Dassay.isolation=off"), command.split(" "));
+    }
+}
