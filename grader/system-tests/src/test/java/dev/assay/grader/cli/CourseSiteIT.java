@@ -71,6 +71,25 @@ class CourseSiteIT {
     }
 
     @Test
+    @DisplayName("and a lab's packages are refused if --course was forgotten beside a course file that withholds something")
+    void forgottenCourse() throws Exception {
+        Files.writeString(folder.resolve("course.json"), """
+                { "schema": "assay/course/v1", "timeZone": "UTC", "labs": {
+                  "chat": { "release": "2126-10-01" }, "rate-limiter": { "steps": ["A"] } } }
+                """);
+        Program program = new Program(folder);
+        for (String command : List.of("handouts", "handouts chat", "handouts rate-limiter", "students rate-limiter")) {
+            Program.Result refused = program.run("publish %s --out out".formatted(command).split(" "));
+            assertTrue(refused.exitCode() == 2 && refused.err().contains("--ignore-course"), refused.toString());
+            assertFalse(Files.exists(folder.resolve("out")), command);
+        }
+        for (String command : List.of("handouts chat --ignore-course --out site", "students chat --out out")) {
+            Program.Result published = program.run(("publish " + command).split(" "));
+            assertEquals(0, published.exitCode(), published.toString());
+        }
+    }
+
+    @Test
     @DisplayName("is refused if a project contains the solution to a lab that is released later")
     void solutionOfAFutureLab() throws Exception {
         Program.Result result = publish("""

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -45,6 +46,9 @@ final class OverridesOption implements LabPacks.OfCourse {
                     "Course file whose overrides and packs apply. LAB can then be an assignment's name, and all labs"
                             + " means the course's. Student projects get the deadline, and packages for grading get the course key.")
     private Path courseFile;
+
+    @Mixin
+    private NearbyCourse nearby;
 
     Optional<CourseFile> course() {
         try {
@@ -101,25 +105,19 @@ final class OverridesOption implements LabPacks.OfCourse {
         }
     }
 
-    /** A course file in the current folder only causes messages, so that scripts keep their results. */
     private List<String> labIds(LabFolders folders, List<String> ids, Terminal terminal) {
-        if (Files.isRegularFile(Path.of(CourseFile.NAME))) {
-            try {
-                CourseFile nearby = CourseJson.read(Path.of(CourseFile.NAME));
-                nearby.labs().forEach((name, entry) -> {
-                    if (ids.contains(name) && !folders.ids().contains(name)) {
-                        throw usage("%s is an assignment in course.json; add --course course.json".formatted(name));
-                    }
-                    if (file == null && entry.changesLab() && (ids.isEmpty() || ids.contains(nearby.labOf(name)))) {
-                        terminal.say(
-                                "warning: the overrides of %s are not used; add --course course.json".formatted(name));
-                    }
-                });
-            } catch (UnusableDataException unusable) {
-                terminal.say("course.json was not checked for overrides: " + unusable.getMessage());
+        Optional<CourseFile> course = nearby.read(terminal);
+        for (String name : ids) {
+            if (course.flatMap(one -> one.lab(name)).isPresent()
+                    && !folders.ids().contains(name)) {
+                throw usage("%s is an assignment in course.json; add --course course.json".formatted(name));
             }
         }
-        return LabNames.meant(folders, ids);
+        List<String> meant = LabNames.meant(folders, ids);
+        if (file == null && course.isPresent()) {
+            nearby.refuseChanged(course.get(), meant);
+        }
+        return meant;
     }
 
     /** The key with which the class commands grade; empty without {@code --course}. */

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -80,6 +81,9 @@ final class PublishHandoutsCommand extends LabCommand implements LabPacks.OfCour
                     + " current time). The same sources and time give the same files.")
     private String now;
 
+    @Mixin
+    private NearbyCourse nearby;
+
     @Override
     public List<Path> coursePacks() {
         try {
@@ -125,11 +129,14 @@ final class PublishHandoutsCommand extends LabCommand implements LabPacks.OfCour
     }
 
     private HandoutSite handouts(Installation program, ProgressLine progress) throws IOException {
-        if (Files.exists(Path.of(CourseFile.NAME))) {
-            terminal.say("this site ignores the labs and dates in course.json; add --course course.json to use them");
-        }
         LabFolders labFolders = program.labFolders();
-        List<LabManifest> labs = LabNames.meant(labFolders, labIds).stream()
+        List<String> ids = LabNames.meant(labFolders, labIds);
+        nearby.read(terminal).ifPresent(course -> {
+            nearby.refuseUnreleased(course, ids, Instant.now());
+            nearby.refuseChanged(course, ids);
+            terminal.say("this site ignores the labs and dates in course.json; add --course course.json to use them");
+        });
+        List<LabManifest> labs = ids.stream()
                 .distinct()
                 .map(id -> labFolders.lab(id).manifest())
                 .toList();
