@@ -40,13 +40,19 @@ import picocli.CommandLine.Option;
         exitCodeList = {
             "0:Every student has access or an invitation.",
             "1:Some students have no repository because of their account or their group's name.",
-            "2:The course file cannot be used, the lab is held back, or the template does not exist.",
+            "2:The course file cannot be used, the lab is held back, the template does not exist, or every member"
+                    + " could read the repositories.",
             "4:A request to GitHub failed. Run the command again."
         },
         footer = "  assay class repositories --lab raft-election --course github/grading")
 final class ClassRepositoriesCommand extends LabCommand {
     @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
     private String labId;
+
+    @Option(
+            names = "--allow-member-access",
+            description = "Create repositories although the organization's base permission lets every member read them.")
+    private boolean allowsMemberAccess;
 
     @Mixin
     private StoreOption store;
@@ -87,7 +93,7 @@ final class ClassRepositoriesCommand extends LabCommand {
                 }
                 LabRepositories lab = LabRepositories.of(course, labId, System.getenv());
                 return print(
-                        new StudentRepositories(new GitHub(System.getenv()), lab, store::say).create(book.ledger()));
+                        new StudentRepositories(new GitHub(System.getenv()), lab, store::say).create(book.ledger(), allowsMemberAccess));
             }
         } catch (UnusableDataException unfit) {
             throw usage("%s: %s".formatted(course.file(), unfit.getMessage()));

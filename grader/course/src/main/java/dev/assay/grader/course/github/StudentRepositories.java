@@ -47,10 +47,11 @@ public final class StudentRepositories {
     /**
      * Creates what is missing, and invites everyone who has neither access nor a valid invitation.
      *
-     * @throws UnusableDataException if there are no students, or there is no template
+     * @param allowsMemberAccess whether to create repositories that every member of the organization can read
+     * @throws UnusableDataException if there are no students or no template, or new repositories would not be private
      * @throws GitHubException if the organization's repositories cannot be listed
      */
-    public Outcome create(Ledger ledger) throws UnusableDataException, GitHubException {
+    public Outcome create(Ledger ledger, boolean allowsMemberAccess) throws UnusableDataException, GitHubException {
         List<Person> people = ledger.people().stream()
                 .filter(one -> one.isListed() || ledger.group(lab.labId(), one).isPresent())
                 .toList();
@@ -73,6 +74,8 @@ public final class StudentRepositories {
         Map<GitHub.Repository, List<Person>> ready = new LinkedHashMap<>();
         Map<String, List<Person>> plan = plan(ledger, people);
         boolean hasSkipped = !withoutAccess.isEmpty();
+        boolean createsRepositories = !plan.keySet().stream().allMatch(existing::containsKey);
+        checkMemberPrivileges(createsRepositories && !allowsMemberAccess);
         plan.forEach((name, members) -> {
             try {
                 GitHub.Repository repository = existing.get(name);
@@ -96,19 +99,25 @@ public final class StudentRepositories {
             }
         });
         fillEmpty(template, ready);
-        checkMemberPrivileges();
         return new Outcome(people.size(), withoutAccess, hasSkipped, hasFailed);
     }
 
-    /** Only warnings, because these settings do no harm while no student is a member. */
-    private void checkMemberPrivileges() {
+    /** These settings do no harm while no student is a member, so staff can go on in spite of them. */
+    private void checkMemberPrivileges(boolean needsPrivacy) throws UnusableDataException {
         Consumer<String> warn =
                 text -> say.accept("warning: in the Member privileges of %s, %s".formatted(lab.organization(), text));
         try {
             GitHub.MemberPrivileges members = github.memberPrivileges(lab.organization());
             if (!members.basePermission().equals("none")) {
-                warn.accept("set the base permission to No permission. It is " + members.basePermission()
-                        + ", so every member can read the hidden tests and all students' work.");
+                String remedy = "set the base permission to No permission. It is " + members.basePermission()
+                        + ", so every member can read the hidden tests and all students' work.";
+                if (needsPrivacy) {
+                    throw new UnusableDataException(
+                            ("no repository was created. In the Member privileges of %s, %s If no student is a member,"
+                                    + " add --allow-member-access.")
+                                    .formatted(lab.organization(), remedy));
+                }
+                warn.accept(remedy);
             }
             if (members.canCreateRepositories()) {
                 warn.accept(

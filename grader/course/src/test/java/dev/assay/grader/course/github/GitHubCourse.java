@@ -69,8 +69,12 @@ final class GitHubCourse implements AutoCloseable {
     }
 
     StudentRepositories.Outcome createRepositories() throws Exception {
+        return createRepositories(false);
+    }
+
+    StudentRepositories.Outcome createRepositories(boolean allowsMemberAccess) throws Exception {
         LabRepositories lab = lab("kv");
-        return new StudentRepositories(new GitHub(github), lab, log::add).create(course.book.ledger());
+        return new StudentRepositories(new GitHub(github), lab, log::add).create(course.book.ledger(), allowsMemberAccess);
     }
 
     /** One run. Returns whether every request succeeded. */

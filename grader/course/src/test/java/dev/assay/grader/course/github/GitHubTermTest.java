@@ -2,8 +2,10 @@ package dev.assay.grader.course.github;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.github.SimulatedGitHub.Repository;
 import dev.assay.grader.course.model.Decision;
@@ -152,11 +154,22 @@ class GitHubTermTest {
     }
 
     @Test
-    void aMemberWhoCanOnlyReadGetsWriteAccessAndTheInstructorAWarning() throws Exception {
+    void noRepositoryIsCreatedThatEveryMemberCouldRead() {
         github.basePermission = "read";
-        term.createRepositories();
+        Exception refusal = assertThrows(UnusableDataException.class, term::createRepositories);
+        assertTrue(refusal.getMessage().contains("--allow-member-access"), refusal::getMessage);
+        assertFalse(github.repositories.containsKey("kv-bo"));
+    }
+
+    @Test
+    void ifStaffAllowThatAMemberWhoCanOnlyReadGetsWriteAccessAndLaterRunsOnlyWarn() throws Exception {
+        github.basePermission = "read";
+        term.createRepositories(true);
         assertEquals(Set.of("ada"), ada.invitations.keySet());
-        assertTrue(term.log.getLast().contains("every member can read the hidden tests"), term.log::toString);
+
+        term.log.clear();
+        assertFalse(term.createRepositories().hasFailed());
+        assertTrue(term.log.toString().contains("every member can read the hidden tests"), term.log::toString);
     }
 
     @Test
