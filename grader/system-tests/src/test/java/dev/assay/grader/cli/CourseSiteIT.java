@@ -71,7 +71,8 @@ class CourseSiteIT {
     }
 
     @Test
-    @DisplayName("and a lab's packages are refused if --course was forgotten beside a course file that withholds something")
+    @DisplayName(
+            "and a lab's packages are refused if --course was forgotten beside a course file that withholds something")
     void forgottenCourse() throws Exception {
         Files.writeString(folder.resolve("course.json"), """
                 { "schema": "assay/course/v1", "timeZone": "UTC", "labs": {
@@ -79,7 +80,8 @@ class CourseSiteIT {
                 """);
         Program program = new Program(folder);
         for (String command : List.of("handouts", "handouts chat", "handouts rate-limiter", "students rate-limiter")) {
-            Program.Result refused = program.run("publish %s --out out".formatted(command).split(" "));
+            Program.Result refused =
+                    program.run("publish %s --out out".formatted(command).split(" "));
             assertTrue(refused.exitCode() == 2 && refused.err().contains("--ignore-course"), refused.toString());
             assertFalse(Files.exists(folder.resolve("out")), command);
         }

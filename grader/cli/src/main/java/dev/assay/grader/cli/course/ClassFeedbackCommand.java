@@ -16,7 +16,6 @@ import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
-import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.PublishedFolder;
 import dev.assay.grader.score.FeedbackLevel;
 import java.io.IOException;
@@ -128,10 +127,9 @@ final class ClassFeedbackCommand extends LabCommand {
             return FeedbackLevel.STANDARD;
         }
         // The overrides of a stored course file cannot be read, so all of its lab's tests count then.
-        Function<String, LabManifest> labs = name -> store.course()
+        Function<String, Lab> labs = name -> store.course()
                 .map(file -> file.assigned(name, program.labFolders()))
-                .orElseGet(() -> program.labFolders().lab(grades.ledger().labOf(name)))
-                .manifest();
+                .orElseGet(() -> program.labFolders().lab(grades.ledger().labOf(name)));
         Optional<String> held = new FullFeedback(term, course, labs).whyHeld(labId, Instant.now());
         if (held.isEmpty() || !only.isEmpty()) {
             return FeedbackLevel.FULL;

@@ -51,7 +51,8 @@ final class ClassRepositoriesCommand extends LabCommand {
 
     @Option(
             names = "--allow-member-access",
-            description = "Create repositories although the organization's base permission lets every member read them.")
+            description =
+                    "Create repositories although the organization's base permission lets every member read them.")
     private boolean allowsMemberAccess;
 
     @Mixin
@@ -92,8 +93,8 @@ final class ClassRepositoriesCommand extends LabCommand {
                             .get());
                 }
                 LabRepositories lab = LabRepositories.of(course, labId, System.getenv());
-                return print(
-                        new StudentRepositories(new GitHub(System.getenv()), lab, store::say).create(book.ledger(), allowsMemberAccess));
+                return print(new StudentRepositories(new GitHub(System.getenv()), lab, store::say)
+                        .create(book.ledger(), allowsMemberAccess));
             }
         } catch (UnusableDataException unfit) {
             throw usage("%s: %s".formatted(course.file(), unfit.getMessage()));

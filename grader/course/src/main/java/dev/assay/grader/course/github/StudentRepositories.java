@@ -114,7 +114,7 @@ public final class StudentRepositories {
                 if (needsPrivacy) {
                     throw new UnusableDataException(
                             ("no repository was created. In the Member privileges of %s, %s If no student is a member,"
-                                    + " add --allow-member-access.")
+                                            + " add --allow-member-access.")
                                     .formatted(lab.organization(), remedy));
                 }
                 warn.accept(remedy);

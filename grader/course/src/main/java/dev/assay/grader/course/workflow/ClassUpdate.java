@@ -40,7 +40,6 @@ import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
-import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabPack;
 import dev.assay.grader.pack.SolutionDigests;
 import dev.assay.grader.score.GradeInputs;
@@ -249,8 +248,8 @@ public record ClassUpdate(
         if (!request.course().isFullFeedback()) {
             return Optional.empty();
         }
-        Map<String, LabManifest> labs = new TreeMap<>();
-        request.assignments().forEach(one -> labs.put(one.name(), one.lab().manifest()));
+        Map<String, Lab> labs = new TreeMap<>();
+        request.assignments().forEach(one -> labs.put(one.name(), one.lab()));
         return new FullFeedback(term, Optional.of(request.course()), labs::get).whyHeld(name, Instant.now());
     }
 

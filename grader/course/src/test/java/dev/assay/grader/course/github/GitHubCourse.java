@@ -74,7 +74,8 @@ final class GitHubCourse implements AutoCloseable {
 
     StudentRepositories.Outcome createRepositories(boolean allowsMemberAccess) throws Exception {
         LabRepositories lab = lab("kv");
-        return new StudentRepositories(new GitHub(github), lab, log::add).create(course.book.ledger(), allowsMemberAccess);
+        return new StudentRepositories(new GitHub(github), lab, log::add)
+                .create(course.book.ledger(), allowsMemberAccess);
     }
 
     /** One run. Returns whether every request succeeded. */

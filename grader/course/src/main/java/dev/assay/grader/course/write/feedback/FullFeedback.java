@@ -5,7 +5,12 @@ import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.LastDeadline;
 import dev.assay.grader.course.model.Publication;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.Collections;
@@ -22,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param labs gives the lab of an assignment in the course file, with its steps and overrides
  */
-public record FullFeedback(Term term, Optional<CourseFile> course, Function<String, LabManifest> labs) {
+public record FullFeedback(Term term, Optional<CourseFile> course, Function<String, Lab> labs) {
     /** Why an assignment's full feedback has to wait, and how to release it; empty if it need not. */
     public Optional<String> whyHeld(String name, Instant now) {
         Optional<ZonedDateTime> stated =
@@ -30,7 +35,8 @@ public record FullFeedback(Term term, Optional<CourseFile> course, Function<Stri
         if (stated.isPresent() && !stated.get().toInstant().isAfter(now)) {
             return Optional.empty();
         }
-        for (String other : sharingTests(name)) {
+        Stream<String> others = course.stream().flatMap(file -> file.labs().keySet().stream());
+        for (String other : Stream.concat(Stream.of(name), others).distinct().toList()) {
             Map<String, Instant> own = new HashMap<>();
             for (Mark mark : term.marks(other)) {
                 mark.basis().deadline().ifPresent(time -> own.put(mark.student().id(), time));
@@ -40,7 +46,8 @@ public record FullFeedback(Term term, Optional<CourseFile> course, Function<Stri
                             other,
                             term.settings(other).sectionDue().values())
                     .withLateDays(own);
-            if (end.isEmpty() || !end.get().toInstant().isBefore(now)) {
+            boolean isOpen = end.isEmpty() || !end.get().toInstant().isBefore(now);
+            if (isOpen && (other.equals(name) || shareTests(labs.apply(name), labs.apply(other)))) {
                 String until = end.map(time -> "until " + LastDeadline.text(time))
                         .orElse("at any time, because it has no deadline or no limit on late days");
                 return Optional.of(("full feedback reveals hidden tests, and an attempt at %s can count %s. To release"
@@ -51,17 +58,25 @@ public record FullFeedback(Term term, Optional<CourseFile> course, Function<Stri
         return Optional.empty();
     }
 
-    private List<String> sharingTests(String name) {
-        Stream<String> others = course.stream()
-                .flatMap(file -> file.assignmentsOf(file.labOf(name)).stream())
-                .filter(other -> !other.equals(name) && !Collections.disjoint(hiddenTests(name), hiddenTests(other)));
-        return Stream.concat(Stream.of(name), others).toList();
+    /** Two labs have the same tests if one project was imported twice, as for a resit. */
+    private static boolean shareTests(Lab one, Lab other) {
+        return !Collections.disjoint(hiddenTests(one), hiddenTests(other))
+                && (one.manifest().id().equals(other.manifest().id())
+                        || isSameContent(one.hiddenJar(), other.hiddenJar()));
     }
 
-    private List<String> hiddenTests(String name) {
-        return labs.apply(name).tests().stream()
+    private static List<String> hiddenTests(Lab lab) {
+        return lab.manifest().tests().stream()
                 .filter(LabManifest.Test::isHidden)
                 .map(LabManifest.Test::id)
                 .toList();
+    }
+
+    private static boolean isSameContent(Path one, Path other) {
+        try {
+            return Files.exists(one) && Files.exists(other) && Files.mismatch(one, other) < 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

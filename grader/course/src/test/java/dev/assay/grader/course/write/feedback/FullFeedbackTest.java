@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.FakeCourse;
 import dev.assay.grader.lab.Guidance;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -22,10 +24,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FullFeedbackTest {
     private static final String DUE = "'due': '2026-10-01 12:00'";
 
+    @TempDir
+    private Path folder;
+
     private FakeCourse course;
 
     @BeforeEach
-    void open(@TempDir Path folder) throws Exception {
+    void open() throws Exception {
         course = new FakeCourse(folder);
         course.write("class.csv", "student,section\nada,A\nbo,B\n");
     }
@@ -71,6 +76,18 @@ final class FullFeedbackTest {
                 """.formatted(DUE));
     }
 
+    @Test
+    void itWaitsForAnotherLabOnlyIfItsHiddenTestsAreIdentical() throws Exception {
+        for (String lab : List.of("kv", "resit", "next")) {
+            Path jar = Files.createDirectories(lab(lab).folder()).resolve("hidden.jar");
+            Files.writeString(jar, lab.equals("next") ? "other tests with the same names" : "tests");
+        }
+        assertReleasedAfter("10-08T12:00", """
+                'late': {'mostDays': 0}, 'labs': {'kv': {%s},
+                 'resit': {'due': '2026-10-08 12:00'}, 'next': {'due': '2026-10-15 12:00'}}
+                """.formatted(DUE));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"{}", "'canvas'", "{'percentPerDay': 10, 'mostPercent': 50}"})
     void withoutALimitOnLateWorkOnlyTheFieldReleasesIt(String late) throws Exception {
@@ -98,16 +115,17 @@ final class FullFeedbackTest {
                         .formatted(fields)
                         .replace('\'', '"'));
         course.update();
-        return new FullFeedback(course.term(), course.book.ledger().course(), FullFeedbackTest::lab);
+        return new FullFeedback(course.term(), course.book.ledger().course(), this::lab);
     }
 
     /** All assignments have the same public test, and all but one the same hidden test. */
-    private static LabManifest lab(String name) {
+    private Lab lab(String name) {
+        String id = List.of("resit", "next").contains(name) ? name : "kv";
         List<LabManifest.Test> tests = List.of(
                 test("P1", LabManifest.Visibility.PUBLIC),
                 test(name.equals("other") ? "B1" : "A1", LabManifest.Visibility.HIDDEN));
-        return new LabManifest(
-                "kv",
+        LabManifest manifest = new LabManifest(
+                id,
                 "KV",
                 "1",
                 "contract",
@@ -120,6 +138,7 @@ final class FullFeedbackTest {
                 tests,
                 List.of(),
                 Guidance.NONE);
+        return new Lab(manifest, folder.resolve("built").resolve(id));
     }
 
     private static LabManifest.Test test(String id, LabManifest.Visibility visibility) {
