@@ -93,7 +93,8 @@ class UpdateIT {
 
         Matcher problem = Pattern.compile("--accept \\w+").matcher(run(1, "update"));
         assertTrue(problem.find());
-        String export = run(1, "export --into canvas.csv");
+        assertContains(",ada,\nBo Lind,2,bo,0\n", run(1, "export --into canvas.csv"));
+        String export = run(1, "export --into canvas.csv --replace bo");
         assertContains(",ada,\nBo Lind,2,bo,8\n", export);
         assertContains("above the lab's maximum (1 case)", export);
         assertFalse(export.contains("{a}"), export);
