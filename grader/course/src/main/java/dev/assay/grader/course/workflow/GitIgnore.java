@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,21 +52,39 @@ public final class GitIgnore {
         ignore.add(ignore.folder.resolve(CourseDatabase.FILE), "*");
         ignore.add(ignore.folder.resolve("feedback"), "/");
         ignore.add(ignore.folder.resolve("repairs"), "/");
-        new CoursePaths(course)
-                .submissions()
-                .forEach((roster, uploads) -> uploads.forEach(one -> ignore.add(outermost(one, roster), "")));
+        CoursePaths paths = new CoursePaths(course);
+        paths.submissions().forEach((roster, uploads) -> {
+            List<Path> others = new ArrayList<>(List.of(roster, course.file()));
+            others.addAll(paths.settings());
+            others.addAll(course.packs());
+            uploads.stream().filter(one -> !isLabSource(one)).forEach(one -> ignore.add(outermost(one, others), ""));
+        });
         for (Map.Entry<Path, Set<String>> entry : ignore.patterns.entrySet()) {
             append(entry.getKey(), entry.getValue(), say);
         }
     }
 
-    /** The folder beside a roster that holds an upload, because a pattern for each upload would list the students. */
-    private static Path outermost(Path upload, Path roster) {
+    /** Staff try out a course by submitting a lab's own solution or skeleton, which must stay in git. */
+    private static boolean isLabSource(Path upload) {
+        return Stream.iterate(absolute(upload), Objects::nonNull, Path::getParent)
+                .filter(path -> path.endsWith("solutions") || path.endsWith("skeletons"))
+                .anyMatch(path -> Files.isDirectory(path.resolveSibling("labs")));
+    }
+
+    /**
+     * The largest folder with an upload and none of the course's other files, because a pattern for each upload would
+     * list the students.
+     */
+    private static Path outermost(Path upload, List<Path> others) {
         Path path = absolute(upload);
-        while (path.getParent() != null && !absolute(roster).startsWith(path.getParent())) {
+        while (path.getParent() != null && !containsAny(path.getParent(), others)) {
             path = path.getParent();
         }
         return path;
+    }
+
+    private static boolean containsAny(Path folder, List<Path> files) {
+        return files.stream().anyMatch(file -> absolute(file).startsWith(folder));
     }
 
     /** A path outside the course folder can only be named from the top of a repository that has both. */

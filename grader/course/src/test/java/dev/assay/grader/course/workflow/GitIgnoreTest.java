@@ -55,6 +55,27 @@ final class GitIgnoreTest {
     }
 
     @Test
+    void aRosterDoesNotTakeLabsOrRubricsOutOfGit() throws Exception {
+        write("course/list.csv", "student,path\nada,week/in/ada\ntrial,../pack/solutions/kv/reference\n");
+        write("course/week/in/ada/A.java", "");
+        write("course/week/rubric.csv", "");
+        write("pack/labs/kv/lab.json", "");
+        write("pack/solutions/kv/reference/A.java", "");
+        git("init", "-q");
+
+        update("'labs': {'kv': {'submissions': 'list.csv', 'rubric': 'week/rubric.csv'}}");
+
+        assertEquals(
+                List.of(
+                        "course/.gitignore",
+                        "course/course.json",
+                        "course/week/rubric.csv",
+                        "pack/labs/kv/lab.json",
+                        "pack/solutions/kv/reference/A.java"),
+                git("ls-files", "--others", "--exclude-per-directory=.gitignore"));
+    }
+
+    @Test
     void aLaterUpdateAddsOnlyWhatIsNewAndNotNegated() throws Exception {
         update("'labs': {'kv': {'submissions': 'one'}, 'all': {'submissions': '.'}}");
         Path file = repository.resolve("course/.gitignore");
