@@ -44,6 +44,9 @@ final class ProbeTargets implements AutoCloseable {
     private static final int DYING_MILLIS = 2_000;
     private static final int PATIENCE_SECONDS = 20;
 
+    /** A Unix socket's path has about 100 bytes at most, and the traps' own names take 40. */
+    private static final int MAX_TEMPORARY_FOLDER_BYTES = 60;
+
     private final Path folder;
     private final String secret = UUID.randomUUID().toString();
     private final ServerSocket port;
@@ -95,7 +98,7 @@ final class ProbeTargets implements AutoCloseable {
 
     /** Lays the traps out. */
     ProbeTargets() throws IOException {
-        folder = Files.createTempDirectory("assay-traps-");
+        folder = Files.createTempDirectory(temporaryFolder(), "assay-traps-");
         port = new ServerSocket();
         datagrams = new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         local = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -111,6 +114,13 @@ final class ProbeTargets implements AutoCloseable {
         Files.createFile(folder.resolve(secret));
         local.bind(UnixDomainSocketAddress.of(places.socket()));
         Files.setPosixFilePermissions(places.socket(), PosixFilePermissions.fromString("rwxrwxrwx"));
+    }
+
+    private static Path temporaryFolder() {
+        Path usual = Path.of(System.getProperty("java.io.tmpdir"));
+        Path shorter = Path.of("/tmp");
+        boolean isTooLong = usual.toString().getBytes(StandardCharsets.UTF_8).length > MAX_TEMPORARY_FOLDER_BYTES;
+        return isTooLong && Files.isWritable(shorter) ? shorter : usual;
     }
 
     /** What follows the canary's main class on its command line. */

@@ -147,7 +147,7 @@ class ClassIT {
         }
         first.destroy();
         first.waitFor();
-        assertTrue(wasUnpacked && !hasDownload(temporary));
+        assertTrue(wasUnpacked && !hasDownload(temporary), program.errSoFar(first));
         String status = run("class", "status").out();
         assertTrue(
                 status.matches("(?s).* 0 students without one, [12] students? whose .* s3 +not graded yet\n"), status);
