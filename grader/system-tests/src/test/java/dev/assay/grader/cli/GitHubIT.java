@@ -127,7 +127,14 @@ class GitHubIT {
         shell(0, "rm class.db*");
         String log = runSteps(grading, "grade.yml");
         assertTrue(log.contains("regrading raft-election, because the lab has changed"), log);
-        assertFalse(log.contains("problem:"), log);
+        // Only Bo's push, which does not compile, needs a decision.
+        assertEquals(
+                List.of(true),
+                log.lines()
+                        .filter(line -> line.startsWith("problem:"))
+                        .map(line -> line.contains("this work was not tested"))
+                        .toList(),
+                log);
         assertEquals(2, ada.statuses.size());
     }
 
@@ -155,8 +162,9 @@ class GitHubIT {
         }
         shell(0, "rm class.db* .assay-databases");
 
-        update();
+        Program.Result again = assay.run("class", "update", "--github", "--course", grading.toString());
 
+        assertEquals(1, again.exitCode(), again.toString());
         assertEquals(List.of(1, 1), List.of(ada.statuses.size(), ada.comments.size()));
     }
 

@@ -24,6 +24,7 @@ import dev.assay.grader.course.write.PlatformFile;
 import dev.assay.grader.course.write.TestTable;
 import dev.assay.grader.course.write.feedback.MarkerFolders;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.io.Readers;
 import dev.assay.grader.report.ScoreJson;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -56,11 +57,12 @@ import picocli.CommandLine.Option;
             "With --into, the command fills in a Canvas gradebook or a Moodle offline grading worksheet that you"
                     + " downloaded. In a Canvas gradebook, it fills in all labs unless you select one with --lab. The"
                     + " rest of the file is unchanged, and students without a final grade keep their existing entry,"
-                    + " unless an earlier export wrote it."
+                    + " unless an earlier export wrote it. A value that Assay did not write is kept and listed."
         },
         exitCodeList = {
             "0:The grades were exported.",
-            "1:Some grades were withheld because of a problem, and the others were exported.",
+            "1:Some grades were withheld because of a problem, or the file has values that need --keep or --replace. The"
+                    + " other grades were exported.",
             "2:A file, lab or column does not exist or cannot be used.",
             "4:The output could not be written."
         },
@@ -71,7 +73,7 @@ import picocli.CommandLine.Option;
             "  assay class export --into worksheet.csv",
             "  assay class export --lab chat --into canvas.csv --column \"Chat lab\" --out for-canvas.csv"
         })
-final class ClassExportCommand extends LabCommand {
+final class ClassExportCommand extends LabCommand implements OutputGuard.Updater {
     private static final BigDecimal HUNDRED = new BigDecimal(100);
     private static final Pattern ADDRESS = Pattern.compile("[\\w.+'%&/=~!#$*?^{|}-]+@[\\w.-]+");
 
@@ -95,6 +97,9 @@ final class ClassExportCommand extends LabCommand {
             description = "A Canvas gradebook export or a Moodle grading worksheet to fill in. A worksheet is changed"
                     + " in place unless you give --out. Repeat the option to fill in the worksheets of several labs.")
     private List<Path> into = List.of();
+
+    @Mixin
+    private CellOptions entered;
 
     @Option(
             names = "--column",
@@ -159,7 +164,15 @@ final class ClassExportCommand extends LabCommand {
     }
 
     @Override
+    public boolean updates(Path existing) throws IOException {
+        return into.size() == 1 && OutputGuard.isSame(existing, into.getFirst()) && !TableFile.of(existing).isWorkbook();
+    }
+
+    @Override
     public Integer call() throws IOException {
+        if (entered.isGiven() && into.isEmpty()) {
+            throw usage("--keep, --replace, --keep-all and --replace-all work only with --into");
+        }
         if (code != null || isByTest) {
             exportForStaff();
             return ExitCode.HOLDS;
@@ -192,11 +205,16 @@ final class ClassExportCommand extends LabCommand {
             Set<String> read = new LinkedHashSet<>(labs);
             ledger.course().filter(_ -> labId == null).ifPresent(course -> read.addAll(course.labs().keySet()));
             read.forEach(lab -> GitHubFreshness.of(ledger, term, lab).ifPresent(store::say));
-            ExportedCells cells = new ExportedCells(grades.history()::exported, ledger.classList());
+            ExportedCells cells = new ExportedCells(grades.history()::exported, ledger.classList(),
+                    entered.choices(store, grades, labId == null ? "" : labId));
             for (Path file : into) {
                 fill(file, labs, new FillRequest(ledger, term, Optional.ofNullable(labId), Optional.ofNullable(column),
                         lab -> released(term, lab), cells, store::say, this::usage));
                 save(cells, grades);
+            }
+            if (cells.needsChoice()) {
+                isIncomplete = true;
+                store.say(CellOptions.REMEDY);
             }
             if (into.isEmpty()) {
                 List<Mark> all = labs.stream().flatMap(lab -> released(term, lab).stream()).toList();
@@ -277,7 +295,7 @@ final class ClassExportCommand extends LabCommand {
         try {
             cells.save(grades.history());
         } catch (StoreException readOnly) {
-            store.say("could not record the exported grades, so a later export will not clear them: " + readOnly.getMessage());
+            store.say("could not record the exported grades and your choices, so a later export will ask about them: " + readOnly.getMessage());
         }
     }
 
@@ -357,7 +375,10 @@ final class ClassExportCommand extends LabCommand {
         boolean isInPlace = kind.isPerLab() && out == null;
         if (isInPlace) {
             Path target = TableFile.of(file).isWorkbook() ? Path.of(file + ".csv") : file;
-            OutputFolder.writeFile(target, filled);
+            if (!target.equals(file)) {
+                new OutputGuard(spec).check(target);
+            }
+            OutputFolder.writeFile(target, filled, Readers.STAFF);
             terminal.say("wrote " + target);
         }
         // As for every other export, `> FILE` must not leave an empty file.
@@ -371,7 +392,7 @@ final class ClassExportCommand extends LabCommand {
             terminal.out().write(table);
             terminal.out().flush();
         } else {
-            OutputFolder.writeFile(out, table);
+            OutputFolder.writeFile(out, table, Readers.STAFF);
             terminal.say("wrote " + out);
         }
     }

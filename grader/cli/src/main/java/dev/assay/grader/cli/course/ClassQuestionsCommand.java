@@ -15,6 +15,7 @@ import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.PublishedFolder;
 import dev.assay.grader.questions.Questioner;
 import dev.assay.grader.questions.marking.ClassQuestions;
@@ -80,6 +81,9 @@ final class ClassQuestionsCommand extends LabCommand {
     private StoreOption store;
 
     @Mixin
+    private SandboxConsent consent;
+
+    @Mixin
     private CourseChoices course;
 
     @Option(
@@ -103,6 +107,7 @@ final class ClassQuestionsCommand extends LabCommand {
         ProgressLine line = new ProgressLine(terminal, false);
         try (Gradebook grades = store.asStored().openExisting();
                 Questioner questioner = new Questioner(program, lab, line::announce)) {
+            consent.require(questioner.sandboxStatus(), store::say);
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             List<Mark> asked = chosen(grades, marks.of(store, grades, labId));
             Optional<UploadPackages> packages = submissions == null
@@ -113,7 +118,9 @@ final class ClassQuestionsCommand extends LabCommand {
                     (student, before) -> line.show("%d of %d: %s".formatted(
                             before + 1, asked.size(), PrintableText.line(student.name(), MOST_CHARS))));
             line.clear();
-            folder.write(questions.files(wanted.formats(), grades.ledger().classList(), packages));
+            Bundle files = questions.files(wanted.formats(), grades.ledger().classList(), packages);
+            new OutputGuard(spec).check(out, files);
+            folder.write(files);
             tell(questions, count);
             packages.ifPresent(this::tell);
             return questions.failed().isEmpty() ? ExitCode.HOLDS : ExitCode.TROUBLE;

@@ -17,6 +17,7 @@ import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.workflow.Acceptances;
 import dev.assay.grader.course.workflow.ClassUpdate;
 import dev.assay.grader.course.workflow.CourseDatabase;
+import dev.assay.grader.course.workflow.GitIgnore;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.report.WorkflowCommands;
 import java.io.IOException;
@@ -110,6 +111,9 @@ final class ClassUpdateCommand extends LabCommand {
     @Mixin
     private SandboxLevelOption level;
 
+    @Mixin
+    private SandboxConsent consent;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (accepted.isEmpty() != reason.isBlank()) {
@@ -144,6 +148,9 @@ final class ClassUpdateCommand extends LabCommand {
             new CourseDatabase(course, place, store::say).forget();
         }
         jobs.validate(spec);
+        if (!isDryRun) {
+            GitIgnore.update(course, place, CourseChoices.withoutOptions(spec).keyFile(), store::say);
+        }
         List<String> ids = accepted.isEmpty() || isDryRun || startsOver ? accepted : acceptUnderLastPolicy(place);
         int threads = jobs.count(labs.stream().map(Assignment::lab).toList());
         execution.isForWorkers &= !isDryRun;
@@ -166,7 +173,17 @@ final class ClassUpdateCommand extends LabCommand {
                 terminal.say("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
-            ClassUpdate.Grading grading = (lab, work) -> execution.grade(lab, work, threads, false, line);
+            if (consent.isGiven()) {
+                consent.require(grader.examiner().sandboxStatus(), store::say);
+            }
+            // Only now, so that an update which runs no submission here needs neither consent nor a trial of the
+            // sandbox.
+            ClassUpdate.Grading grading = (lab, work) -> {
+                if (!execution.isForWorkers && !consent.isGiven()) {
+                    consent.require(grader.examiner().sandboxStatus(), store::say);
+                }
+                return execution.grade(lab, work, threads, false, line);
+            };
             return switch (new ClassUpdate(
                             request, program, grader, grading, store::say, this::print, execution.isVerbose)
                     .run(place, store::connect)) {

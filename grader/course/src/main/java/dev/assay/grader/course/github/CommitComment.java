@@ -18,14 +18,18 @@ final class CommitComment {
 
     private CommitComment() {}
 
-    /** The invisible first line, by which a later run recognizes the comment for a status. */
-    static String marker(GitHub.Status status) {
+    /**
+     * The invisible first line, by which a later run recognizes the comment for a status.
+     *
+     * @param isInterim whether a comment with full feedback will follow
+     */
+    static String marker(GitHub.Status status, boolean isInterim) {
         byte[] identity = (status.context() + "\n" + status.description()).getBytes(StandardCharsets.UTF_8);
-        return "<!-- assay %s -->".formatted(Sha256.hex(identity));
+        return "<!-- assay %s%s -->".formatted(Sha256.hex(identity), isInterim ? " interim" : "");
     }
 
     /** @param card as this audience may see it */
-    static String of(GitHub.Status status, Scorecard card, Audience audience, String pushedAt) {
+    static String of(String marker, Scorecard card, Audience audience, String pushedAt) {
         byte[] report = ReportFormat.MARKDOWN.bytes(
                 new ReportContent(card, List.of(), Map.of(), audience, "", Optional.empty()));
         String text = new String(report, StandardCharsets.UTF_8);
@@ -34,23 +38,10 @@ final class CommitComment {
                     + "\n" + text;
         }
         return "%s\n\n%s\nPushed at %s. This is the test score, before any late penalty or adjustment.\n"
-                .formatted(marker(status), shortened(text), pushedAt);
+                .formatted(marker, shortened(text), pushedAt);
     }
 
-    /** Cuts between lines, and closes the code block that the cut falls into. */
     static String shortened(String markdown) {
-        StringBuilder kept = new StringBuilder();
-        String fence = "";
-        for (String line : markdown.lines().toList()) {
-            String next = fence.isEmpty() && line.startsWith("```")
-                    ? line.replaceFirst("[^`].*", "")
-                    : line.equals(fence) ? "" : fence;
-            if (kept.length() + line.length() + next.length() > MAX_REPORT_CHARS) {
-                return kept + fence + "\n\nThe rest of the report is too long for a comment.\n";
-            }
-            kept.append(line).append('\n');
-            fence = next;
-        }
-        return kept.toString();
+        return Markdown.shortened(markdown, MAX_REPORT_CHARS, "a comment");
     }
 }

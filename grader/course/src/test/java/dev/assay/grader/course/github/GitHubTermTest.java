@@ -2,8 +2,10 @@ package dev.assay.grader.course.github;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.github.SimulatedGitHub.Repository;
@@ -12,6 +14,8 @@ import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.write.GitHubFreshness;
+import dev.assay.grader.score.Audience;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -20,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -151,11 +156,22 @@ class GitHubTermTest {
     }
 
     @Test
-    void aMemberWhoCanOnlyReadGetsWriteAccessAndTheInstructorAWarning() throws Exception {
+    void noRepositoryIsCreatedThatEveryMemberCouldRead() {
         github.basePermission = "read";
-        term.createRepositories();
+        Exception refusal = assertThrows(UnusableDataException.class, term::createRepositories);
+        assertTrue(refusal.getMessage().contains("--allow-member-access"), refusal::getMessage);
+        assertFalse(github.repositories.containsKey("kv-bo"));
+    }
+
+    @Test
+    void ifStaffAllowThatAMemberWhoCanOnlyReadGetsWriteAccessAndLaterRunsOnlyWarn() throws Exception {
+        github.basePermission = "read";
+        term.createRepositories(true);
         assertEquals(Set.of("ada"), ada.invitations.keySet());
-        assertTrue(term.log.getLast().contains("every member can read the hidden tests"), term.log::toString);
+
+        term.log.clear();
+        assertFalse(term.createRepositories().hasFailed());
+        assertTrue(term.log.toString().contains("every member can read the hidden tests"), term.log::toString);
     }
 
     @Test
@@ -327,9 +343,9 @@ class GitHubTermTest {
                         "50 of 100 points",
                         "50 of 100 points. The sources are unchanged, so this is not a new attempt.",
                         "60 of 100 points. This code is accepted as an attempt, 2 days late.",
-                        "Daily limit reached. This code is accepted as an attempt, 2 days late. For a result, push again after 2020-10-12 06:00:00 UTC+00:00.",
+                        "Daily limit reached until 2020-10-12 06:00:00 UTC+00:00. This code is accepted as an attempt, 2 days late.",
                         "80 of 100 points. This code is 13 days late and does not count.",
-                        "Daily limit reached. This code is 13 days late and does not count. For a result, push again after 2020-10-23 12:00:00 UTC+00:00."),
+                        "Daily limit reached until 2020-10-23 12:00:00 UTC+00:00. This code is 13 days late and does not count."),
                 commits.stream().map(ada::status).toList());
         assertEquals(3, ada.comments.size());
     }
@@ -360,7 +376,7 @@ class GitHubTermTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"422 was submitted too quickly", "422 Validation Failed", "403 secondary rate limit"})
+    @ValueSource(strings = {"422 was submitted too quickly", "403 secondary rate limit"})
     void postingStopsWhenGitHubRefusesWrites(String refusal) throws Exception {
         for (int i = 0; i < 10; i++) {
             push(i - 20, "work-" + i);
@@ -374,6 +390,44 @@ class GitHubTermTest {
         github.fault = _ -> "";
         assertTrue(term.run());
         assertEquals(List.of(10, 10), List.of(ada.statuses.size(), ada.comments.size()));
+    }
+
+    @Test
+    void invalidPostsHoldUpNoOthers() throws Exception {
+        for (int i = 0; i < 10; i++) {
+            push(i - 20, "work-" + i);
+        }
+        AtomicInteger posts = new AtomicInteger();
+        github.fault = request ->
+                request.startsWith("POST repos") && posts.incrementAndGet() <= 4 ? "422 Validation Failed" : "";
+        assertFalse(term.run());
+        assertEquals(List.of(6, 6), List.of(ada.statuses.size(), ada.comments.size()));
+    }
+
+    @Test
+    void fullFeedbackFollowsOnceForTheLatestPushWhenItIsReleased() throws Exception {
+        Path file = folder.resolve("course.json");
+        Files.writeString(file, Files.readString(file).replaceFirst("\\{", "{\"feedback\": \"full\", "));
+        push(-5, "work-40");
+        push(-4, "work-50");
+        term.isFullFeedbackHeld = true;
+        term.run();
+        term.run();
+        assertEquals(List.of(Audience.STUDENT, Audience.STUDENT), term.audiences);
+
+        term.isFullFeedbackHeld = false;
+        term.run();
+        term.run();
+        assertEquals(List.of(Audience.STUDENT, Audience.STUDENT, Audience.STUDENT_FULL), term.audiences);
+        assertEquals(List.of(2, 3), List.of(ada.statuses.size(), ada.comments.size()));
+    }
+
+    @Test
+    void aStatusFitsGitHubsLimits() {
+        assertEquals("x".repeat(140), new GitHub.Status("a", "error", "x".repeat(140)).description());
+        assertEquals("x".repeat(137) + "...", new GitHub.Status("a", "error", "x".repeat(141)).description());
+        assertEquals(
+                "into ?é", new GitHub.Status("a", "error", "into " + Character.toString(0x1F680) + "é").description());
     }
 
     @Test

@@ -5,14 +5,13 @@ import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.write.CsvText;
-import dev.assay.grader.intake.Wording;
+import dev.assay.grader.io.Readers;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.report.Failures;
 import dev.assay.grader.report.FeedbackText;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.Scorecard.TestScore;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -56,7 +55,7 @@ public record ClassFeedback(
             ClassStore store, LabManifest lab, List<Mark> marks, Optional<UploadPackages> packages, Audience audience) {
         FeedbackWriter writer = new FeedbackWriter(store, lab, audience);
         FolderNames folders = new FolderNames();
-        Bundle files = new Bundle();
+        Bundle files = new Bundle(Readers.STAFF);
         List<List<String>> table = new ArrayList<>(List.of(List.of("student", "name", "email", "folder", "feedback")));
         List<Student> silent = new ArrayList<>();
         List<Boolean> areBare = new ArrayList<>();
@@ -85,15 +84,6 @@ public record ClassFeedback(
 
     private static boolean isBare(TestScore test) {
         return test.hint().isEmpty() && test.message().orElse("").contains(DeclaredStatements.GENERIC);
-    }
-
-    /** The warning to give with full feedback; empty if every student's deadline has passed. */
-    public static Optional<String> openDeadlines(List<Mark> marks, Instant now) {
-        List<Instant> open = marks.stream().filter(mark -> !mark.isExcused())
-                .flatMap(mark -> mark.basis().deadline().stream()).filter(now::isBefore).toList();
-        return open.stream().max(Instant::compareTo).map(last ->
-                "warning: %s: full feedback reveals hidden tests, and the deadline of %s is still open; return it after %s"
-                        .formatted(marks.getFirst().labId(), Wording.count(open.size(), "student"), last));
     }
 
     private static UploadPackages.Parcel parcel(StudentFeedback feedback) {
