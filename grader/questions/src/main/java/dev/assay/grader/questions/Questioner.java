@@ -13,7 +13,6 @@ import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
-import dev.assay.grader.isolate.SandboxStatus;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.JUnitRuntime;
@@ -69,9 +68,9 @@ public final class Questioner implements AutoCloseable {
         this.contract = new URLClassLoader(new URL[] {url(lab.contractJar()), url(program.kitJar())}, null);
     }
 
-    /** How the submissions that it records are confined. */
-    public SandboxStatus sandboxStatus() {
-        return examiner.sandboxStatus();
+    /** Runs the submissions that it records. */
+    public Examiner examiner() {
+        return examiner;
     }
 
     private static URL url(Path jar) {

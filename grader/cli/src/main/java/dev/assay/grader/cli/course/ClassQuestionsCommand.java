@@ -107,7 +107,7 @@ final class ClassQuestionsCommand extends LabCommand {
         ProgressLine line = new ProgressLine(terminal, false);
         try (Gradebook grades = store.asStored().openExisting();
                 Questioner questioner = new Questioner(program, lab, line::announce)) {
-            consent.require(questioner.sandboxStatus(), store::say);
+            consent.require(questioner.examiner().sandboxStatus(), store::say);
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             List<Mark> asked = chosen(grades, marks.of(store, grades, labId));
             Optional<UploadPackages> packages = submissions == null
