@@ -7,6 +7,7 @@ import dev.assay.grader.importer.description.Surefire;
 import dev.assay.grader.importer.files.CommentedCode;
 import dev.assay.grader.importer.files.EarlierImport;
 import dev.assay.grader.importer.files.Globs;
+import dev.assay.grader.importer.files.HiddenNames;
 import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
@@ -18,6 +19,7 @@ import dev.assay.grader.pack.JUnitSources.Source;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -416,8 +418,9 @@ public final class SourceRoles {
                 .filter(file -> !published.select(file) && earlier.hid(file).isEmpty())
                 .filter(file -> !JavaFile.usedBy(List.of(file), invisible).isEmpty())
                 .toList();
-        List<JavaFile> secret = concat(
+        List<JavaFile> chosen = concat(
                 concat(invisible, dependent), all.stream().filter(globs::select).toList());
+        List<JavaFile> secret = concat(chosen, hiddenByName(all, chosen, published));
         List<JavaFile> openTests = JavaFile.without(tests, secret);
         List<JavaFile> openHelpers = JavaFile.usedBy(openTests, JavaFile.without(all, openTests));
         List<JavaFile> leaked = JavaFile.without(openHelpers, annotation).stream()
@@ -437,6 +440,28 @@ public final class SourceRoles {
         return new Split(
                 new JUnitSources.Tests(JavaFile.sources(open), new TreeMap<>()),
                 new JUnitSources.Tests(JavaFile.sources(hidden), new TreeMap<>()));
+    }
+
+    /** The other files whose names say that they are hidden, and the tests that cannot be compiled without them. */
+    private List<JavaFile> hiddenByName(List<JavaFile> all, List<JavaFile> hidden, Globs published) {
+        HiddenNames names = new HiddenNames(solution);
+        List<JavaFile> undecided = JavaFile.without(all, hidden).stream()
+                .filter(file -> !published.select(file) && !earlier.published(file))
+                .toList();
+        List<JavaFile> named = undecided.stream()
+                .filter(file -> names.select(file.source().place()))
+                .toList();
+        List<JavaFile> users = JavaFile.without(undecided, named).stream()
+                .filter(file -> tests.contains(file) && !named.isEmpty())
+                .filter(file -> !Collections.disjoint(JavaFile.usedBy(List.of(file), all), named))
+                .toList();
+        if (!named.isEmpty()) {
+            notes.addCause("Hidden, because their names say so; --public GLOB publishes them: " + Notes.places(named));
+        }
+        if (!users.isEmpty()) {
+            notes.addCause("Hidden, because they use those files: " + Notes.places(users));
+        }
+        return concat(named, users);
     }
 
     private static void requireDistinct(List<JavaFile> files) {

@@ -6,6 +6,7 @@ import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.files.DataFiles;
 import dev.assay.grader.importer.files.EarlierImport;
 import dev.assay.grader.importer.files.Globs;
+import dev.assay.grader.importer.files.HiddenNames;
 import dev.assay.grader.importer.files.ImportRecord;
 import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.Notes;
@@ -79,6 +80,8 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
         List<String> listed = new ArrayList<>();
         Set<String> suspects = new TreeSet<>();
         Set<String> unprotected = new TreeSet<>();
+        Set<String> hiddenByName = new TreeSet<>();
+        HiddenNames names = new HiddenNames(JavaFile.of(lab.reference()));
         boolean hasLostHidden = earlier.hidOtherThan(files.keySet());
         long room = JUnitBuild.MAX_RESOURCE_BYTES;
         for (String key : files.keySet().stream()
@@ -101,6 +104,14 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
                 boolean isCopy = kept.contains(added.get(key));
                 isForHidden = !others.mayBePublic(key) || isCopy;
             }
+            boolean isUndecided = !isForHidden
+                    && !users.containsKey(key)
+                    && !earlier.isHidden().containsKey(key)
+                    && !path.startsWith("src/main/resources/");
+            if (isUndecided && names.select(path) && !published.select(path)) {
+                hiddenByName.add(path);
+                isForHidden = true;
+            }
             byte[] bytes = isFolder ? new byte[0] : Files.readAllBytes(files.get(key));
             boolean isSuspect = !earlier.isHidden().containsKey(key)
                     && (hiddenEarlier.select(path) || (hasLostHidden && !isFolder) || earlier.hid(bytes));
@@ -116,6 +127,10 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
                 listed.add(path + (isHidden ? " (hidden)" : " (public)"));
             }
             (isHidden ? secret : open).put(isFolder ? key + ExaminationOrder.FOLDER_MARK : key, bytes);
+        }
+        if (!hiddenByName.isEmpty()) {
+            notes.add("These data files are hidden, because their names say so; --public GLOB publishes them: "
+                    + Notes.list(List.copyOf(hiddenByName)));
         }
         if (!suspects.isEmpty()) {
             notes.addCause(

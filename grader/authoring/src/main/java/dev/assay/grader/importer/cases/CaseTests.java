@@ -6,6 +6,7 @@ import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.files.EarlierImport;
 import dev.assay.grader.importer.files.Globs;
+import dev.assay.grader.importer.files.HiddenNames;
 import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.intake.Wording;
@@ -37,6 +38,7 @@ public final class CaseTests {
     private final String mainClass;
     private final List<Case> publicCases = new ArrayList<>();
     private final List<Case> hiddenCases = new ArrayList<>();
+    private final List<String> hiddenByName = new ArrayList<>();
     private final List<String> unused;
 
     /** Throws {@link InvalidLab} if the class to run is unclear, or an update might publish a hidden case. */
@@ -46,6 +48,7 @@ public final class CaseTests {
         mainClass = mainClass(JavaFile.of(solution));
         Globs hidden = new Globs("--hidden", description.all(Field.HIDDEN));
         Globs published = new Globs("--public", description.all(Field.PUBLIC));
+        HiddenNames names = new HiddenNames(JavaFile.of(solution));
         List<String> added = new ArrayList<>();
         for (Case one : files.cases()) {
             List<String> targets = files.globTargets(one);
@@ -56,6 +59,12 @@ public final class CaseTests {
             boolean isHidden = CaseFiles.isInHiddenFolder(one.name())
                     || targets.stream().anyMatch(hidden::select)
                     || (before.contains(true) && targets.stream().noneMatch(published::select));
+            boolean isUndecided =
+                    !isHidden && before.isEmpty() && targets.stream().noneMatch(published::select);
+            if (isUndecided && names.select(one.name())) {
+                hiddenByName.add(one.name());
+                isHidden = true;
+            }
             (isHidden ? hiddenCases : publicCases).add(one);
             if (!isHidden && before.isEmpty()) {
                 added.add(one.name());
@@ -64,7 +73,8 @@ public final class CaseTests {
         boolean usedGlobs = earlier.isHidden().entrySet().stream()
                 .anyMatch(file -> file.getValue()
                         && file.getKey().startsWith(FOLDER)
-                        && !CaseFiles.isInHiddenFolder(file.getKey()));
+                        && !CaseFiles.isInHiddenFolder(file.getKey())
+                        && !names.select(file.getKey().substring(FOLDER.length())));
         if (usedGlobs && !added.isEmpty() && hidden.isEmpty() && published.isEmpty()) {
             throw new InvalidLab(List.of(
                     "The lab has hidden cases, and these new ones would become public: %s. Repeat the --hidden option, or add --public."
@@ -124,6 +134,10 @@ public final class CaseTests {
 
     /** Adds what the instructor should check. */
     public void report(Notes notes) {
+        if (!hiddenByName.isEmpty()) {
+            notes.add("These cases are hidden, because their names say so; --public GLOB publishes them: "
+                    + Notes.list(hiddenByName));
+        }
         List<Case> all =
                 Stream.concat(publicCases.stream(), hiddenCases.stream()).toList();
         notes.add("%s and %s run %s. Output is compared with %s."

@@ -15,7 +15,7 @@ import java.util.Set;
 /**
  * The decisions that {@code --update} keeps.
  *
- * @param isHidden by test class or by the path of a resource
+ * @param isHidden by test class, or by the path of a resource or of a source of the tests
  * @param supplied paths of the course's own sources
  * @param hiddenFiles the resources of the hidden tests
  */
@@ -30,6 +30,8 @@ public record EarlierImport(Map<String, Boolean> isHidden, List<String> supplied
         Map<String, Boolean> isHidden = new HashMap<>();
         sources.publicTests().resources().keySet().forEach(path -> isHidden.put(path, false));
         sources.hiddenTests().resources().keySet().forEach(path -> isHidden.put(path, true));
+        sources.publicTests().sources().forEach(source -> isHidden.put(source.path(), false));
+        sources.hiddenTests().sources().forEach(source -> isHidden.put(source.path(), true));
         manifest.tests()
                 .forEach(test ->
                         isHidden.merge(test.type().replaceFirst("[$/].*", ""), test.isHidden(), Boolean::logicalOr));
@@ -47,6 +49,11 @@ public record EarlierImport(Map<String, Boolean> isHidden, List<String> supplied
     /** Whether a hidden file had these contents, and they are not empty. */
     public boolean hid(byte[] contents) {
         return contents.length > 0 && hiddenFiles.values().stream().anyMatch(old -> Arrays.equals(old, contents));
+    }
+
+    /** Whether students already get this test or helper. */
+    public boolean published(JavaFile file) {
+        return !hid(file).orElse(isHidden.getOrDefault(file.source().path(), true));
     }
 
     /** Whether a file's tests were hidden; empty if they are new. */

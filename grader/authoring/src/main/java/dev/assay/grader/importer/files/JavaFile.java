@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A source of a project, and what its words say about it before anything is compiled. */
 public final class JavaFile {
@@ -31,6 +32,7 @@ public final class JavaFile {
     private static final Pattern TYPE =
             Pattern.compile("(?<!\\.) (?:class|interface|enum|record) (\\S+) [^{]*+\\{((?:[^{}]++|\\{ })*+)}");
 
+    private static final Pattern TYPE_NAME = Pattern.compile(" (?:class|interface|enum|record) (\\p{Lu}\\S*)");
     private static final Pattern QUOTED_NAME = Pattern.compile("\"([^\"#\\s]++)(?=[\"#])");
 
     private final Source source;
@@ -84,6 +86,12 @@ public final class JavaFile {
 
     public List<String> types() {
         return outline.qualifiedTypes();
+    }
+
+    /** The simple names of its types, including the nested ones. */
+    Stream<String> simpleNames() {
+        return Stream.concat(
+                outline.types().stream(), TYPE_NAME.matcher(code).results().map(type -> type.group(1)));
     }
 
     /** The fully qualified names of its top-level types that declare a main method. */

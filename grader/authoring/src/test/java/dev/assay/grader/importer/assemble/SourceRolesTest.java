@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,6 +31,7 @@ class SourceRolesTest {
     Path project;
 
     private final Notes notes = new Notes();
+    private EarlierImport earlier = EarlierImport.NONE;
 
     @BeforeEach
     void writeProject() throws IOException {
@@ -53,6 +55,22 @@ class SourceRolesTest {
         for (String end : List.of("NAME: src/Bag.java, src/Lexer.java", "--update --supplied src/Lexer.java")) {
             assertTrue(notes.ofSuccess().stream().anyMatch(note -> note.endsWith(end)), notes.ofSuccess()::toString);
         }
+    }
+
+    @Test
+    void aNameHidesATestAndTheUsersOfAHelperUnlessItIsAlreadyPublic() throws IOException {
+        write("test/BagHiddenTest.java", test("BagHiddenTest", ""));
+        write("test/SecretValues.java", "class SecretValues {}");
+        write("test/SizeTest.java", test("SizeTest", "new SecretValues()"));
+
+        assertEquals(List.of("BagTest.java"), paths(sources().publicTests().sources()));
+        assertTrue(
+                notes.ofSuccess().stream().anyMatch(note -> note.contains("names say so")), notes.ofSuccess()::toString);
+
+        earlier = new EarlierImport(Map.of("SizeTest", false, "SecretValues.java", false), List.of(), Map.of());
+        assertEquals(
+                List.of("BagTest.java", "SecretValues.java", "SizeTest.java"),
+                paths(sources().publicTests().sources()));
     }
 
     @Test
@@ -144,7 +162,7 @@ class SourceRolesTest {
                         Optional.empty()),
                 PomRepository.NONE);
         ProjectFiles files = new ProjectFiles(description);
-        JUnitSources lab = new SourceRoles(description, files, Surefire.ALL, EarlierImport.NONE, notes).sources();
+        JUnitSources lab = new SourceRoles(description, files, Surefire.ALL, earlier, notes).sources();
         return NamedFiles.in(lab, files)
                 .addTo(lab, files, description, EarlierImport.NONE, ImportRecord.NONE.data(), new Notes());
     }
