@@ -20,6 +20,7 @@ import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Surefire;
 import dev.assay.grader.importer.files.EarlierImport;
+import dev.assay.grader.importer.files.Globs;
 import dev.assay.grader.importer.files.HandoutChoice;
 import dev.assay.grader.importer.files.ImportRecord;
 import dev.assay.grader.importer.files.JavaFile;
@@ -31,6 +32,7 @@ import dev.assay.grader.importer.review.ImportReview;
 import dev.assay.grader.importer.review.KnownLimits;
 import dev.assay.grader.importer.review.MissingLibraries;
 import dev.assay.grader.importer.review.OutOfScope;
+import dev.assay.grader.importer.review.SolutionLeaks;
 import dev.assay.grader.importer.review.SuiteSetups;
 import dev.assay.grader.importer.trial.Candidate;
 import dev.assay.grader.importer.trial.Comparison;
@@ -158,6 +160,10 @@ public final class ProjectImport {
         Built built = compile(found, project, start, scratch);
         ImportRecord.AddedData data = record.data().and(description.all(Field.DATA), description.all(Field.HIDDEN));
         Observed observed = observe(found, built, project, earlier, data);
+        Optional<JUnitSources> before =
+                start.tests().isEmpty() ? Optional.empty() : Optional.of(JUnitSources.read(pack, start.id()));
+        SolutionLeaks.requireNoneInTests(
+                observed.sources(), before, new Globs("--public", description.all(Field.PUBLIC)));
         RuntimeChoice.Choice choice = tryRuntimes(found.cases(), built, observed, start, scratch);
         RuntimeChoice.Tried tried = choice.best();
         LabManifest listed = listed(choice, project, start);

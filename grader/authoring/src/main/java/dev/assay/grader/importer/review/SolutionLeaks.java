@@ -1,9 +1,12 @@
 package dev.assay.grader.importer.review;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.importer.files.Globs;
+import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.io.JavaLexer;
+import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,7 +26,7 @@ import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 
 /** Looks for the solution's code in what students would get, even if it is commented out or its variables are renamed. */
-final class SolutionLeaks {
+public final class SolutionLeaks {
     private static final int WINDOW_TOKENS = 20;
     private static final Pattern TOKEN = Pattern.compile("[\\w$]+|[^\\s\\w/*]");
     private static final Pattern MARKED = Pattern.compile("(?s)// BEGIN SOLUTION.*?// END SOLUTION");
@@ -35,7 +39,10 @@ final class SolutionLeaks {
     private static final Pattern BOILERPLATE = Pattern.compile("[^{]*\\b(boolean\\s+equals|int\\s+hashCode)\\s*\\(");
 
     /** A method of the solution, with the windows that its own file in the skeleton lacks. */
-    private record Secret(String place, Set<String> windows) {}
+    private record Secret(String place, String header, Set<String> windows) {}
+
+    /** The headers of the solution's methods that a text has code of, and a message with the longest shared passage. */
+    private record Leak(Set<String> methods, String message) {}
 
     /** The offsets of a window in its text. */
     private record Span(int start, int end) {}
@@ -44,7 +51,68 @@ final class SolutionLeaks {
 
     /** For each file that has such code, its origin and the longest shared passage. The texts are further files, such as the handout, by place. */
     static List<String> in(JUnitSources lab, Map<String, String> texts) {
-        List<Source> skeleton = lab.starter().isEmpty()
+        Map<String, String> published = new TreeMap<>(texts);
+        skeleton(lab).forEach(source -> published.put("the skeleton's " + source.path(), source.text()));
+        withPublicTests(lab).forEach(source -> published.put(source.place(), source.text()));
+        List<Secret> secrets = secrets(lab);
+        return published.entrySet().stream()
+                .flatMap(file -> leak(file.getKey(), file.getValue(), secrets).stream())
+                .map(Leak::message)
+                .toList();
+    }
+
+    /**
+     * Refuses a lab whose public tests, or their helpers or files, would give students code of the solution.
+     *
+     * @param earlier the lab before an update; what its file of the same path had is already public
+     * @param published the files that the instructor wants to publish anyway
+     * @throws InvalidLab with each such file and its passage
+     */
+    public static void requireNoneInTests(JUnitSources lab, Optional<JUnitSources> earlier, Globs published) {
+        Map<String, Set<String>> known = new HashMap<>();
+        earlier.ifPresent(old -> {
+            List<Secret> secrets = secrets(old);
+            withPublicTests(old)
+                    .forEach(file -> leak(file.place(), file.text(), secrets)
+                            .ifPresent(leak -> known.put(file.path(), leak.methods())));
+        });
+        List<Secret> secrets = secrets(lab);
+        Map<String, String> found = new TreeMap<>();
+        for (Source file : withPublicTests(lab)) {
+            leak(file.place(), file.text(), secrets)
+                    .filter(leak -> !known.getOrDefault(file.path(), Set.of()).containsAll(leak.methods()))
+                    .filter(_ -> !isPublished(file, published))
+                    .ifPresent(leak -> found.put(file.place(), leak.message()));
+        }
+        if (!found.isEmpty()) {
+            throw new InvalidLab(List.of(
+                    "Students would get code of the solution with the public tests:",
+                    String.join("\n", found.values()),
+                    "Remove that code, or hide the tests that use it with --hidden. If students may have it, add --public "
+                            + String.join(" --public ", found.keySet())));
+        }
+    }
+
+    private static boolean isPublished(Source file, Globs published) {
+        return file.path().endsWith(".java")
+                ? published.select(new JavaFile(file.place(), file.text()))
+                : published.select(file.place());
+    }
+
+    /** The sources and files that students get with the public tests. */
+    private static List<Source> withPublicTests(JUnitSources lab) {
+        List<Source> all = new ArrayList<>(lab.publicTests().sources());
+        lab.publicTests()
+                .resources()
+                .forEach((path, bytes) -> all.add(new Source(
+                        path,
+                        path.replace(ExaminationOrder.WORKING_FILE, ""),
+                        new String(bytes, StandardCharsets.ISO_8859_1))));
+        return all;
+    }
+
+    private static List<Source> skeleton(JUnitSources lab) {
+        return lab.starter().isEmpty()
                 ? lab.reference().stream()
                         .map(one -> new Source(
                                 one.path(),
@@ -52,6 +120,10 @@ final class SolutionLeaks {
                                 MARKED.matcher(one.text()).replaceAll("")))
                         .toList()
                 : lab.starter();
+    }
+
+    private static List<Secret> secrets(JUnitSources lab) {
+        List<Source> skeleton = skeleton(lab);
         List<Secret> secrets = new ArrayList<>();
         for (Source solution : lab.reference()) {
             Set<String> given = new HashSet<>();
@@ -62,40 +134,37 @@ final class SolutionLeaks {
                 Set<String> own = windows(method).keySet();
                 own.removeAll(given);
                 if (!own.isEmpty() && !BOILERPLATE.matcher(method).lookingAt()) {
-                    secrets.add(new Secret(solution.place(), own));
+                    String header = method.substring(0, method.indexOf('{')).replaceAll("\\s", "");
+                    secrets.add(new Secret(solution.place(), header, own));
                 }
             }
         }
-        Map<String, String> published = new TreeMap<>(texts);
-        skeleton.forEach(source -> published.put("the skeleton's " + source.path(), source.text()));
-        lab.publicTests().sources().forEach(source -> published.put(source.place(), source.text()));
-        lab.publicTests()
-                .resources()
-                .forEach((path, bytes) -> published.put(
-                        path.replace(ExaminationOrder.WORKING_FILE, ""),
-                        new String(bytes, StandardCharsets.ISO_8859_1)));
-        List<String> found = new ArrayList<>();
-        published.forEach((place, text) -> {
-            Map<String, Span> windows = windows(text);
-            Set<String> origins = new TreeSet<>();
-            List<Span> longest = List.of();
-            for (Secret secret : secrets) {
-                List<Span> shared = secret.windows().stream()
-                        .map(windows::get)
-                        .filter(Objects::nonNull)
-                        .toList();
-                if (shared.size() >= MIN_WINDOWS
-                        || 3 * shared.size() >= secret.windows().size()) {
-                    origins.add(secret.place());
-                    longest = shared.size() > longest.size() ? shared : longest;
-                }
+        return secrets;
+    }
+
+    private static Optional<Leak> leak(String place, String text, List<Secret> secrets) {
+        Map<String, Span> windows = windows(text);
+        Set<String> origins = new TreeSet<>();
+        Set<String> methods = new HashSet<>();
+        List<Span> longest = List.of();
+        for (Secret secret : secrets) {
+            List<Span> shared = secret.windows().stream()
+                    .map(windows::get)
+                    .filter(Objects::nonNull)
+                    .toList();
+            if (shared.size() >= MIN_WINDOWS
+                    || 3 * shared.size() >= secret.windows().size()) {
+                origins.add(secret.place());
+                methods.add(secret.header());
+                longest = shared.size() > longest.size() ? shared : longest;
             }
-            if (!origins.isEmpty()) {
-                found.add("%s has code of %s:\n%s"
-                        .formatted(place, Notes.list(List.copyOf(origins)), passage(text, longest)));
-            }
-        });
-        return found;
+        }
+        if (origins.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Leak(
+                methods,
+                "%s has code of %s:\n%s".formatted(place, Notes.list(List.copyOf(origins)), passage(text, longest))));
     }
 
     /** The numbered lines that these windows touch. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.files.Globs;
 import dev.assay.grader.importer.files.ProjectFiles;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +42,23 @@ class SourceReviewTest {
         assertEquals(
                 List.of("notes.md has code of Calc.java:\n    2: " + renamed),
                 SolutionLeaks.in(lab, Map.of("notes.md", "Hint\n" + renamed + "\nGood luck")));
+    }
+
+    @Test
+    void aCopyInAPublicTestIsRefusedUnlessItIsConfirmedOrAlreadyPublic() {
+        String solution = "class Calc { int count() { " + LOOP + LOGIC + " } }";
+        JUnitSources copying = lab(solution, "int model() { " + LOOP + LOGIC + " }");
+        Globs none = new Globs("--public", List.of());
+
+        for (Optional<JUnitSources> earlier : List.of(Optional.<JUnitSources>empty(), Optional.of(lab(solution, "")))) {
+            String refusal = assertThrows(
+                            InvalidLab.class, () -> SolutionLeaks.requireNoneInTests(copying, earlier, none))
+                    .getMessage();
+            assertTrue(refusal.contains("has code of Calc.java") && refusal.contains("add --public "), refusal);
+        }
+        assertDoesNotThrow(() -> SolutionLeaks.requireNoneInTests(copying, Optional.of(copying), none));
+        assertDoesNotThrow(() ->
+                SolutionLeaks.requireNoneInTests(copying, Optional.empty(), new Globs("--public", List.of("*Test"))));
     }
 
     @Test

@@ -90,7 +90,7 @@ final class ProjectOptions {
             names = "--public",
             paramLabel = "GLOB",
             description =
-                    "Publish these test files although they have @GradedTest, or were hidden before --update. You can repeat the option.")
+                    "Publish these test files although they have @GradedTest, a name that says hidden, secret or grading, or code of the solution, or were hidden before --update. You can repeat the option.")
     private List<String> published = List.of();
 
     @Option(
