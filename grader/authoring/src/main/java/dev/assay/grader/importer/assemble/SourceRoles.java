@@ -4,13 +4,13 @@ import dev.assay.grader.importer.description.CaseOptions;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Surefire;
-import dev.assay.grader.importer.files.CommentedCode;
 import dev.assay.grader.importer.files.EarlierImport;
 import dev.assay.grader.importer.files.Globs;
 import dev.assay.grader.importer.files.HiddenNames;
 import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
+import dev.assay.grader.importer.files.SafeComments;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.ProjectSettings;
@@ -359,7 +359,7 @@ public final class SourceRoles {
                 solution.stream().filter(file -> !stubs.contains(file.source())).toList();
         notes.addAboutSolution(
                 "The project has no starter code, so the skeleton is the solution without method bodies and private"
-                        + " members. Its comments are kept, except for code; review them. Students have to write all of these files. If the course"
+                        + " members. It keeps headers, TODOs and Javadoc; review them. Students have to write all of these files. If the course"
                         + " provides one, repeat the import with --update --supplied NAME: ",
                 emptied.stream().map(file -> file.source().place()).toList());
         List<String> generated = reference.stream()
@@ -371,20 +371,27 @@ public final class SourceRoles {
                     "Warning: students would have to write files that are marked as generated. To provide them, repeat"
                             + " the import with --update --supplied " + String.join(" --supplied ", generated));
         }
-        return withoutCommentedCode(stubs, reference);
+        return withSafeComments(stubs, reference);
     }
 
-    private List<Source> withoutCommentedCode(List<Source> stubs, List<Source> reference) {
+    private List<Source> withSafeComments(List<Source> stubs, List<Source> reference) {
         List<Source> cleaned = new ArrayList<>();
         List<String> places = new ArrayList<>();
         for (Source stub : stubs) {
-            CommentedCode comments = CommentedCode.in(stub.text());
-            List<Integer> lines = comments.linesIn(reference.get(cleaned.size()).text());
-            lines.forEach(line -> places.add(stub.place() + ":" + line));
+            SafeComments comments = SafeComments.in(stub.text());
+            Source original = reference.get(cleaned.size());
+            comments.linesIn(original.text()).forEach(line -> places.add(stub.place() + ":" + line));
             cleaned.add(new Source(stub.path(), stub.place(), comments.rest()));
+            if (stub.equals(original)) {
+                // Students need not write a file that equals the solution's, so the lab's copy of it changes too.
+                JavaFile given = new JavaFile(stub.place(), comments.rest());
+                solution = solution.stream()
+                        .map(file -> file.source().equals(original) ? given : file)
+                        .toList();
+            }
         }
         if (!places.isEmpty()) {
-            notes.add("Commented-out code was removed from the skeleton, because it may show a solution: "
+            notes.add("These comments were removed from the skeleton, because they may show the solution: "
                     + String.join(", ", places));
         }
         return cleaned;

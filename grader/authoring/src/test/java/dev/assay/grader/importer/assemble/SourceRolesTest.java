@@ -65,12 +65,22 @@ class SourceRolesTest {
 
         assertEquals(List.of("BagTest.java"), paths(sources().publicTests().sources()));
         assertTrue(
-                notes.ofSuccess().stream().anyMatch(note -> note.contains("names say so")), notes.ofSuccess()::toString);
+                notes.ofSuccess().stream().anyMatch(note -> note.contains("names say so")),
+                notes.ofSuccess()::toString);
 
         earlier = new EarlierImport(Map.of("SizeTest", false, "SecretValues.java", false), List.of(), Map.of());
         assertEquals(
                 List.of("BagTest.java", "SecretValues.java", "SizeTest.java"),
                 paths(sources().publicTests().sources()));
+    }
+
+    @Test
+    void aFileWithoutMethodBodiesIsGivenWithoutItsRemarks() throws IOException {
+        write("src/Marker.java", "interface Marker {\n    // Best done with a heap.\n}\n");
+
+        assertEquals(
+                List.of("interface Marker {\n}\n"),
+                sources().given().stream().map(JUnitSources.Source::text).toList());
     }
 
     @Test

@@ -7,13 +7,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class CommentedCodeTest {
+/** Which comments of a solution reach its skeleton. */
+class SafeCommentsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "// int find(int key) {\n//     // look at each of them\n//     return secret(key);\n// }",
                 "/*\n * public int find(int key)\n * {\n *   return secret;\n * }\n */",
                 "/* return secret[0]; */",
+                "// The trick is to sort by the end time first.",
+                "/* Greedy: always take the interval that ends first. */",
+                "//@ ensures result == n * n;",
+                "/** Sorts by the end time. */\n// void old() {}",
                 "// total = secret\n//     + 1;",
                 "// secret++; // one more of them",
                 "/** int find() { return secret; } */",
@@ -32,13 +37,13 @@ class CommentedCodeTest {
                 "//@ pure\n// int f() {\n//     return secret;\n// }",
                 "/**********\n * class Old {\n *     int n = secret;\n * }\n **********/"
             })
-    void codeIsRemoved(String comment) {
+    void otherCommentsAndDisabledCodeAreRemoved(String comment) {
         String source = "class A {\n    int a;\n    %s\n    int b;\n}\n".formatted(comment);
 
-        CommentedCode cleaned = CommentedCode.in(source);
+        SafeComments cleaned = SafeComments.in(source);
 
         assertEquals("class A {\n    int a;\n    int b;\n}\n", cleaned.rest());
-        assertEquals(1, cleaned.linesIn(source).size());
+        assertEquals(3, cleaned.linesIn(source).getFirst());
     }
 
     @ParameterizedTest
@@ -48,31 +53,38 @@ class CommentedCodeTest {
                 "/** Use it like add(1, 2); */",
                 "/// Adds, as in {@link Sum}:\n///\n///     add(1, 2);",
                 "/// Adds.\n/// ```\n/// add(1, 2);\n/// ```",
-                "// Returns the sum of both numbers;\n// for an empty list, it returns zero.",
-                "/* Licensed under the Apache License, Version 2.0 (the \"License\"); */",
-                "// one of {1, 2}",
-                "// Remember to add @Override to it;",
-                "// A hint for you: call sort(a);",
-                "// precondition: a != null;",
-                "// Invariant:\n// size == items.length;\n// TODO implement;\n// Hint: use Math.abs(n);",
-                "//@ requires n >= 0;",
-                "// TODO Implement this method.",
+                "/** The sum. */\n// TODO Implement this method.",
+                "/* TODO: handle\n * negative numbers */",
                 "String text = \"// return secret;\";"
             })
-    void proseAndExamplesStay(String comment) {
+    void javadocAndTodosStay(String comment) {
         String source = "class A {\n    %s\n    int b;\n}\n".formatted(comment);
 
-        assertEquals(new CommentedCode(source, List.of()), CommentedCode.in(source));
+        assertEquals(new SafeComments(source, List.of()), SafeComments.in(source));
     }
 
     @Test
-    void proseBetweenTwoStatementsStaysAndJavadocIsNotReported() {
-        String source = "class A {\n/** a = f(); */\nint a;\n// a = f();\n// It must be fast.\n// a++;\nint b;\n}";
+    void aHeaderStaysUnlessItIsCode() {
+        String header = "/* Copyright(c) 2020. Licensed under the Apache License (the \"License\"); */\n// Lab 3\n";
+        String rest = "package a;\nclass A {}\n";
 
-        CommentedCode cleaned = CommentedCode.in(source);
+        assertEquals(header + rest, SafeComments.in(header + rest).rest());
+        assertEquals(
+                rest,
+                SafeComments.in("// class A {\n//   int n = 1;\n// }\n" + rest).rest());
+        assertEquals(
+                "// Lab 3\nclass A {}",
+                SafeComments.in("// Lab 3\n\n// Uses a heap.\nclass A {}").rest());
+    }
 
-        assertEquals(source.replace("// a = f();\n", "").replace("// a++;\n", ""), cleaned.rest());
-        assertEquals(List.of(4), cleaned.linesIn(source));
+    @Test
+    void theNeighboursOfATodoAndJavadocWithoutADeclarationAreRemoved() {
+        String source = "class A {\n// TODO sort\n// by the end time\nint a; // a heap\nint/* n */b;\n/** Old. */\n}";
+
+        SafeComments cleaned = SafeComments.in(source);
+
+        assertEquals("class A {\n// TODO sort\nint a;\nint b;\n}", cleaned.rest());
+        assertEquals(List.of(3, 4, 5, 6), cleaned.linesIn(source));
     }
 
     @Test
@@ -80,7 +92,7 @@ class CommentedCodeTest {
         String source =
                 "class A {}\n// // /** Old. */\n// // class Old {\n// //     int f() { return secret(); }\n// // }\n";
 
-        assertEquals("class A {}", CommentedCode.in(source).rest().strip());
+        assertEquals("class A {}", SafeComments.in(source).rest().strip());
     }
 
     @Test
@@ -89,8 +101,8 @@ class CommentedCodeTest {
                 "/** Use {@code f}:\n * {@snippet :\n * class B {\n *   int g() { return f(); }\n * }\n * }\n */\nclass A {}\n";
         String disabled = "/** An older {@link A}.\nclass Old {\n  int f() { return secret(); }\n}\n*/\n";
 
-        assertEquals(example, CommentedCode.in(example).rest());
-        assertEquals(-1, CommentedCode.in("class A {}\n" + disabled).rest().indexOf("secret"));
+        assertEquals(example, SafeComments.in(example).rest());
+        assertEquals(-1, SafeComments.in("class A {}\n" + disabled).rest().indexOf("secret"));
     }
 
     @ParameterizedTest
@@ -100,7 +112,7 @@ class CommentedCodeTest {
             String source =
                     "class A {\n/**\nint size()%s\n  return secret();\n}%s\n*/\nint b;\n}".formatted(brace, remark);
 
-            assertEquals(-1, CommentedCode.in(source).rest().indexOf("secret"), source);
+            assertEquals(-1, SafeComments.in(source).rest().indexOf("secret"), source);
         }
     }
 
@@ -116,16 +128,6 @@ class CommentedCodeTest {
     void javadocWithAnExampleAndARemarkStays(String example) {
         String source = "class A {\n/**\n * Adds.\n * %s\n */\nint b;\n}".formatted(example);
 
-        assertEquals(source, CommentedCode.in(source).rest());
-    }
-
-    @Test
-    void proseAroundCodeStays() {
-        String source = "class A {\n// Finds the first match.\n// return secret();\n// It must be fast.\nint b;\n}";
-
-        CommentedCode cleaned = CommentedCode.in(source);
-
-        assertEquals(source.replace("// return secret();\n", ""), cleaned.rest());
-        assertEquals(List.of(3), cleaned.linesIn(source));
+        assertEquals(source, SafeComments.in(source).rest());
     }
 }
