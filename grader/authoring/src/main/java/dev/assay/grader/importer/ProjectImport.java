@@ -37,6 +37,7 @@ import dev.assay.grader.importer.review.SuiteSetups;
 import dev.assay.grader.importer.trial.Candidate;
 import dev.assay.grader.importer.trial.Comparison;
 import dev.assay.grader.importer.trial.EarlierTests;
+import dev.assay.grader.importer.trial.FooledTests;
 import dev.assay.grader.importer.trial.JdkAccess;
 import dev.assay.grader.importer.trial.ModelTests;
 import dev.assay.grader.importer.trial.PlainResults;
@@ -175,7 +176,7 @@ public final class ProjectImport {
         } else if (chosenHandout.isEmpty() && description.one(Field.STATEMENT).isEmpty()) {
             HandoutChoice.advice(project).ifPresent(notes::add);
         }
-        LabManifest manifest = completed(points.manifest(), lab, found.cases());
+        LabManifest manifest = secured(completed(points.manifest(), lab, found.cases()), lab, pack, start, scratch);
         List<String> mainResources = lab.sources.publicTests().resources().keySet().stream()
                 .filter(path -> project.contents().containsKey("src/main/resources/" + path)
                         && !project.contents().containsKey("src/test/resources/" + path))
@@ -408,6 +409,22 @@ public final class ProjectImport {
                             cases.map(tests -> tests.removeFrom(lab.sources)).orElse(lab.sources));
         }
         return manifest;
+    }
+
+    /** Refuses a lab in which a lying {@code equals} or checker earns most points, unless it did before this update. */
+    private LabManifest secured(LabManifest manifest, Candidate lab, Path pack, LabManifest start, Path scratch)
+            throws IOException {
+        TestProgress watcher = new TestProgress("trying a submission that computes nothing", progress);
+        FooledTests.Result result =
+                lab.secured(manifest, program, compiler, request -> examiner.examine(request, watcher), notes);
+        if (result.weakness().isPresent()) {
+            EarlierTests earlier = new EarlierTests(program, compiler, examiner, progress);
+            if (start.tests().isEmpty() || !earlier.wereFooled(pack, start, scratch)) {
+                throw new InvalidLab(List.of(result.weakness().get()));
+            }
+            notes.addWarning("Warning: " + result.weakness().get());
+        }
+        return result.lab();
     }
 
     private Optional<String> allowing(RuntimeChoice.Tried tried) {

@@ -5,6 +5,8 @@ import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.solution.EmptySolution;
+import dev.assay.grader.solution.EmptySolution.Body;
 import dev.assay.grader.solution.PreparedSolution;
 import dev.assay.grader.solution.SolutionExaminer;
 import dev.assay.grader.solution.SolutionResult;
@@ -26,9 +28,11 @@ final class EqualsCheck {
             return Optional.empty();
         }
         List<String> supplied = lab.manifest().setup().supplied();
-        List<LabManifest.Test> fooled =
-                passed(lab.manifest().tests(), EmptySolution.of(classes, supplied, true), examiner);
-        fooled.removeAll(passed(fooled, EmptySolution.of(classes, supplied, false), examiner));
+        List<LabManifest.Test> fooled = passed(
+                lab.manifest().tests(),
+                EmptySolution.of(classes, supplied, method -> method.isEquals() ? Body.TRUE : Body.EMPTY),
+                examiner);
+        fooled.removeAll(passed(fooled, EmptySolution.of(classes, supplied, _ -> Body.EMPTY), examiner));
         if (fooled.isEmpty()) {
             return Optional.empty();
         }

@@ -8,9 +8,12 @@ import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationProgress;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.importer.assemble.LibraryAccess;
 import dev.assay.grader.importer.assemble.TestList;
+import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
@@ -21,6 +24,7 @@ import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.pack.JUnitBuild;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
+import dev.assay.grader.solution.SolutionExaminer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -167,6 +171,17 @@ public final class Candidate {
             (isLibrary ? unsupportedLibraryCode : unsupportedCourseCode).add(type + ": " + String.join(", ", methods));
         });
         return Optional.of(run);
+    }
+
+    /** Makes tests of this lab, with its final manifest, depend on those that expose a lying {@code equals} or checker. */
+    public FooledTests.Result secured(
+            LabManifest manifest,
+            Installation program,
+            Compiler compiler,
+            Function<ExaminationRequest, ExaminationResult> examine,
+            Notes notes) {
+        SolutionExaminer examiner = new SolutionExaminer(program, new Lab(manifest, lab.folder()), compiler, examine);
+        return new FooledTests(this, manifest, examiner, compile(program, compiler), notes).secure();
     }
 
     /** Checks the solution and the tests without running them. The result is empty if they cannot run at all. */

@@ -5,6 +5,7 @@ import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.importer.assemble.LibraryAccess;
 import dev.assay.grader.importer.assemble.ProjectLibraries.MainClassPath;
 import dev.assay.grader.importer.files.ImportRecord;
+import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.LabManifest;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Finds out what the tests in a pack declare, for a lab that was imported without a record of that. */
+/** Builds the lab that an update replaces, to find out what its pack does not record. */
 public record EarlierTests(Installation program, Compiler compiler, Examiner examiner, Consumer<String> progress) {
     /**
      * A {@code max_score} counts once for each case, and only a run of the earlier tests shows how many they had.
@@ -27,13 +28,7 @@ public record EarlierTests(Installation program, Compiler compiler, Examiner exa
      */
     public List<ImportRecord.Declared> declared(Path pack, LabManifest lab, Map<String, Integer> cases, Path scratch)
             throws IOException {
-        Candidate earlier = new Candidate(
-                JUnitSources.read(pack, lab.id()),
-                new LibraryAccess.Demand(lab.setup().runtime(), List.of(), _ -> true, MainClassPath.NONE),
-                lab,
-                Files.createDirectory(scratch.resolve("earlier")),
-                program,
-                compiler);
+        Candidate earlier = build(pack, lab, scratch.resolve("earlier"));
         Map<String, Integer> counts = new HashMap<>(cases);
         if (earlier.tests.hasGradedTests()) {
             TestProgress watcher = new TestProgress("the lab before this update", progress);
@@ -43,6 +38,30 @@ public record EarlierTests(Installation program, Compiler compiler, Examiner exa
         return earlier.tests.declared(earlier.lab.manifest(), counts).stream()
                 .map(source -> lab.test(source.id()).isPresent() ? source : underEditedName(source, lab, earlier))
                 .toList();
+    }
+
+    /** Whether no test of the earlier lab could keep a lying method from earning most of the points. */
+    public boolean wereFooled(Path pack, LabManifest lab, Path scratch) throws IOException {
+        Candidate earlier = build(pack, lab, scratch.resolve("fooled"));
+        TestProgress watcher = new TestProgress("the lab before this update", progress);
+        return earlier.secured(
+                        earlier.lab.manifest(),
+                        program,
+                        compiler,
+                        request -> examiner.examine(request, watcher),
+                        new Notes())
+                .weakness()
+                .isPresent();
+    }
+
+    private Candidate build(Path pack, LabManifest lab, Path folder) throws IOException {
+        return new Candidate(
+                JUnitSources.read(pack, lab.id()),
+                new LibraryAccess.Demand(lab.setup().runtime(), List.of(), _ -> true, MainClassPath.NONE),
+                lab,
+                Files.createDirectory(folder),
+                program,
+                compiler);
     }
 
     /** The instructor may have entered a test's new method in {@code lab.json}. Its title still connects the two. */

@@ -1,10 +1,12 @@
-package dev.assay.grader.verify;
+package dev.assay.grader.solution;
 
 import dev.assay.grader.compile.Compiled;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
@@ -16,13 +18,44 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * A solution with the classes of the reference solution, whose methods do nothing. They return zero, null, or a blank
- * object where the result is of one of these classes. Enums, exceptions and interfaces stay as they are.
+ * object where the result is of one of these classes. The caller may choose other bodies for some methods.
  */
-final class EmptySolution {
+public final class EmptySolution {
     private static final MethodTypeDesc EQUALS = MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_Object);
+
+    /** What a method of the reference solution becomes. */
+    public enum Body {
+        KEPT,
+        /** It does nothing. An {@code equals} method compares identities. */
+        EMPTY,
+        /** It returns true, or 1. */
+        TRUE,
+        /** An {@code equals} method accepts every object of its class. */
+        SAME_CLASS
+    }
+
+    /** A method of the class with the binary name {@code type}. */
+    public record Method(String type, String name, MethodTypeDesc signature) {
+        /** The {@code equals} method of a class, which need not declare it. */
+        public static Method equalsOf(String type) {
+            return new Method(type, "equals", EQUALS);
+        }
+
+        public static Method of(ClassModel type, MethodModel method) {
+            return new Method(
+                    type.thisClass().asInternalName().replace('/', '.'),
+                    method.methodName().stringValue(),
+                    method.methodTypeSymbol());
+        }
+
+        public boolean isEquals() {
+            return equals(equalsOf(type));
+        }
+    }
 
     private final Map<ClassDesc, ClassModel> classes = new HashMap<>();
 
@@ -34,46 +67,70 @@ final class EmptySolution {
     }
 
     /** Whether any class of a program has an {@code equals} method of its own, as every record has. */
-    static boolean declaresEquals(Compiled.Classes program) {
+    public static boolean declaresEquals(Compiled.Classes program) {
         return program.bytes().values().stream()
                 .flatMap(bytes -> ClassFile.of().parse(bytes).methods().stream())
                 .anyMatch(EmptySolution::isEquals);
     }
 
-    /** The empty solution. Each of its {@code equals} methods always returns {@code isEqual}. Supplied sources are kept. */
-    static Compiled.Classes of(Compiled.Classes reference, List<String> supplied, boolean isEqual) {
+    /**
+     * The reference solution with other bodies. A class without an {@code equals} method gets one if that is to lie.
+     *
+     * @param supplied the paths of the sources that are kept
+     */
+    public static Compiled.Classes of(
+            Compiled.Classes reference, List<String> supplied, Function<Method, Body> bodies) {
         EmptySolution solution = new EmptySolution(reference);
         SortedMap<String, byte[]> emptied = new TreeMap<>(reference.bytes());
         emptied.replaceAll((name, bytes) ->
-                supplied.contains(reference.sources().get(name)) ? bytes : solution.emptied(bytes, isEqual));
+                supplied.contains(reference.sources().get(name)) ? bytes : solution.emptied(name, bytes, bodies));
         return reference.only(emptied);
     }
 
-    private byte[] emptied(byte[] bytes, boolean isEqual) {
+    private byte[] emptied(String name, byte[] bytes, Function<Method, Body> bodies) {
         ClassModel type = ClassFile.of().parse(bytes);
-        if (!isPlain(type)) {
-            return bytes;
-        }
-        return ClassFile.of().transformClass(type, (builder, element) -> {
+        ClassTransform replace = (builder, element) -> {
             if (element instanceof MethodModel method
-                    && method.code().isPresent()
-                    && !method.flags().has(AccessFlag.BRIDGE)) {
+                    && isReplaceable(type, method)
+                    && bodies.apply(Method.of(type, method)) != Body.KEPT) {
+                Method replaced = Method.of(type, method);
                 builder.withMethodBody(
                         method.methodName(),
                         method.methodType(),
                         method.flags().flagsMask(),
-                        code -> body(code, type, method, isEqual));
+                        code -> body(code, type, replaced, bodies.apply(replaced)));
             } else {
                 builder.with(element);
             }
-        });
+        };
+        Method equals = Method.equalsOf(name);
+        Body lie = bodies.apply(equals);
+        boolean addsEquals = (lie == Body.TRUE || lie == Body.SAME_CLASS)
+                && isPlain(type)
+                && type.superclass().orElseThrow().asSymbol().equals(ConstantDescs.CD_Object)
+                && type.methods().stream().noneMatch(EmptySolution::isEquals);
+        return ClassFile.of().transformClass(type, replace.andThen(ClassTransform.endHandler(builder -> {
+            if (addsEquals) {
+                builder.withMethodBody("equals", EQUALS, ClassFile.ACC_PUBLIC, code -> body(code, type, equals, lie));
+            }
+        })));
     }
 
-    private void body(CodeBuilder code, ClassModel type, MethodModel method, boolean isEqual) {
-        ClassDesc result = method.methodTypeSymbol().returnType();
-        if (isEquals(method)) {
-            code.loadConstant(isEqual ? 1 : 0);
-        } else if (method.methodName().equalsString(ConstantDescs.INIT_NAME)) {
+    /** An enum, or a class that extends one of the JDK, cannot be created without its own code for that. */
+    private boolean isReplaceable(ClassModel type, MethodModel method) {
+        boolean creates = method.methodName().stringValue().matches("<.*|\\$?values|valueOf");
+        return method.code().isPresent() && !method.flags().has(AccessFlag.BRIDGE) && (isPlain(type) || !creates);
+    }
+
+    private void body(CodeBuilder code, ClassModel type, Method method, Body body) {
+        ClassDesc result = method.signature().returnType();
+        if (body == Body.TRUE) {
+            code.iconst_1();
+        } else if (body == Body.SAME_CLASS) {
+            code.aload(1).instanceOf(type.thisClass());
+        } else if (method.isEquals()) {
+            code.aload(0).aload(1).ifThenElse(Opcode.IF_ACMPEQ, CodeBuilder::iconst_1, CodeBuilder::iconst_0);
+        } else if (method.name().equals(ConstantDescs.INIT_NAME)) {
             ClassDesc parent = type.superclass().orElseThrow().asSymbol();
             construct(code.aload(0), parent, constructor(parent, type).orElse(ConstantDescs.MTD_void));
         } else if (classes.containsKey(result)
@@ -103,7 +160,8 @@ final class EmptySolution {
         code.invokespecial(owner, ConstantDescs.INIT_NAME, constructor);
     }
 
-    static void zero(CodeBuilder code, ClassDesc type) {
+    /** Pushes zero, false or null. */
+    public static void zero(CodeBuilder code, ClassDesc type) {
         switch (TypeKind.from(type)) {
             case VOID -> {}
             case REFERENCE -> code.aconst_null();
