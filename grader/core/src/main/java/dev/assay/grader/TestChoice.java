@@ -100,10 +100,6 @@ public record TestChoice(OwnTests own, List<String> only, boolean showsPassed) {
                     .orElseGet(() -> own.compile(compiler, installation, lab, program))) {
                 case Compiled.Classes compiled
                 when junit.isPresent() -> {
-                    if (tests.stream().noneMatch(test -> test.isHidden() || test.isOpen())) {
-                        removeHiddenTests(
-                                classes, TestJar.read(lab.publicJar()).with(TestJar.read(lab.librariesJar())));
-                    }
                     tests.addAll(OwnTests.discoverJUnit(compiled));
                     classes.putAll(junit.get().linkOwnTests(compiled, program));
                 }
@@ -140,20 +136,6 @@ public record TestChoice(OwnTests own, List<String> only, boolean showsPassed) {
                         all.seedFactor(),
                         showsPassed ? Tracing.ALL : all.traces()),
                 warnings);
-    }
-
-    /** Own tests may use reflection and resources, so they run without the classes and files of hidden tests. */
-    private static void removeHiddenTests(SortedMap<String, byte[]> entries, TestJar published) {
-        entries.keySet()
-                .removeIf(key -> key.startsWith(ExaminationOrder.RESOURCE)
-                        || key.startsWith(ExaminationOrder.HIDDEN_RESOURCE)
-                        || (key.startsWith(ExaminationOrder.TEST_CLASS)
-                                && !published
-                                        .classes()
-                                        .containsKey(key.substring(ExaminationOrder.TEST_CLASS.length())
-                                                .replaceFirst("\\$.*", "")
-                                                .replace('.', '/'))));
-        published.resources().forEach((path, bytes) -> entries.put(ExaminationOrder.RESOURCE + path, bytes));
     }
 
     private static Diagnostic warning(String path, int line, String message) {

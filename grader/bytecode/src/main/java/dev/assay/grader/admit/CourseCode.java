@@ -15,14 +15,18 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.MethodModel;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The code that a JUnit lab gives to students: its libraries and supplied sources. Names are internal names. */
@@ -30,6 +34,11 @@ final class CourseCode {
     /** Methods of the test frameworks with which student code could change what a test's own calls do, or run a method by name. */
     private static final String INTERFERING =
             "mock(Static|Construction|Singleton|itoSession|ingDetails).*|framework|withSettings|run.*|setName";
+
+    /** What a source or class file contains if it can reach a class, a member or a resource by its name. */
+    private static final Pattern REFLECTS = Pattern.compile(
+            "java.lang.reflect|java.beans|javax.script|sun.misc|ObjectInputStream|ServiceLoader|ClassLoader"
+                    + "|forName|getDeclared|getField|getMethod|newInstance|findStatic|findConstructor|getResource");
 
     private final JUnitSetup setup;
     private final Map<String, byte[]> library;
@@ -123,6 +132,41 @@ final class CourseCode {
                 .filter(name -> setup.allows(name.replaceFirst("[^/]*$", "*")))
                 .flatMap(name -> ClassReferences.of(library.get(name)).stream())
                 .anyMatch(name -> name.matches("java/lang/reflect/(Field|Method|Constructor)"));
+    }
+
+    /**
+     * An entry of {@code libraryClasses}, a library class or a given source through which student code may reach
+     * reflection. Whatever the lab allows of the JDK or of a test framework counts, because the allow-list left it out.
+     */
+    Optional<String> wayToReflection() {
+        Set<String> ofLibraries = library.keySet().stream()
+                .map(name -> ClassNameForms.binary(TestLinkage.outermost(name)))
+                .flatMap(name -> Stream.of(name, name.substring(0, name.lastIndexOf('.') + 1) + "*"))
+                .collect(Collectors.toSet());
+        List<String> allowed = library.keySet().stream().filter(this::allows).toList();
+        return setup.libraryClasses().stream()
+                .filter(entry -> !ofLibraries.contains(entry))
+                .findFirst()
+                .or(() -> allowed.stream().filter(this::reflects).findFirst())
+                .or(() -> ClassReferences.closure(allowed, library::get).keySet().stream()
+                        .filter(this::reflects)
+                        .findFirst())
+                .or(() -> givenSources.keySet().stream()
+                        .filter(_ -> setup.has(Capability.UNMODIFIED_LIBRARIES))
+                        .filter(path -> REFLECTS.matcher(givenSources.get(path)).find()
+                                || namesLibrary(givenSources.get(path), ofLibraries))
+                        .findFirst());
+    }
+
+    private boolean reflects(String name) {
+        return REFLECTS.matcher(new String(library.get(name), StandardCharsets.ISO_8859_1)).find();
+    }
+
+    /** Given code may call a library that students may not. */
+    private static boolean namesLibrary(String source, Set<String> classesAndPackages) {
+        return source.lines()
+                .filter(line -> line.startsWith("import "))
+                .anyMatch(line -> classesAndPackages.contains(line.replaceAll("import |;.*|\\s", "")));
     }
 
     /** A library class as student code sees it, or null. */

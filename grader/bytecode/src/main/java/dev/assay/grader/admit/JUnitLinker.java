@@ -55,6 +55,7 @@ public final class JUnitLinker {
     private final CourseCode course;
     private final List<Path> classPath;
     private final Set<String> publicResources;
+    private final HiddenTests hiddenTests;
 
     /** The classes among the tests that come from a student, and have no sources although they are no library's. */
     private final Set<String> studentTests;
@@ -83,6 +84,7 @@ public final class JUnitLinker {
                 .distinct()
                 .toList();
         this.course = new CourseCode(lab, libraries);
+        this.hiddenTests = new HiddenTests(open, hidden, course);
         this.compiler = compiler;
         this.studentTests = Set.of();
         this.linkedStudentTests = new ConcurrentHashMap<>();
@@ -121,6 +123,7 @@ public final class JUnitLinker {
         this.allowed = lab.allowed;
         this.setup = lab.setup;
         this.course = lab.course;
+        this.hiddenTests = lab.hiddenTests;
         this.classPath = lab.classPath;
         this.publicResources = lab.publicResources;
     }
@@ -281,6 +284,7 @@ public final class JUnitLinker {
                 addProjectSettings(compiled, entries);
                 if (studentTests.isEmpty()) {
                     entries.putAll(DeclaredStatements.among(tests.literals()).entries());
+                    hiddenTests.markIn(entries);
                 }
                 Map<String, byte[]> given = new HashMap<>(trapped);
                 given.keySet().removeIf(name -> !compiled.isGiven(ClassNameForms.binary(name)));

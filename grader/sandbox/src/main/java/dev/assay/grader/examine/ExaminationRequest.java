@@ -1,6 +1,7 @@
 package dev.assay.grader.examine;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.HiddenParts;
 import dev.assay.exam.protocol.Tracing;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitSettings;
@@ -10,8 +11,11 @@ import dev.assay.grader.lab.ThreadOptions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What is examined: a submission, by which tests, under which chance.
@@ -103,12 +107,24 @@ public record ExaminationRequest(
         return new ExaminationRequest(lab, tests, submission, reference, rootSeed, seedFactor, wanted);
     }
 
+    /** Selects the hidden tests, and those that have been opened but are still among the hidden classes. */
+    Predicate<LabManifest.Test> needsHiddenParts() {
+        Set<String> hidden = HiddenParts.ENTRIES.in(submission);
+        return test -> test.isHidden() || test.isOpen() || Stream.of(test.type().split("/", -1)).anyMatch(type ->
+                hidden.contains(ExaminationOrder.TEST_CLASS + type) || hidden.contains(ExaminationOrder.UNUSABLE_CLASS + type));
+    }
+
     ExaminationOrder order() {
         return order(Math.multiplyExact(lab.manifest().fuelPerTest(), (long) seedFactor)); // as many times the work
     }
 
     ExaminationOrder order(long budgetPerTest) {
         LabManifest manifest = lab.manifest();
+        boolean hasHidden = tests.stream().anyMatch(needsHiddenParts());
+        SortedMap<String, byte[]> entries = new TreeMap<>(submission);
+        if (!hasHidden) {
+            HiddenParts.removeFrom(entries);
+        }
         ExaminationOrder order = new ExaminationOrder(
                 ExaminationOrder.Mode.EXAMINE,
                 manifest.id(),
@@ -120,9 +136,9 @@ public record ExaminationRequest(
                 tests.stream().map(this::orderOf).toList(),
                 "",
                 "",
-                submission,
+                entries,
                 reference)
-                .withHiddenSeed(lab.courseKey().map(key -> key.rootSeed(manifest.id())).orElse(rootSeed));
+                .withHiddenSeed(lab.courseKey().filter(_ -> hasHidden).map(key -> key.rootSeed(manifest.id())).orElse(rootSeed));
         return order.tracing(traces);
     }
 
