@@ -159,7 +159,8 @@ final class CourseCode {
     }
 
     private boolean reflects(String name) {
-        return REFLECTS.matcher(new String(library.get(name), StandardCharsets.ISO_8859_1)).find();
+        return REFLECTS.matcher(new String(library.get(name), StandardCharsets.ISO_8859_1))
+                .find();
     }
 
     /** Given code may call a library that students may not. */

@@ -84,7 +84,7 @@ public final class JUnitLinker {
                 .distinct()
                 .toList();
         this.course = new CourseCode(lab, libraries);
-        this.hiddenTests = new HiddenTests(open, hidden, course);
+        this.hiddenTests = new HiddenTests(open, hidden, course, setup);
         this.compiler = compiler;
         this.studentTests = Set.of();
         this.linkedStudentTests = new ConcurrentHashMap<>();

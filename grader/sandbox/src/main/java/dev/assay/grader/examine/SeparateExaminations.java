@@ -31,8 +31,9 @@ record SeparateExaminations(BiFunction<ExaminationRequest, ExaminationProgress, 
         List<String> hiddenIds = hidden.stream().map(Test::id).toList();
         List<Test> open = request.tests().stream()
                 .filter(isHidden.negate())
-                .map(test -> test.withNeeds(
-                        test.needs().stream().filter(need -> !hiddenIds.contains(need)).toList()))
+                .map(test -> test.withNeeds(test.needs().stream()
+                        .filter(need -> !hiddenIds.contains(need))
+                        .toList()))
                 .toList();
         if (open.isEmpty() || hidden.isEmpty()) {
             return together.apply(request, progress);
@@ -41,7 +42,8 @@ record SeparateExaminations(BiFunction<ExaminationRequest, ExaminationProgress, 
         if (!(first instanceof Outcomes ofOpen)) {
             return first;
         }
-        ExaminationRequest rest = request.withTests(Stream.concat(open.stream(), hidden.stream()).toList())
+        ExaminationRequest rest = request.withTests(
+                        Stream.concat(open.stream(), hidden.stream()).toList())
                 .after(ofOpen.outcomes());
         ExaminationResult second = together.apply(rest, ExaminationProgress.after(open.size(), progress));
         return second instanceof Outcomes ofHidden ? joined(request.tests(), ofOpen, ofHidden) : second;
@@ -54,7 +56,8 @@ record SeparateExaminations(BiFunction<ExaminationRequest, ExaminationProgress, 
             outcomes.put(
                     test.id(),
                     test.needs().stream()
-                            .filter(need -> !outcomes.containsKey(need) || !outcomes.get(need).hasPassed())
+                            .filter(need -> !outcomes.containsKey(need)
+                                    || !outcomes.get(need).hasPassed())
                             .findFirst()
                             .map(need -> Outcome.skipped(test.id(), need))
                             .or(() -> first.of(test.id()))

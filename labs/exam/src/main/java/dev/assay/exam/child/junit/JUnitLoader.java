@@ -38,6 +38,7 @@ final class JUnitLoader extends ClassLoader {
     private final SortedMap<String, byte[]> entries;
     private final List<String> prefixes;
     private final Optional<PrivateFolder> folder;
+    private final GuardCalls guardCalls;
 
     /**
      * Creates a loader.
@@ -50,10 +51,12 @@ final class JUnitLoader extends ClassLoader {
             SortedMap<String, byte[]> entries,
             boolean withOwnTests,
             Optional<PrivateFolder> folder,
+            GuardCalls guardCalls,
             ClassLoader parent) {
         super(SolutionLoader.SUBMISSION, parent);
         this.entries = entries;
         this.folder = folder;
+        this.guardCalls = guardCalls;
         this.prefixes = withOwnTests
                 ? List.of("", ExaminationOrder.OWN_CLASS, ExaminationOrder.TEST_CLASS)
                 : List.of("", ExaminationOrder.TEST_CLASS);
@@ -80,13 +83,15 @@ final class JUnitLoader extends ClassLoader {
         }
         Optional<byte[]> bytes = classFile(name);
         if (bytes.isPresent()) {
+            byte[] guarded = guardCalls.addedTo(name, bytes.get()).orElse(bytes.get());
             byte[] code =
-                    folder.flatMap(_ -> ChannelStreams.redirected(bytes.get())).orElse(bytes.get());
+                    folder.flatMap(_ -> ChannelStreams.redirected(guarded)).orElse(guarded);
             Class<?> defined = defineClass(name, code, 0, code.length);
-            startUp.defined(defined, code.length);
+            startUp.defined(defined, bytes.get().length);
             return defined;
         }
         boolean isCalledByRewrittenCode = name.startsWith(TIMEOUTS)
+                || name.equals(HiddenGuard.class.getName())
                 || name.equals(UnsupportedCall.class.getName())
                 || name.equals(ChannelStreams.class.getName());
         if (name.startsWith(TEST_PROCESS) && !isCalledByRewrittenCode) {
@@ -120,6 +125,12 @@ final class JUnitLoader extends ClassLoader {
                 ? classFile(name.substring(0, name.length() - CLASS.length()).replace('/', '.'))
                 : Optional.ofNullable(entries.get(ExaminationOrder.RESOURCE + name));
         return contents.map(bytes -> url(name, bytes)).orElse(null);
+    }
+
+    @Override
+    public InputStream getResourceAsStream(String name) {
+        HiddenGuard.opens(findResource(name));
+        return super.getResourceAsStream(name);
     }
 
     /** Registers Assay's extension for timeouts with JUnit, and none that a library or a test's resources name. */

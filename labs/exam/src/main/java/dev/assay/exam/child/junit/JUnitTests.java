@@ -76,13 +76,15 @@ public final class JUnitTests {
     private final FuelBudget shared;
     private final boolean namesTimeoutAnnotation;
     private final Optional<PrivateFolder> folder;
+    private final HiddenGuard guard;
+    private final GuardCalls guardCalls;
     private final Map<String, Launcher> launchers = new HashMap<>();
 
     /** What long timeouts may still add to the budgets, half of it to the next test. This bounds a grading's time. */
     private long extraFuel = 60_000_000_000L;
 
     private int fullHeaps;
-    private Optional<LibraryLoader> libraries = LibraryLoader.first();
+    private Optional<LibraryLoader> libraries;
 
     /** That of the latest run, or null if only its budget limited memory. */
     private HeapLimit heapLimit;
@@ -94,6 +96,12 @@ public final class JUnitTests {
     public JUnitTests(ExaminationOrder order, Optional<PrivateFolder> folder) {
         this.folder = folder;
         this.order = order;
+        // Without a folder, a resource's URL has its path after a slash.
+        this.guard = new HiddenGuard(
+                order.submission(),
+                path -> folder.map(root -> root.place(path).toString()).orElse("/" + path));
+        this.guardCalls = new GuardCalls(guard);
+        this.libraries = LibraryLoader.first(guardCalls);
         this.classes = new TrimmedTestClasses(order.submission());
         this.statements = DeclaredStatements.in(order.submission());
         this.shared = new FuelBudget(order.fuelPerTest());
@@ -194,7 +202,7 @@ public final class JUnitTests {
 
     JUnitLoader loader(ExaminationOrder.Test test) {
         ClassLoader parent = libraries.isPresent() ? libraries.get() : JUnitTests.class.getClassLoader();
-        return new JUnitLoader(classes.entriesFor(test), test.isOwn(), folder, parent);
+        return new JUnitLoader(classes.entriesFor(test), test.isOwn(), folder, guardCalls, parent);
     }
 
     /** Whether the next test would meet two copies of the libraries. */
@@ -272,6 +280,7 @@ public final class JUnitTests {
         libraries = libraries.map(LibraryLoader::endTest);
         DefaultLoaders.set(JUnitTests.class.getClassLoader());
         RunningTest.end();
+        HiddenGuard.end();
         Measurements.use(Measurements.Mode.SKIP);
     }
 
@@ -281,6 +290,7 @@ public final class JUnitTests {
         libraries.ifPresent(shared -> shared.beginTest(loader));
         listener.refill();
         RunningTest.begin(loader, order.submission().keySet());
+        guard.begin(test);
         boolean isReference = order.submission().containsKey(ExaminationOrder.IS_REFERENCE);
         Measurements.use(isReference ? Measurements.Mode.VALIDATE : Measurements.Mode.GRADE);
         loader.prepareTest();

@@ -10,6 +10,8 @@ import java.lang.ref.WeakReference;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.security.CodeSigner;
+import java.security.CodeSource;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
@@ -28,16 +30,18 @@ final class LibraryLoader extends URLClassLoader {
     }
 
     private final WeakReference<LibraryLoader> predecessor;
+    private final GuardCalls guardCalls;
     private volatile Optional<JUnitLoader> test = Optional.empty();
     private volatile boolean hasClassOfTest;
 
-    private LibraryLoader(URL[] jars, LibraryLoader predecessor) {
+    private LibraryLoader(URL[] jars, GuardCalls guardCalls, LibraryLoader predecessor) {
         super("libraries", jars, LibraryLoader.class.getClassLoader());
+        this.guardCalls = guardCalls;
         this.predecessor = new WeakReference<>(predecessor);
     }
 
     /** The first loader of this process; empty if the grader has named no libraries. */
-    static Optional<LibraryLoader> first() {
+    static Optional<LibraryLoader> first(GuardCalls guardCalls) {
         String jar = System.getProperty(ExaminationOrder.LIBRARIES_PROPERTY);
         if (jar == null) {
             return Optional.empty();
@@ -46,7 +50,7 @@ final class LibraryLoader extends URLClassLoader {
         System.setProperty("java.class.path", System.getProperty("java.class.path") + File.pathSeparator + jar);
         try {
             return Optional.of(
-                    new LibraryLoader(new URL[] {new File(jar).toURI().toURL()}, null));
+                    new LibraryLoader(new URL[] {new File(jar).toURI().toURL()}, guardCalls, null));
         } catch (MalformedURLException e) {
             throw new UncheckedIOException(jar + " cannot be opened", e);
         }
@@ -59,7 +63,7 @@ final class LibraryLoader extends URLClassLoader {
     /** Returns the loader for the next test. */
     LibraryLoader endTest() {
         test = Optional.empty();
-        return hasClassOfTest ? new LibraryLoader(getURLs(), this) : this;
+        return hasClassOfTest ? new LibraryLoader(getURLs(), guardCalls, this) : this;
     }
 
     /** Whether the JVM still uses the previous copy of the libraries, as it does after a JDBC driver has registered. */
@@ -84,11 +88,23 @@ final class LibraryLoader extends URLClassLoader {
     private Class<?> define(String name) throws ClassNotFoundException {
         URL url = super.findResource(name.replace('.', '/') + ".class");
         try (InputStream in = url == null ? InputStream.nullInputStream() : url.openStream()) {
-            Optional<byte[]> code = ChannelStreams.redirected(in.readAllBytes());
-            return code.isEmpty() ? super.findClass(name) : defineClass(name, code.get(), 0, code.get().length);
+            byte[] original = in.readAllBytes();
+            Optional<byte[]> guarded = url == null ? Optional.empty() : guardCalls.addedTo(name, original);
+            Optional<byte[]> code =
+                    ChannelStreams.redirected(guarded.orElse(original)).or(() -> guarded);
+            return code.isEmpty()
+                    ? super.findClass(name)
+                    : defineClass(
+                            name, code.get(), 0, code.get().length, new CodeSource(getURLs()[0], (CodeSigner[]) null));
         } catch (IOException e) {
             throw new UncheckedIOException(url + " cannot be read", e);
         }
+    }
+
+    @Override
+    public InputStream getResourceAsStream(String name) {
+        test.ifPresent(loader -> HiddenGuard.opens(loader.findResource(name)));
+        return super.getResourceAsStream(name);
     }
 
     /** As under Maven, a resource of the project hides that of a library. */

@@ -47,12 +47,7 @@ public final class PrivateFolder {
         entries.forEach((key, bytes) -> {
             if (key.startsWith(ExaminationOrder.RESOURCE)
                     || (withHidden && key.startsWith(ExaminationOrder.HIDDEN_RESOURCE))) {
-                String path = key.substring(key.indexOf(':') + 1);
-                files.put(
-                        path.startsWith(ExaminationOrder.WORKING_FILE)
-                                ? work.resolve(path.substring(ExaminationOrder.WORKING_FILE.length()))
-                                : root.resolve(RESOURCES).resolve(path),
-                        bytes);
+                files.put(place(key.substring(key.indexOf(':') + 1)), bytes);
             }
         });
         folders = new TreeSet<>(Set.of(root, work, root.resolve("tmp"), root.resolve(RESOURCES)));
@@ -82,6 +77,13 @@ public final class PrivateFolder {
         if (!Files.isSameFile(work, Path.of("."))) {
             throw new IOException("a test has removed the working folder");
         }
+    }
+
+    /** Where the lab's resource with this path is put. */
+    Path place(String path) {
+        return path.startsWith(ExaminationOrder.WORKING_FILE)
+                ? work.resolve(path.substring(ExaminationOrder.WORKING_FILE.length()))
+                : root.resolve(RESOURCES).resolve(path);
     }
 
     private boolean isUnchanged(Path path) throws IOException {
