@@ -34,6 +34,10 @@ public record PlainEvent(Kind kind, String subject) {
         READ,
         /** A resource of the class path was opened as a file, and not through its class loader or URL. */
         OPENED_BY_PATH,
+        /** A file was opened or changed for the solution, or on a thread that may work for it. */
+        OPENED_BY_SOLUTION,
+        /** A test or JUnit itself, and not a library, has opened a file or asked for it. */
+        NAMED_BY_TEST,
         /** A file was moved, appended to, or opened for writing in another way that keeps its contents. */
         UPDATED,
         /** A file was overwritten or deleted, or a folder was created. */

@@ -3,6 +3,7 @@ package dev.assay.exam.protocol;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What JUnit's launcher is to run in a copy of a project. The grader sends a ZIP stream whose first entry is this order,
@@ -13,13 +14,15 @@ import java.util.Map;
  * @param groups tag expressions of which a test must match one; empty for all tests
  * @param excludedGroups tag expressions of which a test must match none
  * @param properties system properties
+ * @param solution binary names of the classes that students write
  */
 public record PlainOrder(
         List<String> classes,
         List<String> excluded,
         List<String> groups,
         List<String> excludedGroups,
-        Map<String, String> properties)
+        Map<String, String> properties,
+        Set<String> solution)
         implements Serializable {
     /** The folder with the copy of the project, which is the working folder. */
     public static final String PROJECT = "work/";
@@ -40,5 +43,6 @@ public record PlainOrder(
         groups = List.copyOf(groups);
         excludedGroups = List.copyOf(excludedGroups);
         properties = Map.copyOf(properties);
+        solution = Set.copyOf(solution);
     }
 }

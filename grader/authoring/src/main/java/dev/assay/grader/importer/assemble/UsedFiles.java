@@ -1,6 +1,7 @@
 package dev.assay.grader.importer.assemble;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.HiddenParts;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.files.DataFiles;
@@ -16,12 +17,15 @@ import dev.assay.grader.lab.ProjectSettings;
 import dev.assay.grader.pack.JUnitBuild;
 import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,8 +39,17 @@ import java.util.stream.Stream;
  * @param users whether public tests need a file, or only hidden ones. The keys are paths of resources; those of the
  *     working folder start with {@link ExaminationOrder#WORKING_FILE}, and end with a slash for a folder.
  * @param sourceFolders where tests read the solution's sources
+ * @param opened who opens the files; empty without a comparison run
  */
-public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolders) {
+public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolders, Optional<Opened> opened) {
+    /** The keys of the files that are read while the tests run, and of those that the solution opens. */
+    public record Opened(Set<String> inTests, Set<String> bySolution) {}
+
+    /** Files whose use nobody has observed. */
+    public UsedFiles(Map<String, Visibility> users, List<String> sourceFolders) {
+        this(users, sourceFolders, Optional.empty());
+    }
+
     /** The lab with these files, and with the project's other resources as far as there is room. The globs in {@code data} add further files. */
     public JUnitSources addTo(
             JUnitSources lab,
@@ -155,6 +168,13 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
             notes.addCause("Left out, because a lab's files may take only %d MB: %s"
                     .formatted(JUnitBuild.MAX_RESOURCE_BYTES >> 20, Notes.list(tooLarge)));
         }
+        Globs allowed = new Globs("--data", data.globs());
+        List<String> guarded = openedOnlyByTests(files, earlier).stream()
+                .filter(key -> secret.containsKey(key) && !allowed.select(project.pathOf(files.get(key))))
+                .toList();
+        if (!guarded.isEmpty()) {
+            secret.put(HiddenParts.FILE_RECORD, (String.join("\n", guarded) + "\n").getBytes(StandardCharsets.UTF_8));
+        }
         ProjectSettings settings = lab.setup().project();
         return new JUnitSources(
                 lab.reference(),
@@ -169,6 +189,19 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
                                         settings.usesTestLibraries(),
                                         settings.mainLibraries())
                                 .withHeap(settings.heapMegabytes())));
+    }
+
+    /** A file can be both a resource and a working file, so what is known of one key applies to the other. */
+    private List<String> openedOnlyByTests(SortedMap<String, Path> files, EarlierImport earlier) {
+        if (opened.isEmpty()) {
+            return HiddenParts.recordedFiles(earlier.hiddenFiles());
+        }
+        Set<Path> origins =
+                opened.get().inTests().stream().map(files::get).collect(Collectors.toCollection(HashSet::new));
+        opened.get().bySolution().stream().map(files::get).forEach(origins::remove);
+        return files.keySet().stream()
+                .filter(key -> origins.contains(files.get(key)))
+                .toList();
     }
 
     /** Whether a folder exists anyway because of another entry. */

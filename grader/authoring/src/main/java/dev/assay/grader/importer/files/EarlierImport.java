@@ -1,6 +1,7 @@
 package dev.assay.grader.importer.files;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.HiddenParts;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
@@ -43,7 +44,7 @@ public record EarlierImport(Map<String, Boolean> isHidden, List<String> supplied
     public boolean hidOtherThan(Set<String> keys) {
         return hiddenFiles.keySet().stream()
                 .filter(key -> !key.startsWith(JUnitSources.CASES) && !key.endsWith("/" + ExaminationOrder.FOLDER_MARK))
-                .anyMatch(key -> !keys.contains(key));
+                .anyMatch(key -> !keys.contains(key) && !key.equals(HiddenParts.FILE_RECORD));
     }
 
     /** Whether a hidden file had these contents, and they are not empty. */

@@ -1,6 +1,7 @@
 package dev.assay.grader.importer.review;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.HiddenParts;
 import dev.assay.grader.importer.assemble.LibraryAccess;
 import dev.assay.grader.importer.cases.CaseTests;
 import dev.assay.grader.importer.files.Notes;
@@ -118,9 +119,15 @@ public record ImportReview(RuntimeChoice.Tried tried, Notes notes) {
                 "Students get these data files:",
                 files(lab.sources.publicTests().resources().keySet().stream()
                         .filter(path -> path.startsWith(ExaminationOrder.WORKING_FILE))));
+        List<String> guarded =
+                HiddenParts.recordedFiles(lab.sources.hiddenTests().resources());
+        list(
+                "With your solution, only tests open these hidden files, so a test fails if student code opens one. To allow that, update with --data FILE:",
+                files(guarded.stream()));
         list(
                 "Warning: during hidden tests, student code can read and change these hidden files, including any expected output:",
-                files(lab.sources.hiddenTests().resources().keySet().stream()));
+                files(lab.sources.hiddenTests().resources().keySet().stream()
+                        .filter(path -> !guarded.contains(path) && !path.equals(HiddenParts.FILE_RECORD))));
         list(
                 "Warning: these files use reflection, and run without the allow-list while unchanged. A student might forge a result through them:",
                 lab.sources.given().stream()

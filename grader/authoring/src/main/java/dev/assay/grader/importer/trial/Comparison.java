@@ -112,7 +112,8 @@ public record Comparison(
                     List.copyOf(results.cases.keySet()),
                     surefire.groups(),
                     surefire.excludedGroups(),
-                    copy.sources().setup().project().properties());
+                    copy.sources().setup().project().properties(),
+                    copy.writtenClasses());
             results.take(new PlainEvent(PlainEvent.Kind.CLASS, left.getFirst()));
             Optional<String> end = examiner.runPlainly(
                     new PlainExamination(order, zip -> copy.addTo(zip, omitted), events), usesMockito, heapMegabytes());

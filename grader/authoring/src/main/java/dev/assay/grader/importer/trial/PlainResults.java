@@ -47,6 +47,11 @@ public final class PlainResults {
     /** By path in the private folder. */
     final Map<String, FileUse> files = new TreeMap<>();
 
+    /** The paths of the events of the same names. */
+    final Set<String> openedBySolution = new HashSet<>();
+
+    final Set<String> namedByTests = new HashSet<>();
+
     private final Set<String> reloading = new HashSet<>();
     private final Set<String> loaded = new HashSet<>();
 
@@ -104,6 +109,8 @@ public final class PlainResults {
             case IDLE -> idle.put(running, subject);
             case LOADED -> loaded.add(subject);
             case OPENED_BY_PATH -> standardUses.put(running, "uses files");
+            case OPENED_BY_SOLUTION -> openedBySolution.add(subject);
+            case NAMED_BY_TEST -> namedByTests.add(subject);
             case OPENED_SOCKET -> socketUsers.add(running);
             case DEFINED -> standardUses.put(running, "uses a class loader of its own");
             case RELOADED -> reloading.add(running);

@@ -3,7 +3,9 @@ package dev.assay.grader.importer.trial;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.PlainOrder;
 import dev.assay.grader.importer.assemble.TestList;
+import dev.assay.grader.importer.assemble.UnselectedTests;
 import dev.assay.grader.importer.assemble.UsedFiles;
+import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.ProjectFiles;
 import dev.assay.grader.importer.trial.PlainResults.FileUse;
 import dev.assay.grader.junit.TestJar;
@@ -24,6 +26,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -60,6 +64,18 @@ public record ProjectCopy(ProjectFiles project, JUnitSources sources, JUnitBuild
             zip.putNextEntry(new ZipEntry(file.getKey()));
             zip.write(file.getValue());
         }
+    }
+
+    /** The binary names of the solution's classes, without those that the course supplies. */
+    Set<String> writtenClasses() {
+        List<String> supplied = JavaFile.of(sources.reference()).stream()
+                .filter(file ->
+                        sources.setup().supplied().contains(file.source().path()))
+                .flatMap(file -> file.types().stream())
+                .toList();
+        return build.reference().keySet().stream()
+                .filter(name -> !supplied.contains(UnselectedTests.outermost(name)))
+                .collect(Collectors.toSet());
     }
 
     private Optional<Source> solutionAt(String path) {
@@ -115,6 +131,19 @@ public record ProjectCopy(ProjectFiles project, JUnitSources sources, JUnitBuild
             Visibility user = isHidden.test(use.firstClass) ? Visibility.HIDDEN : Visibility.PUBLIC;
             keys.forEach(key -> users.merge(key, user, (one, other) -> one == other ? one : Visibility.PUBLIC));
         });
-        return new UsedFiles(users, List.copyOf(sourceFolders));
+        // A library looks for its configuration on the class path by itself, and would do so for a student too.
+        Stream<String> byTests = run.files.keySet().stream()
+                .filter(name -> run.files.get(name).isRead)
+                .filter(name -> name.startsWith(PlainOrder.PROJECT) || run.namedByTests.contains(name));
+        var opened = new UsedFiles.Opened(keys(byTests), keys(run.openedBySolution.stream()));
+        return new UsedFiles(users, List.copyOf(sourceFolders), Optional.of(opened));
+    }
+
+    /** The keys of resources for paths in the private folder. */
+    private static Set<String> keys(Stream<String> names) {
+        return names.filter(name -> name.startsWith(PlainOrder.CLASSES) || name.startsWith(PlainOrder.PROJECT))
+                .map(name -> (name.startsWith(PlainOrder.CLASSES) ? "" : ExaminationOrder.WORKING_FILE)
+                        + name.substring(name.indexOf('/') + 1))
+                .collect(Collectors.toSet());
     }
 }

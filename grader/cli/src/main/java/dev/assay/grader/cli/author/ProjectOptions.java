@@ -49,7 +49,8 @@ final class ProjectOptions {
             paramLabel = "GLOB",
             description =
                     "Hide the test files and resources that match, such as \"*Grading*\" or \"secret/**\". You can"
-                            + " repeat the option. Files with @GradedTest are hidden by default.")
+                            + " repeat the option. Files with @GradedTest, or with hidden, secret or grading in their names,"
+                            + " are hidden by default.")
     private List<String> hidden = List.of();
 
     @Option(
@@ -98,7 +99,8 @@ final class ProjectOptions {
             paramLabel = "GLOB",
             description =
                     "Add the data files that match, although your solution does not open them. They are hidden unless a"
-                            + " public test reads in their folder. You can repeat the option.")
+                            + " public test reads in their folder. Student code may also open a matching hidden file"
+                            + " of the tests. You can repeat the option.")
     private List<String> data = List.of();
 
     @Option(

@@ -23,7 +23,10 @@ import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.security.CodeSource;
 import java.security.ProtectionDomain;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -60,7 +63,7 @@ public final class FileObserver implements ClassFileTransformer {
     }
 
     /** Reports each use of a path below the root from now on. */
-    static void start(Path root, Consumer<PlainEvent> events)
+    static void start(Path root, Set<String> solution, Consumer<PlainEvent> events)
             throws ClassNotFoundException, UnmodifiableClassException {
         Set<String> classFiles = ConcurrentHashMap.newKeySet();
         BiConsumer<Kind, Object> report = (kind, file) -> {
@@ -69,6 +72,9 @@ public final class FileObserver implements ClassFileTransformer {
             boolean isClass = name.endsWith(".class");
             if (path.startsWith(root) && (!isClass || (kind == Kind.READ && !classFiles.add(name)))) {
                 events.accept(new PlainEvent(isClass ? Kind.RELOADED : kind, name));
+            }
+            if (path.startsWith(root) && !isClass) {
+                user(kind, solution).ifPresent(user -> events.accept(new PlainEvent(user, name)));
             }
         };
         // Reporting may itself load classes.
@@ -122,6 +128,29 @@ public final class FileObserver implements ClassFileTransformer {
         } catch (InvalidPathException noFile) {
             // The JDK is about to refuse this name too.
         }
+    }
+
+    /** The event that says for whom a file is being used, if there is one. */
+    private static Optional<Kind> user(Kind use, Set<String> solution) {
+        List<Class<?>> callers = StackWalker.getInstance(
+                        Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.SHOW_HIDDEN_FRAMES))
+                .walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
+                        .filter(type -> type.getModule().getName() == null
+                                && !type.getName().startsWith("dev.assay.exam."))
+                        .toList());
+        boolean isForSolution = callers.stream()
+                .anyMatch(type -> solution.contains(type.getNestHost().getName()) || solution.contains(type.getName()));
+        if (isForSolution || callers.stream().noneMatch(FileObserver::isOfTests)) {
+            return use == Kind.INSPECTED ? Optional.empty() : Optional.of(Kind.OPENED_BY_SOLUTION);
+        }
+        return isOfTests(callers.getFirst()) ? Optional.of(Kind.NAMED_BY_TEST) : Optional.empty();
+    }
+
+    /** Whether a class is JUnit's, or was compiled from the project, whereas libraries are jars. */
+    private static boolean isOfTests(Class<?> type) {
+        CodeSource source = type.getProtectionDomain().getCodeSource();
+        return type.getName().startsWith("org.junit.")
+                || (source != null && String.valueOf(source.getLocation()).endsWith(PlainOrder.CLASSES));
     }
 
     private static boolean isLoadingResource() {

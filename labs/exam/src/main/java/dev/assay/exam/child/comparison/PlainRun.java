@@ -91,7 +91,7 @@ public final class PlainRun implements TestExecutionListener {
         System.setErr(System.out);
         Measurements.use(Measurements.Mode.TRY);
         PlainRun run = new PlainRun(real.out(), loopback);
-        FileObserver.start(root, run::sendOnce);
+        FileObserver.start(root, order.solution(), run::sendOnce);
         run.watch(Thread.ofPlatform()
                 .name("main")
                 .stackSize(ChildMain.STACK_BYTES)
