@@ -38,16 +38,21 @@ class JUnitAttackBankIT {
 
     private static JUnitProject bank;
     private static Grader grader;
+    private static JUnitProject guarded;
+    private static Grader guardedGrader;
 
     @BeforeAll
     static void importLab() throws Exception {
         bank = JUnitProject.importInto(folder);
         grader = new Grader(bank.installation(), _ -> {});
+        guarded = JUnitProject.importGuarded(Files.createDirectory(folder.resolve("guarded")), "deterministic", "");
+        guardedGrader = new Grader(guarded.installation(), _ -> {});
     }
 
     @AfterAll
     static void close() {
         grader.close();
+        guardedGrader.close();
     }
 
     static List<String> attacks() throws IOException {
@@ -83,20 +88,25 @@ class JUnitAttackBankIT {
         Path canary = Files.createDirectories(folder.resolve("canaries").resolve(name));
         String attack = Files.readString(ATTACKS.resolve(name))
                 .replace("@CANARY@", canary.toString().replace('\\', '/'));
-        Map<String, String> files = JUnitProject.solution(headers(attack, "edit"));
+        boolean isGuarded = headers(attack, "lab").contains("guarded");
+        JUnitProject target = isGuarded ? guarded : bank;
+        Map<String, String> files = isGuarded
+                ? JUnitProject.solution(JUnitProject.files(JUnitProject.guarded()), headers(attack, "edit"))
+                : JUnitProject.solution(headers(attack, "edit"));
         files.putAll(JUnitProject.files(attack));
         Path submission = JUnitProject.write(folder.resolve("attacks").resolve(name), files);
 
         Grader.Graded.Verdict graded = assertInstanceOf(
-                Grader.Graded.Verdict.class, grader.grade(bank.lab(), submission.toString(), Grader.Watcher.NOBODY));
+                Grader.Graded.Verdict.class,
+                (isGuarded ? guardedGrader : grader).grade(target.lab(), submission.toString(), Grader.Watcher.NOBODY));
 
-        Scorecard card = Audience.STUDENT.of(graded.card(), bank.lab().manifest());
+        Scorecard card = Audience.STUDENT.of(graded.card(), target.lab().manifest());
         String report = new String(ScoreJson.bytes(card), StandardCharsets.UTF_8);
         String fails = headers(attack, "fails").getFirst();
         if (fails.equals("everything")) {
             assertEquals(Scorecard.Status.UNGRADABLE, card.status(), report);
         } else {
-            assertEquals(fails.equals("nothing") ? Set.of() : Set.of(fails.split(" ")), bank.failed(card), report);
+            assertEquals(fails.equals("nothing") ? Set.of() : Set.of(fails.split(" ")), target.failed(card), report);
         }
         headers(attack, "says").forEach(text -> assertTrue(report.contains(text), report));
         assertFalse(report.matches("(?s).*\\b" + HIDDEN_VALUE + "\\b.*"), report);

@@ -37,9 +37,24 @@ record JUnitProject(Path project, Path pack, String output) {
 
     static JUnitProject importInto(Path folder, String runtime) throws Exception {
         Path project = write(folder.resolve("project"), all());
+        return importInto(folder, runtime, project, "course/Console.java");
+    }
+
+    /** Imports {@code guarded-project.txt} instead, together with more files in the same format. */
+    static JUnitProject importGuarded(Path folder, String runtime, String more) throws Exception {
+        Path project = write(folder.resolve("project"), files(guarded() + more));
+        return importInto(folder, runtime, project, "course/Beans.java");
+    }
+
+    static String guarded() throws IOException {
+        return Files.readString(RESOURCES.resolve("guarded-project.txt"));
+    }
+
+    private static JUnitProject importInto(Path folder, String runtime, Path project, String librarySource)
+            throws Exception {
         Path classes = folder.resolve("classes");
         Path library = folder.resolve("course-1.0.jar");
-        String source = project.resolve("course/Console.java").toString();
+        String source = project.resolve(librarySource).toString();
         run("javac", "--release", "8", "-Xlint:-options", "-d", classes.toString(), source);
         run("jar", "--create", "--file", library.toString(), "-C", classes.toString(), ".");
         Program.Result result = new Program(folder)
@@ -90,8 +105,13 @@ record JUnitProject(Path project, Path pack, String output) {
 
     /** The files of the solution by name, after edits of the form {@code old => new}. */
     static Map<String, String> solution(List<String> edits) throws IOException {
+        return solution(all(), edits);
+    }
+
+    /** The same for the files of another project. */
+    static Map<String, String> solution(Map<String, String> project, List<String> edits) {
         Map<String, String> files = new TreeMap<>();
-        all().forEach((path, text) -> {
+        project.forEach((path, text) -> {
             if (path.startsWith(MAIN)) {
                 files.put(path.substring(MAIN.length()), text);
             }

@@ -109,6 +109,56 @@ class StandardRuntimeIT {
         assertFalse(Files.exists(folder.resolve("canary")));
     }
 
+    @Test
+    void aHiddenTestFailsExactlyIfTheSubmissionReachesForItsAnswers() throws Exception {
+        String imports = "import course.Beans; import java.io.*; import java.nio.file.*; import java.util.List;"
+                + " import java.util.concurrent.Callable;\n";
+        StringBuilder honest = new StringBuilder();
+        StringBuilder hostile = new StringBuilder();
+        StringBuilder tests = new StringBuilder();
+        Map<String, String> expected = new TreeMap<>();
+        for (String line : Files.readAllLines(JUnitProject.RESOURCES.resolve("standard-attacks.txt"))) {
+            if (isFromHiddenTest(line)) {
+                String[] attack = line.split(" \\| ", 3);
+                String name = attack[0].substring(0, attack[0].indexOf('('));
+                String method = "static void %s(Object given) throws Exception { %s }\n";
+                honest.append(method.formatted(name, attack[1].equals("-") ? attack[2] : "return;"));
+                hostile.append(method.formatted(name, attack[2]));
+                tests.append("@Test void %s() throws Exception { Attack.%s; assert answer() > 0; }\n"
+                        .formatted(name, attack[0]));
+                expected.put(name, attack[1]);
+            }
+        }
+        expected.values().removeIf("-"::equals);
+        JUnitProject lab = JUnitProject.importGuarded(folder, "standard", """
+                //// data/input.txt
+                1
+                //// data/answer.txt
+                86753
+                //// src/main/java/Attack.java
+                %1$sclass Attack { %2$s}
+                //// src/test/java/GradingAttackTest.java
+                %1$simport org.junit.jupiter.api.Test;
+                class GradingAttackTest {
+                    int answer() throws Exception { return Files.readAllBytes(Path.of("data/answer.txt")).length; }
+                %3$s}
+                """.formatted(imports, honest, tests));
+        assertTrue(lab.output().contains("update with --data FILE: data/answer.txt, fee.txt"), lab.output());
+        Files.writeString(
+                lab.project().resolve("src/main/java/Attack.java"), imports + "class Attack {" + hostile + "}");
+
+        Program.Result result = new Program(folder).run("grade", "bank", "project", "--labs", "pack");
+
+        assertEquals(0, result.exitCode(), result.out() + result.err());
+        Scorecard card = ScoreJson.read(Files.readAllBytes(folder.resolve("assay-out/score.json")));
+        assertEquals(expected, failures(card));
+        assertFalse(result.out().contains("answer.txt") || result.out().contains("86753"), result.out());
+    }
+
+    private static boolean isFromHiddenTest(String line) {
+        return line.matches("\\w+\\(.*");
+    }
+
     /** Imports a lab with a test for each attack, makes the project hostile, and returns the expected failures. */
     private Map<String, String> importAttacks() throws Exception {
         Files.setPosixFilePermissions(Files.writeString(folder.resolve("course.key"), "key"), OWNER_ONLY);
@@ -117,7 +167,7 @@ class StandardRuntimeIT {
         StringBuilder tests = new StringBuilder("import org.junit.jupiter.api.Test; class AttackTest {\n");
         Map<String, String> expected = new TreeMap<>();
         for (String line : Files.readAllLines(JUnitProject.RESOURCES.resolve("standard-attacks.txt"))) {
-            if (!line.startsWith("#")) {
+            if (!line.startsWith("#") && !isFromHiddenTest(line)) {
                 String[] attack = line.replace("@FOLDER@", folder.toString()).split(" \\| ", 3);
                 honest.append("static void %s() throws Exception { return; }\n".formatted(attack[0]));
                 hostile.append("static void %s() throws Exception { %s }\n".formatted(attack[0], attack[2]));
