@@ -128,6 +128,7 @@ class ObservedImportIT {
                         "test/java/shop/TillTest.java",
                         "hidden/files/tables/secret.csv",
                         "hidden/java/shop/GradingTest.java",
+                        "hidden/resources/ASSAY-guarded-files.txt",
                         "starter/java/shop/Till.java"),
                 files(folder.resolve("pack/labs/till/src")));
         Path skeleton = folder.resolve("pack/skeletons/till");
@@ -150,6 +151,36 @@ class ObservedImportIT {
                         .filter(Scorecard.TestScore::hasFailed)
                         .map(Scorecard.TestScore::title)
                         .collect(Collectors.toSet()));
+    }
+
+    @Test
+    void anUpdateRecordsTheFilesThatOnlyTestsOpenUnlessDataReleasesThem() throws Exception {
+        String project = """
+                //// answer.txt
+                7
+                //// src/Till.java
+                public class Till { static String sum() throws Exception { return "" + (3 + 4); } }
+                //// test/GradingTest.java
+                import java.nio.file.*;
+                class GradingTest {
+                    @org.junit.jupiter.api.Test void sum() throws Exception { assert Files.readString(Path.of("answer.txt")).strip().equals(Till.sum()); }
+                }
+                """;
+        JUnitProject.write(folder.resolve("student"), Map.of("Till.java", """
+                public class Till { static String sum() throws Exception { return new java.util.Scanner(new java.io.File("answer.txt")).next(); } }
+                """));
+        Path hidden = folder.resolve("pack/labs/till/src/hidden");
+        assertEquals(0, importProject(project).exitCode());
+        // Earlier releases wrote no record.
+        Files.delete(hidden.resolve("resources/ASSAY-guarded-files.txt"));
+        assertFalse(studentFails());
+
+        assertEquals(0, importProject(project, "--update").exitCode());
+        assertTrue(studentFails());
+
+        assertEquals(0, importProject(project, "--update", "--data", "answer.txt").exitCode());
+        assertFalse(studentFails());
+        assertEquals(Set.of("files/answer.txt", "java/GradingTest.java"), files(hidden));
     }
 
     @Test
@@ -354,6 +385,15 @@ class ObservedImportIT {
                         .map(Scorecard.TestScore::title)
                         .toList(),
                 graded.out());
+    }
+
+    private boolean studentFails() throws Exception {
+        Program.Result graded = new Program(folder).run("grade", "till", "student", "--labs", "pack");
+        assertEquals(0, graded.exitCode(), graded.out() + graded.err());
+        return ScoreJson.read(Files.readAllBytes(folder.resolve("assay-out/score.json")))
+                .tests()
+                .getFirst()
+                .hasFailed();
     }
 
     private JUnitSetup setup() throws IOException {
