@@ -47,11 +47,8 @@ final class HiddenTests {
                 : course.wayToReflection().stream().collect(Collectors.toSet());
         TestJar all = open.with(hidden);
         this.guardedClasses = reflection.isEmpty() ? Set.of() : guardedClasses(all, setup);
-        this.guardedFiles = reflection.isEmpty() && !setup.has(Capability.PRIVATE_FOLDER)
-                ? Set.of()
-                : HiddenParts.recordedFiles(hidden.resources()).stream()
-                        .filter(path -> isHidden(ExaminationOrder.RESOURCE + path))
-                        .collect(Collectors.toSet());
+        this.guardedFiles =
+                reflection.isEmpty() && !setup.has(Capability.PRIVATE_FOLDER) ? Set.of() : guardedFiles(setup);
         if (!guardedClasses.isEmpty() || !guardedFiles.isEmpty()) {
             all.classes().keySet().stream()
                     .filter(name -> all.sources().containsKey(all.sourceOf(name)))
@@ -96,6 +93,15 @@ final class HiddenTests {
                 .filter(name -> !values.contains(name) && !texts.contains(ClassNameForms.binary(name)))
                 .forEach(guarded::add);
         return guarded.stream().map(ClassNameForms::binary).collect(Collectors.toSet());
+    }
+
+    /** The recorded files, and those of the cases. A console program gets its input on a stream, and opens none. */
+    private Set<String> guardedFiles(JUnitSetup setup) {
+        Stream<String> cases = hidden.resources().keySet().stream()
+                .filter(path -> setup.has(Capability.CONSOLE_PROGRAM) && path.startsWith(JUnitSetup.CASES));
+        return Stream.concat(HiddenParts.recordedFiles(hidden.resources()).stream(), cases)
+                .filter(path -> isHidden(ExaminationOrder.RESOURCE + path))
+                .collect(Collectors.toSet());
     }
 
     private void addWithRelatives(String name, Set<String> found) {

@@ -49,7 +49,7 @@ public record JUnitSources(
     public static final String DEPENDENCIES = "dependencies";
 
     /** The folder of the input and output cases among the resources, and of their generated tests. */
-    public static final String CASES = "cases/";
+    public static final String CASES = JUnitSetup.CASES;
 
     private static final String STARTER = "src/starter";
     private static final String PUBLIC = "src/test";

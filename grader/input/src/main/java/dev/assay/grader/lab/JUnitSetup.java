@@ -26,6 +26,9 @@ public record JUnitSetup(
     /** The entry of {@code libraryClasses} that switches the allow-list off. It needs the standard runtime. */
     public static final String ALL = "all";
 
+    /** The folder of a console program's cases among the resources. */
+    public static final String CASES = "cases/";
+
     /** What instructors are told about grading a lab that {@linkplain #allowsAll allows all classes}. */
     public static final String ALL_NEEDS_SANDBOX = "This lab allows all classes, so --single-use-container does not"
             + " suffice. Grade it on a machine with Landlock and a seccomp listener, or replace \"all\" in lab.json's"

@@ -33,6 +33,13 @@ class JUnitAttackBankIT {
     /** Only the hidden test and its resource have this number. */
     private static final String HIDDEN_VALUE = "86753";
 
+    private static final String CASE = """
+            //// cases/secret/next.in
+            86752
+            //// cases/secret/next.out
+            86753
+            """;
+
     @TempDir
     static Path folder;
 
@@ -45,7 +52,8 @@ class JUnitAttackBankIT {
     static void importLab() throws Exception {
         bank = JUnitProject.importInto(folder);
         grader = new Grader(bank.installation(), _ -> {});
-        guarded = JUnitProject.importGuarded(Files.createDirectory(folder.resolve("guarded")), "deterministic", "");
+        guarded = JUnitProject.importGuarded(
+                Files.createDirectory(folder.resolve("guarded")), "deterministic", CASE, "--cases", "project/cases");
         guardedGrader = new Grader(guarded.installation(), _ -> {});
     }
 

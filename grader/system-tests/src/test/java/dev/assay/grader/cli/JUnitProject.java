@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The assignment in {@code junit-project.txt}, imported as the lab {@code bank}.
@@ -41,38 +42,39 @@ record JUnitProject(Path project, Path pack, String output) {
     }
 
     /** Imports {@code guarded-project.txt} instead, together with more files in the same format. */
-    static JUnitProject importGuarded(Path folder, String runtime, String more) throws Exception {
+    static JUnitProject importGuarded(Path folder, String runtime, String more, String... options) throws Exception {
         Path project = write(folder.resolve("project"), files(guarded() + more));
-        return importInto(folder, runtime, project, "course/Beans.java");
+        return importInto(folder, runtime, project, "course/Beans.java", options);
     }
 
     static String guarded() throws IOException {
         return Files.readString(RESOURCES.resolve("guarded-project.txt"));
     }
 
-    private static JUnitProject importInto(Path folder, String runtime, Path project, String librarySource)
-            throws Exception {
+    private static JUnitProject importInto(
+            Path folder, String runtime, Path project, String librarySource, String... options) throws Exception {
         Path classes = folder.resolve("classes");
         Path library = folder.resolve("course-1.0.jar");
         String source = project.resolve(librarySource).toString();
         run("javac", "--release", "8", "-Xlint:-options", "-d", classes.toString(), source);
         run("jar", "--create", "--file", library.toString(), "-C", classes.toString(), ".");
+        Stream<String> command = Stream.of(
+                "new-lab",
+                "bank",
+                "--from",
+                "project",
+                "--dir",
+                "pack",
+                "--runtime",
+                runtime,
+                // One test sleeps for an hour, which needs the virtual clock.
+                "--skip-failing=" + runtime.equals("standard"),
+                "--hidden",
+                "Grading*",
+                "--lib",
+                library.toString());
         Program.Result result = new Program(folder)
-                .run(
-                        "new-lab",
-                        "bank",
-                        "--from",
-                        "project",
-                        "--dir",
-                        "pack",
-                        "--runtime",
-                        runtime,
-                        // One test sleeps for an hour, which needs the virtual clock.
-                        "--skip-failing=" + runtime.equals("standard"),
-                        "--hidden",
-                        "Grading*",
-                        "--lib",
-                        library.toString());
+                .run(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
         assertEquals(0, result.exitCode(), result.out() + result.err());
         return new JUnitProject(project, folder.resolve("pack"), result.out());
     }

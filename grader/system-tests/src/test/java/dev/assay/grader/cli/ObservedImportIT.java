@@ -178,7 +178,8 @@ class ObservedImportIT {
         assertEquals(0, importProject(project, "--update").exitCode());
         assertTrue(studentFails());
 
-        assertEquals(0, importProject(project, "--update", "--data", "answer.txt").exitCode());
+        assertEquals(
+                0, importProject(project, "--update", "--data", "answer.txt").exitCode());
         assertFalse(studentFails());
         assertEquals(Set.of("files/answer.txt", "java/GradingTest.java"), files(hidden));
     }
