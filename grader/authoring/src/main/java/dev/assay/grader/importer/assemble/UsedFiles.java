@@ -192,7 +192,7 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
     }
 
     /** A file can be both a resource and a working file, so what is known of one key applies to the other. */
-    private List<String> openedOnlyByTests(SortedMap<String, Path> files, EarlierImport earlier) {
+    private List<String> openedOnlyByTests(Map<String, Path> files, EarlierImport earlier) {
         if (opened.isEmpty()) {
             return HiddenParts.recordedFiles(earlier.hiddenFiles());
         }

@@ -89,7 +89,7 @@ public record SafeComments(String rest, List<String> removed) {
             String text = comments.get(i).text();
             boolean hasCode = CODE.matcher(text).find();
             boolean isJavadoc = text.startsWith("/**") || text.lines().allMatch(MARKDOWN_LINE.asMatchPredicate());
-            boolean isSafe = awaitsJavadoc && isJavadoc
+            boolean isSafe = (awaitsJavadoc && isJavadoc)
                     ? isDocumentation(text)
                     : !hasCode && (i < headers || TODO.matcher(text).matches());
             if (!isSafe) {
@@ -155,7 +155,7 @@ public record SafeComments(String rest, List<String> removed) {
                                 || tree instanceof PackageTree) {
                             starts.add((int) parsed.positions().getStartPosition(parsed.unit(), tree));
                         }
-                        return super.scan(tree, unused);
+                        return super.scan(tree, null);
                     }
                 }.scan(parsed.unit(), null));
         return starts;

@@ -84,11 +84,13 @@ final class TrustedMethods {
                     isPredicate(method) ? "assert%s(".formatted(answer ? "False" : "True") : "assertNotEquals(0, ";
             assertion = "%s%s(/* a wrong result */));".formatted(start, shown(method));
         }
-        String text = "These tests pass if the student's %s always agrees: %s\nAdd a test that rejects this, and they"
-                + " will depend on it:\n    @Test public void rejectsAWrongResult() { %s }\nOr, if the course provides"
-                + " that class, add --supplied %s";
-        return text.formatted(
-                shown(method), tests, assertion, reference.sources().get(method.type()));
+        return """
+                These tests pass if the student's %s always agrees: %s
+                Add a test that rejects this, and they will depend on it:
+                    @Test public void rejectsAWrongResult() { %s }
+                Or, if the course provides that class, add --supplied %s\
+                """.formatted(
+                        shown(method), tests, assertion, reference.sources().get(method.type()));
     }
 
     /** A call of a class's first constructor, with values that count up from {@code first}. */
