@@ -126,15 +126,15 @@ class ProjectLayoutTest {
 
     @Test
     void testsInAMavenModuleOfTheirOwnTestTheModuleThatTheyDependOn() throws IOException {
-        write("pom.xml", "<project><modules><module>code</module><module>grading</module></modules></project>");
+        write("pom.xml", "<project><modules><module>code</module><module>testing</module></modules></project>");
         write("code/pom.xml", """
                 <project><artifactId>code</artifactId><build><sourceDirectory>src</sourceDirectory></build></project>""");
-        write("grading/pom.xml", """
-                <project><artifactId>grading</artifactId><build><testSourceDirectory>checks</testSourceDirectory></build>
+        write("testing/pom.xml", """
+                <project><artifactId>testing</artifactId><build><testSourceDirectory>checks</testSourceDirectory></build>
                 <dependencies><dependency><artifactId>code</artifactId></dependency></dependencies></project>""");
         write("code/src/Bag.java", "class Bag { int size() { return 1; } }");
-        write("grading/checks/Checks.java", "class Checks {}");
-        write("grading/checks/BagTest.java", TEST);
+        write("testing/checks/Checks.java", "class Checks {}");
+        write("testing/checks/BagTest.java", TEST);
 
         assertRoles("Bag.java");
     }
