@@ -4,12 +4,13 @@ import dev.assay.grader.importer.description.CaseOptions;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Surefire;
-import dev.assay.grader.importer.files.CommentedCode;
 import dev.assay.grader.importer.files.EarlierImport;
 import dev.assay.grader.importer.files.Globs;
+import dev.assay.grader.importer.files.HiddenNames;
 import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
+import dev.assay.grader.importer.files.SafeComments;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.ProjectSettings;
@@ -18,6 +19,7 @@ import dev.assay.grader.pack.JUnitSources.Source;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -357,7 +359,7 @@ public final class SourceRoles {
                 solution.stream().filter(file -> !stubs.contains(file.source())).toList();
         notes.addAboutSolution(
                 "The project has no starter code, so the skeleton is the solution without method bodies and private"
-                        + " members. Its comments are kept, except for code; review them. Students have to write all of these files. If the course"
+                        + " members. It keeps headers, TODOs and Javadoc; review them. Students have to write all of these files. If the course"
                         + " provides one, repeat the import with --update --supplied NAME: ",
                 emptied.stream().map(file -> file.source().place()).toList());
         List<String> generated = reference.stream()
@@ -369,20 +371,27 @@ public final class SourceRoles {
                     "Warning: students would have to write files that are marked as generated. To provide them, repeat"
                             + " the import with --update --supplied " + String.join(" --supplied ", generated));
         }
-        return withoutCommentedCode(stubs, reference);
+        return withSafeComments(stubs, reference);
     }
 
-    private List<Source> withoutCommentedCode(List<Source> stubs, List<Source> reference) {
+    private List<Source> withSafeComments(List<Source> stubs, List<Source> reference) {
         List<Source> cleaned = new ArrayList<>();
         List<String> places = new ArrayList<>();
         for (Source stub : stubs) {
-            CommentedCode comments = CommentedCode.in(stub.text());
-            List<Integer> lines = comments.linesIn(reference.get(cleaned.size()).text());
-            lines.forEach(line -> places.add(stub.place() + ":" + line));
+            SafeComments comments = SafeComments.in(stub.text());
+            Source original = reference.get(cleaned.size());
+            comments.linesIn(original.text()).forEach(line -> places.add(stub.place() + ":" + line));
             cleaned.add(new Source(stub.path(), stub.place(), comments.rest()));
+            if (stub.equals(original)) {
+                // Students need not write a file that equals the solution's, so the lab's copy of it changes too.
+                JavaFile given = new JavaFile(stub.place(), comments.rest());
+                solution = solution.stream()
+                        .map(file -> file.source().equals(original) ? given : file)
+                        .toList();
+            }
         }
         if (!places.isEmpty()) {
-            notes.add("Commented-out code was removed from the skeleton, because it may show a solution: "
+            notes.add("These comments were removed from the skeleton, because they may show the solution: "
                     + String.join(", ", places));
         }
         return cleaned;
@@ -416,8 +425,9 @@ public final class SourceRoles {
                 .filter(file -> !published.select(file) && earlier.hid(file).isEmpty())
                 .filter(file -> !JavaFile.usedBy(List.of(file), invisible).isEmpty())
                 .toList();
-        List<JavaFile> secret = concat(
+        List<JavaFile> chosen = concat(
                 concat(invisible, dependent), all.stream().filter(globs::select).toList());
+        List<JavaFile> secret = concat(chosen, hiddenByName(all, chosen, published));
         List<JavaFile> openTests = JavaFile.without(tests, secret);
         List<JavaFile> openHelpers = JavaFile.usedBy(openTests, JavaFile.without(all, openTests));
         List<JavaFile> leaked = JavaFile.without(openHelpers, annotation).stream()
@@ -437,6 +447,28 @@ public final class SourceRoles {
         return new Split(
                 new JUnitSources.Tests(JavaFile.sources(open), new TreeMap<>()),
                 new JUnitSources.Tests(JavaFile.sources(hidden), new TreeMap<>()));
+    }
+
+    /** The other files whose names say that they are hidden, and the tests that cannot be compiled without them. */
+    private List<JavaFile> hiddenByName(List<JavaFile> all, List<JavaFile> hidden, Globs published) {
+        HiddenNames names = new HiddenNames(solution);
+        List<JavaFile> undecided = JavaFile.without(all, hidden).stream()
+                .filter(file -> !published.select(file) && !earlier.published(file))
+                .toList();
+        List<JavaFile> named = undecided.stream()
+                .filter(file -> names.select(file.source().place()))
+                .toList();
+        List<JavaFile> users = JavaFile.without(undecided, named).stream()
+                .filter(file -> tests.contains(file) && !named.isEmpty())
+                .filter(file -> !Collections.disjoint(JavaFile.usedBy(List.of(file), all), named))
+                .toList();
+        if (!named.isEmpty()) {
+            notes.addCause("Hidden, because their names say so; --public GLOB publishes them: " + Notes.places(named));
+        }
+        if (!users.isEmpty()) {
+            notes.addCause("Hidden, because they use those files: " + Notes.places(users));
+        }
+        return concat(named, users);
     }
 
     private static void requireDistinct(List<JavaFile> files) {

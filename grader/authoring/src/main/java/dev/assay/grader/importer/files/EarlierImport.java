@@ -1,6 +1,7 @@
 package dev.assay.grader.importer.files;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.HiddenParts;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
@@ -15,7 +16,7 @@ import java.util.Set;
 /**
  * The decisions that {@code --update} keeps.
  *
- * @param isHidden by test class or by the path of a resource
+ * @param isHidden by test class, or by the path of a resource or of a source of the tests
  * @param supplied paths of the course's own sources
  * @param hiddenFiles the resources of the hidden tests
  */
@@ -30,6 +31,8 @@ public record EarlierImport(Map<String, Boolean> isHidden, List<String> supplied
         Map<String, Boolean> isHidden = new HashMap<>();
         sources.publicTests().resources().keySet().forEach(path -> isHidden.put(path, false));
         sources.hiddenTests().resources().keySet().forEach(path -> isHidden.put(path, true));
+        sources.publicTests().sources().forEach(source -> isHidden.put(source.path(), false));
+        sources.hiddenTests().sources().forEach(source -> isHidden.put(source.path(), true));
         manifest.tests()
                 .forEach(test ->
                         isHidden.merge(test.type().replaceFirst("[$/].*", ""), test.isHidden(), Boolean::logicalOr));
@@ -41,12 +44,17 @@ public record EarlierImport(Map<String, Boolean> isHidden, List<String> supplied
     public boolean hidOtherThan(Set<String> keys) {
         return hiddenFiles.keySet().stream()
                 .filter(key -> !key.startsWith(JUnitSources.CASES) && !key.endsWith("/" + ExaminationOrder.FOLDER_MARK))
-                .anyMatch(key -> !keys.contains(key));
+                .anyMatch(key -> !keys.contains(key) && !key.equals(HiddenParts.FILE_RECORD));
     }
 
     /** Whether a hidden file had these contents, and they are not empty. */
     public boolean hid(byte[] contents) {
         return contents.length > 0 && hiddenFiles.values().stream().anyMatch(old -> Arrays.equals(old, contents));
+    }
+
+    /** Whether students already get this test or helper. */
+    public boolean published(JavaFile file) {
+        return !hid(file).orElse(isHidden.getOrDefault(file.source().path(), true));
     }
 
     /** Whether a file's tests were hidden; empty if they are new. */

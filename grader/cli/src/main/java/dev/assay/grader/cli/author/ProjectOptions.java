@@ -49,7 +49,8 @@ final class ProjectOptions {
             paramLabel = "GLOB",
             description =
                     "Hide the test files and resources that match, such as \"*Grading*\" or \"secret/**\". You can"
-                            + " repeat the option. Files with @GradedTest are hidden by default.")
+                            + " repeat the option. Files with @GradedTest, or with hidden, secret or grading in their names,"
+                            + " are hidden by default.")
     private List<String> hidden = List.of();
 
     @Option(
@@ -90,7 +91,7 @@ final class ProjectOptions {
             names = "--public",
             paramLabel = "GLOB",
             description =
-                    "Publish these test files although they have @GradedTest, or were hidden before --update. You can repeat the option.")
+                    "Publish these test files although they have @GradedTest, a name that says hidden, secret or grading, or code of the solution, or were hidden before --update. You can repeat the option.")
     private List<String> published = List.of();
 
     @Option(
@@ -98,7 +99,8 @@ final class ProjectOptions {
             paramLabel = "GLOB",
             description =
                     "Add the data files that match, although your solution does not open them. They are hidden unless a"
-                            + " public test reads in their folder. You can repeat the option.")
+                            + " public test reads in their folder. Student code may also open a matching hidden file"
+                            + " of the tests. You can repeat the option.")
     private List<String> data = List.of();
 
     @Option(
