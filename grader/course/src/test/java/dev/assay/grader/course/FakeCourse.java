@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
 import dev.assay.grader.course.model.Attempt;
@@ -15,6 +16,7 @@ import dev.assay.grader.course.model.LateRule;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Reading;
+import dev.assay.grader.course.model.Snapshot;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.model.StoredScore;
@@ -56,6 +58,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -76,6 +79,9 @@ public final class FakeCourse implements AutoCloseable {
     public final List<String> remarks = new ArrayList<>();
     Optional<ZoneId> zone = Optional.empty();
     Policy policy = policy(Policy.Attempts.BEST, DUE);
+
+    /** Gives the time at which a term is calculated; empty for the real one. */
+    public Optional<Supplier<Instant>> clock = Optional.empty();
 
     /** The score of a submission whose sources do not state one. */
     ToIntFunction<Upload> otherwise = delivery -> 0;
@@ -312,8 +318,25 @@ public final class FakeCourse implements AutoCloseable {
 
     public Term term() {
         return book.ledger().course().isPresent()
-                ? Term.of(book.ledger(), List.of(LAB))
+                ? Term.of(clock.map(time -> ledgerAt(time.get())).orElseGet(book::ledger), List.of(LAB))
                 : new Term(book.ledger(), policy, "policy.json", List.of(LAB));
+    }
+
+    private Ledger ledgerAt(Instant time) {
+        Snapshot stored = store.snapshot();
+        return new Ledger(new Snapshot(
+                stored.history(),
+                stored.revisions(),
+                stored.origins(),
+                stored.course(),
+                stored.rubrics(),
+                stored.settings(),
+                stored.students(),
+                stored.runs(),
+                stored.facts(),
+                stored.labs(),
+                stored.releases(),
+                time));
     }
 
     /** The final grades of a lab, as "{ada=100, bo=-}". */

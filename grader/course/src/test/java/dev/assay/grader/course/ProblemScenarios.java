@@ -366,6 +366,11 @@ record ProblemScenarios(FakeCourse course) {
                     update();
                     edit("2020-10-09 23:59", "2020-10-08 23:59");
                 };
+            case DoubtReason.UNREAD_AT_DEADLINE ->
+                () -> {
+                    update(ROSTER + ", 'github': {'organization': 'uni'}", "");
+                    course.store.history().record("kv", Setting.GITHUB_READ, "2020-10-09T12:00:00Z");
+                };
             case DoubtReason.BEHIND_UPSTREAM -> () -> finding(CloneFinding.Kind.UPSTREAM, "newer");
             case DoubtReason.UNCOMMITTED_EDITS -> () -> finding(CloneFinding.Kind.UNCOMMITTED, "edited");
             case DoubtReason.SHALLOW_CLONE -> () -> finding(CloneFinding.Kind.SHALLOW, "");

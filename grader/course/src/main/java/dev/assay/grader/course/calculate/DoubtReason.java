@@ -116,6 +116,11 @@ public enum DoubtReason implements ProblemReason {
             "an attempt that could count looks late, but GitHub had no record of its push; check the"
                     + " repository's Activity page, and run `assay class retime` or accept the problem",
             PushDoubts::unrecorded),
+    UNREAD_AT_DEADLINE(
+            Kind.STALE,
+            "GitHub was last read before the student's deadline, so punctual pushes may be missing; run the workflow and"
+                    + " `./database pull`, or `assay class update --github`",
+            PushDoubts::unreadAtDeadline),
     NO_TIME(
             Kind.INCOMPLETE,
             "no submission time, so no late penalty applies; set the time with a worksheet, a roster with a"

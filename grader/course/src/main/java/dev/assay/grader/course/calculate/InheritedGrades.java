@@ -71,7 +71,7 @@ final class InheritedGrades {
     /** The first update examines the stored clones and pushes for what version 0.11.0 did not look for. */
     private boolean isFoundInOldData(OpenDoubt doubt, Release release) {
         boolean isSought = switch (doubt.reason()) {
-            case LOWERED_SCORE, LOWERED_GRADE, CPU_TIME, FORBIDDEN_CALL -> false;
+            case LOWERED_SCORE, LOWERED_GRADE, CPU_TIME, FORBIDDEN_CALL, UNREAD_AT_DEADLINE -> false;
             case ONLY_OTHER_BRANCH, LATE_MERGE -> true;
             default -> isNew(doubt);
         };
@@ -109,6 +109,7 @@ final class InheritedGrades {
                     TOO_MANY_COMMITS,
                     TOO_MANY_ATTEMPTS,
                     UNREAD_HISTORY,
+                    UNREAD_AT_DEADLINE,
                     LOWERED_GRADE -> true;
             default -> false;
         };

@@ -4,7 +4,10 @@ import dev.assay.grader.course.calculate.ledger.PushHistory;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Push;
+import dev.assay.grader.course.model.Setting;
+import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Submission;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +23,18 @@ final class PushDoubts {
 
     static Stream<Doubt> unrecorded(Inquiry grade) {
         return ifOnTime(grade, push -> !push.isRecorded(), "", PushDoubts::commitEvidence);
+    }
+
+    /** If the last attempt counts, an unread push can also lower the grade. */
+    static Stream<Doubt> unreadAtDeadline(Inquiry grade) {
+        return grade.ledger().setting(grade.labId(), Setting.GITHUB_READ).map(Instant::parse).stream()
+                .filter(read -> grade.mark().lab().github().isPresent()
+                        && !grade.isLate(read)
+                        && grade.isLate(grade.ledger().now()))
+                .flatMap(read -> Stream.of(Doubt.FULL_SCORE, StoredScore.assumed(0))
+                        .map(score -> grade.hypothetical(
+                                "", grade.punctual(grade.ledger().now()), score))
+                        .map(push -> new Doubt("", Evidence.of(read), new Alternative.MoreAttempts(List.of(push)))));
     }
 
     /** States for some of the late pushes that they may have been on time. */

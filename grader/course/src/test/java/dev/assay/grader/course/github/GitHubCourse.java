@@ -44,6 +44,7 @@ final class GitHubCourse implements AutoCloseable {
     GitHubCourse(Path folder, String place, SimulatedGitHub github) throws Exception {
         this.github = github;
         course = FakeCourse.in(folder, place);
+        course.clock = Optional.of(() -> github.now);
         if (github.repositories.isEmpty()) {
             github.create("kv-template", "template-0");
         }
