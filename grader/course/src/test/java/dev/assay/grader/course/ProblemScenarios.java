@@ -375,7 +375,7 @@ record ProblemScenarios(FakeCourse course) {
             case DoubtReason.UNCOMMITTED_EDITS -> () -> finding(CloneFinding.Kind.UNCOMMITTED, "edited");
             case DoubtReason.SHALLOW_CLONE -> () -> finding(CloneFinding.Kind.SHALLOW, "");
             case DoubtReason.TOO_MANY_COMMITS -> () -> finding(CloneFinding.Kind.TOO_MANY_COMMITS, "");
-            case DoubtReason.TOO_MANY_ATTEMPTS -> () -> finding(CloneFinding.Kind.TOO_MANY_ATTEMPTS, "");
+            case DoubtReason.TOO_MANY_ATTEMPTS -> () -> finding(CloneFinding.Kind.TOO_MANY_ATTEMPTS, "older");
             case DoubtReason.UNREAD_HISTORY -> () -> finding(CloneFinding.Kind.UNREADABLE, "");
             case ProblemType.ATTEMPT_AFTER_REPAIR, DoubtReason.REPAIR_READ_AGAIN ->
                 () -> {

@@ -36,7 +36,7 @@ public final class HiddenNames {
     /** Whether the name of a file, or of a folder on its path from the project, says that it is hidden. */
     public boolean select(String path) {
         String folder = folder(path);
-        // Tests lie in the solution's packages, so those excuse a folder. They do not excuse a file's own name.
+        // Tests are in the solution's packages, so those excuse a folder. They do not excuse a file's own name.
         Stream<String> inFolders = words(folder).filter(word -> !ofPackages.contains(word));
         return Stream.concat(inFolders, words(path.substring(folder.length())))
                 .anyMatch(word -> !ofClasses.contains(word));

@@ -48,6 +48,19 @@ sealed interface Alternative {
         }
     }
 
+    /** Other sources may be meant in place of an attempt's, whether their score is higher or lower. */
+    record Replaced(Attempt attempt, StoredScore score) implements Alternative {
+        @Override
+        public StudentTerm applyTo(StudentTerm term, String labId) {
+            return term.replacing(labId, attempt, one -> one.withScore(score));
+        }
+
+        @Override
+        public boolean favorsStudent() {
+            return score.score() > attempt.score().score();
+        }
+    }
+
     /** An attempt may have been submitted at another time. */
     record OtherTime(Attempt attempt, Instant time) implements Alternative {
         @Override

@@ -70,8 +70,29 @@ final class CloneDoubts {
                         .awaiting(untried));
     }
 
-    /** Version 0.11.0 stored such edits as an attempt, which stays until staff withdraw it. */
     static Stream<Doubt> uncommitted(Inquiry grade) {
+        return Stream.concat(
+                editsBesideCommits(grade),
+                findings(grade, CloneFinding.Kind.COMMITTED).flatMap(commit -> editsInRow(grade, commit)));
+    }
+
+    /** A roster's row may name a student's upload, whose files count, or a clone, whose commit does. */
+    private static Stream<Doubt> editsInRow(Inquiry grade, Found commit) {
+        Optional<StoredScore> tried = grade.tried(commit.sources());
+        return grade.attempts().stream()
+                .filter(one -> one.digest().equals(commit.finding().name())
+                        && one.repair().isEmpty())
+                .flatMap(one -> tried.map(Stream::of)
+                        .orElseGet(() -> Stream.of(Doubt.FULL_SCORE, StoredScore.assumed(0)))
+                        .map(score -> new Doubt(
+                                        "the edits count, because a row names the folder",
+                                        Evidence.of(one.digest()),
+                                        new Alternative.Replaced(one, score))
+                                .awaiting(tried.isEmpty() ? List.of(commit.sources()) : List.of())));
+    }
+
+    /** Version 0.11.0 stored such edits as an attempt, which stays until staff withdraw it. */
+    private static Stream<Doubt> editsBesideCommits(Inquiry grade) {
         return findings(grade, CloneFinding.Kind.UNCOMMITTED).flatMap(edits -> {
             Evidence evidence = Evidence.of(edits.finding().sources());
             List<Attempt> stored = edits.copies(grade).stream()
@@ -99,15 +120,17 @@ final class CloneDoubts {
         return unread(grade, CloneFinding.Kind.UNREADABLE);
     }
 
+    /** An earlier run may have read the commits that this one has left out. */
     static Stream<Doubt> tooManyAttempts(Inquiry grade) {
         return findings(grade, CloneFinding.Kind.TOO_MANY_ATTEMPTS)
-                .map(one ->
-                        unreadWork(grade, one.finding(), one.finding().time()).assumed());
+                .filter(one -> one.copies(grade).isEmpty())
+                .limit(1)
+                .map(one -> unreadWork(grade, one.finding(), one.finding().time()));
     }
 
     /**
-     * The first attempt that was read may be older than its commit, and a better one may have preceded it. That attempt
-     * does not supersede the unread work, because a clone of depth 1 would then never be in doubt.
+     * The first attempt that was read may be older than its commit, and a better one may have preceded it. Later commits
+     * do not supersede the unread work, unless an earlier run has read some of that history.
      */
     private static Stream<Doubt> unread(Inquiry grade, CloneFinding.Kind kind) {
         Stream<Doubt> times = grade.attempts().stream()
@@ -121,9 +144,14 @@ final class CloneDoubts {
         Stream<Doubt> work = findings(grade, kind)
                 .map(Found::finding)
                 .filter(finding -> finding.sources().isEmpty())
-                .map(finding -> grade.isLate(finding.time())
-                        ? unreadWork(grade, finding, grade.punctual(finding.time()))
-                        : unreadWork(grade, finding, finding.time()).assumed());
+                .map(finding -> {
+                    Doubt doubt = unreadWork(grade, finding, grade.punctual(finding.time()));
+                    boolean wasRead = grade.attempts().stream()
+                            .anyMatch(one -> one.storedAt()
+                                    .filter(finding.time()::isAfter)
+                                    .isPresent());
+                    return wasRead && !grade.isLate(finding.time()) ? doubt.assumed() : doubt;
+                });
         return Stream.concat(times, work);
     }
 

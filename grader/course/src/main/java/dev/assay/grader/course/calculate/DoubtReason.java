@@ -60,8 +60,9 @@ public enum DoubtReason implements ProblemReason {
             BranchDoubts::onlyWork),
     OTHER_BRANCH(
             Kind.INCOMPLETE,
-            "work on a branch that is not graded; it counts once it is merged into the default branch, so have"
-                    + " the student merge it and use `assay class retime` if that is late, or accept the problem",
+            "work on a branch that is not graded; it counts once it is merged into the default branch, or"
+                    + " checked out in a clone; use `assay class retime` if a merge is late, or accept the problem to"
+                    + " keep the grades",
             BranchDoubts::betterWork),
     LATE_MERGE(
             Kind.IMPLAUSIBLE,
@@ -70,14 +71,15 @@ public enum DoubtReason implements ProblemReason {
             BranchDoubts::lateMerge),
     BEHIND_UPSTREAM(
             Kind.STALE,
-            "a clone lacks commits that it has fetched from the student's repository; run `git pull` in it and"
-                    + " read the submissions again, or accept the problem",
+            "a clone lacks commits that it has fetched from the student's repository; run `git pull` in it, or"
+                    + " `git reset --hard @{upstream}` after a force push, and read the submissions again, or accept the"
+                    + " problem",
             CloneDoubts::behindUpstream),
     UNCOMMITTED_EDITS(
             Kind.CONFLICTING,
-            "the files in a clone differ from its last commit, and only commits count; discard the edits with"
-                    + " `git stash --include-untracked`, put them into a copy from `assay class update --repair"
-                    + " LAB/STUDENT`, or accept the problem",
+            "the files in a clone differ from its last commit; to grade the commit, discard the edits with `git"
+                    + " stash --include-untracked`; to grade the edits, put them into a copy from `assay class update"
+                    + " --repair LAB/STUDENT`; or accept the problem to keep the grades",
             CloneDoubts::uncommitted),
     SHALLOW_CLONE(
             Kind.INCOMPLETE,
@@ -139,8 +141,9 @@ public enum DoubtReason implements ProblemReason {
             TimeDoubts::backdated),
     CHANGED_UPLOAD(
             Kind.IMPLAUSIBLE,
-            "the code has changed, but its row has kept its time; fix the time or use `assay class retime` if"
-                    + " this is a resubmission, or else accept the problem",
+            "the code has changed, but its row has kept its time; if this is a resubmission, restore the"
+                    + " earlier files, and give the new ones their own path and a row with their time, or else accept the"
+                    + " problem",
             TimeDoubts::replacedUpload),
     EARLIER_THAN_CANVAS(
             Kind.STALE,

@@ -81,6 +81,12 @@ public final class OpenDoubts {
                 .toList();
     }
 
+    /** Whether such an attempt ran in a runtime that counts instructions, where a lab cannot allow further classes. */
+    public boolean haveFixedAllowList() {
+        return with(DoubtReason.FORBIDDEN_CALL)
+                .anyMatch(one -> one.subject().orElseThrow().score().isMetered());
+    }
+
     /**
      * The attempts with an open {@link DoubtReason#LOWERED_SCORE}, each with its earlier points in hundredths. Falls from
      * before the upgrade are included only if no other is open, because staff have been told about the others.

@@ -1,7 +1,9 @@
 package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Release;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.people.Account;
@@ -106,6 +108,8 @@ final class ReleasedGrades {
             return Optional.of("the time zone or the order of dates has changed");
         } else if (grade.ledger().isWithdrawn(then.run())) {
             return Optional.of("run %d was withdrawn".formatted(then.run()));
+        } else if (isOverwrittenLate(grade, then)) {
+            return Optional.of("a late upload has overwritten that attempt");
         } else if (!now.items().containsAll(then.items())
                 || then.items().isEmpty() != now.items().isEmpty()) {
             return Optional.of("the lab's items have changed");
@@ -115,6 +119,20 @@ final class ReleasedGrades {
                 .sorted()
                 .findFirst()
                 .map("the lab's entry no longer has %s"::formatted);
+    }
+
+    /** A roster has no memory, so an upload at the same path discards an attempt that should still count. */
+    private static boolean isOverwrittenLate(Inquiry grade, Release.Basis then) {
+        List<Attempt> all = grade.ledger()
+                .submissions(grade.labId())
+                .getOrDefault(grade.mark().student().id(), List.of());
+        return (grade.policy().attempts() == Policy.Attempts.BEST
+                        || grade.mark().isTooLate())
+                && all.stream().noneMatch(one -> digest(one.digest()).equals(then.sources()))
+                && grade.attempts().stream()
+                        .anyMatch(one -> one.stored().line() > 0
+                                && grade.isLate(one.submittedAt())
+                                && digest(one.origin()).equals(then.place()));
     }
 
     /**
@@ -223,6 +241,8 @@ final class ReleasedGrades {
                                 .map(Enum::name)
                                 .orElse(""),
                 mark.attempt().map(one -> one.provenance().firstRun().number()).orElse(0L),
+                digest(mark.attempt().map(Attempt::digest).orElse("")),
+                digest(mark.attempt().map(Attempt::origin).orElse("")),
                 mark.lab().items().stream()
                         .map(item -> digest(item.name() + " " + item.kind()))
                         .collect(Collectors.toCollection(TreeSet::new)),

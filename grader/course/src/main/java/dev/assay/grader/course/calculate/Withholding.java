@@ -94,12 +94,22 @@ final class Withholding {
                     && !cases(problem, mark).isEmpty();
         }
         return reaches(problem, type, mark)
+                || (mark.freeDays() > 0 && isAboutAbsentLab(problem, type, mark))
                 || (type.reach != ProblemType.Reach.POINTS
                         && type.reach != ProblemType.Reach.LAB_POINTS
                         && needsFreeDays(mark)
                         && byStudent.get(mark.student().id()).stream()
                                 .takeWhile(other -> !other.labId().equals(mark.labId()))
                                 .anyMatch(earlier -> reaches(problem, type, earlier)));
+    }
+
+    /** An earlier lab without any grades, because it is unread or no longer listed, has not spent its free days. */
+    private boolean isAboutAbsentLab(Problem problem, ProblemType type, Mark mark) {
+        return type.reach == ProblemType.Reach.LAB_ATTEMPTS
+                && byStudent.get(mark.student().id()).stream()
+                        .noneMatch(one -> one.labId().equals(problem.labId()))
+                && (type == ProblemType.RENAMED_ASSIGNMENT
+                        || policy.dueOrNever(problem.labId()).isBefore(policy.dueOrNever(mark.labId())));
     }
 
     private boolean needsFreeDays(Mark mark) {

@@ -21,7 +21,9 @@ public record CloneFinding(Kind kind, String sources, Instant time, String name)
         UPSTREAM,
         /** The files in the working tree, with the time of the last commit. */
         UNCOMMITTED,
-        /** Commits from this time on were left out, because the clone has too many attempts. */
+        /** The last commit of a clone whose edited files a roster's row names. The name is the digest of those files. */
+        COMMITTED,
+        /** A commit that was left out, because the clone has too many attempts. */
         TOO_MANY_ATTEMPTS,
         /**
          * The clone lacks the commits before this time. For this kind and the following ones, a finding with sources

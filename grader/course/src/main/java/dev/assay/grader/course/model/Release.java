@@ -31,6 +31,8 @@ public record Release(
      * @param group a digest of the members of the student's group
      * @param clock the course's time zone and order of dates
      * @param run the first run that delivered the attempt that counts; 0 if none counts
+     * @param sources a digest of that attempt's sources
+     * @param place a digest of its path
      * @param items the declarations of the rubric's items
      * @param inputs which of {@code submissions} and {@code rubric} the course file names
      */
@@ -40,6 +42,8 @@ public record Release(
             String group,
             String clock,
             long run,
+            String sources,
+            String place,
             Set<String> items,
             Set<String> inputs) {}
 

@@ -35,10 +35,15 @@ public final class ForbiddenCalls {
             lines.add("After editing labs/%s/lab.json in the lab's pack, regrade: %s"
                     .formatted(lab.id(), regradeCommand));
         }
+        if (term.doubts(labId).haveFixedAllowList()) {
+            lines.add(
+                    "This lab's runtime has a fixed list of allowed classes. To allow others, import the lab again with"
+                            + " --update --runtime standard, and regrade: " + regradeCommand);
+        }
         return lines.stream().map(Wording::oneLine).toList();
     }
 
-    /** One line for each forbidden call that tests reached in a lab's counted attempts, where that is never a problem. */
+    /** One line for each forbidden call that tests reached in a lab's counted attempts, where no problem lists the classes. */
     public static List<String> of(Gradebook book, Term term, String labId) {
         ForbiddenCalls calls = new ForbiddenCalls();
         term.marks().stream()
@@ -46,7 +51,7 @@ public final class ForbiddenCalls {
                 .flatMap(mark -> mark.attempt().stream())
                 .filter(attempt -> areIn(attempt.score()))
                 .filter(attempt ->
-                        !attempt.score().isImported() || ScoreDoubts.predatesChecks(book.ledger(), labId, attempt))
+                        attempt.score().isMetered() || ScoreDoubts.predatesChecks(book.ledger(), labId, attempt))
                 .forEach(attempt -> calls.add(
                         attempt.student().id(), ScoreJson.read(book.store().scoreJson(attempt.grade()))));
         return calls.lines();

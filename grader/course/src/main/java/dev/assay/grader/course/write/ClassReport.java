@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 public final class ClassReport {
     private static final int BINS = 10;
     private static final int MOST_CLUSTERS = 12;
-    private static final int DEAREST = 5;
+    private static final int MAX_COSTLIEST = 5;
     private static final int MOST_WAYS = 3;
     private static final int MOST_PAIRS = 20;
     private static final int MOST_CHARS = 300;
@@ -127,7 +127,7 @@ public final class ClassReport {
         page.put(
                 "morePairs",
                 omitted(similarity.map(one -> one.pairs().size()).orElse(0), MOST_PAIRS, "less similar pair"));
-        page.put("dearestCount", DEAREST);
+        page.put("costliestCount", MAX_COSTLIEST);
         page.put("copies", copies(compared));
         page.put("solutionFiles", matches.stream().map(this::solutionFiles).toList());
         page.put("isCompared", similarity.isPresent());
@@ -419,7 +419,7 @@ public final class ClassReport {
                 .filter(attempt -> attempt.score().isMetered() && attempt.grade().cost().fuel() > 0)
                 .sorted(Comparator.comparingLong((Attempt attempt) -> -attempt.grade().cost().fuel())
                         .thenComparing(attempt -> attempt.student().id()))
-                .limit(DEAREST)
+                .limit(MAX_COSTLIEST)
                 .map(attempt -> Map.<String, Object>of(
                         "student", names.getOrDefault(attempt.student().id(), "?"),
                         "steps", String.format(Locale.ROOT, "%,d", attempt.grade().cost().fuel() / 1_000_000),

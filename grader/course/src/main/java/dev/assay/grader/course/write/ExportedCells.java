@@ -121,7 +121,7 @@ public final class ExportedCells {
     private Optional<String> whyKept(Mark mark, String before, String now, Author author, Set<String> values) {
         String pair =
                 ":%s:%s".formatted(URLEncoder.encode(normalized(before), StandardCharsets.UTF_8), normalized(now));
-        // Whoever excused the student, or graded what Assay could not, knows more than Assay.
+        // Staff who excused the student, or graded what Assay could not, know more than Assay.
         boolean needsName =
                 mark.isMissing() || mark.isZeroByDefault() || normalized(before).equals(EXCUSED);
         choices.of(mark.student().id(), needsName).ifPresent(choice -> {

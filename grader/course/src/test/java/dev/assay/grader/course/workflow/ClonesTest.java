@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a clone holds besides its commits, and what it lacks. */
 @Tag("slow")
@@ -95,6 +97,35 @@ class ClonesTest {
                         .toList());
 
         expect("100");
+    }
+
+    @Test
+    void omittedAttemptsAreInDoubtUnlessAnEarlierUpdateHasReadThem() throws Exception {
+        List<ScriptedCourse.Version> all = IntStream.rangeClosed(0, 102)
+                .mapToObj(i -> version("75", i - 200, false))
+                .toList();
+        course.repository("clones/kv-bo", "bo", all);
+        course.git("clones/kv-bo", "", "checkout", "-q", "-b", "old", "HEAD~98");
+        course.repository(CLONE, "ada", all);
+        course.update();
+        course.git("clones/kv-bo", "", "checkout", "-q", "main");
+
+        expect("withheld", DoubtReason.TOO_MANY_ATTEMPTS);
+        assertEquals("75", course.exported().get("bo"), course.output::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 50, withheld", "50, 100, withheld", "75, 75, 75"})
+    void anEditedCloneInAListIsInDoubtIfItsCommitScoresOtherwise(String commit, String edit, String grade)
+            throws Exception {
+        course.repository(CLONE, "ada", List.of(version(commit, -20, false)));
+        course.write(
+                CLONE + "/" + ScriptedCourse.SOURCE, version(edit, 0, false).text("staff"));
+        course.write("list.csv", "student,path,submitted_at\nada,%s,2020-10-09 12:00\n".formatted(CLONE));
+        course.configure("", ", 'submissions': 'list.csv'");
+        course.update();
+
+        assertEquals(grade, course.exported().get("ada"), course.output::toString);
     }
 
     @Test

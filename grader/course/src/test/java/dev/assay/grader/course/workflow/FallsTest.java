@@ -129,6 +129,20 @@ class FallsTest {
     }
 
     @Test
+    void aLateUploadThatOverwritesTheBestAttemptIsAFall() throws Exception {
+        edit("last", "best");
+        Instant punctual = ScriptedCourse.DUE.minusSeconds(3600);
+        course.write(
+                "uploads/ada/%d/%s".formatted(punctual.getEpochSecond(), ScriptedCourse.SOURCE),
+                new ScriptedCourse.Version("50", punctual, false).text("ada"));
+        expect("{ada=withheld, bo=67.5, cy=100}");
+
+        course.write("list.csv", rows.replace(punctual.toString(), "2020-10-10T12:00:00Z"));
+        expect("{ada=withheld, bo=67.5, cy=100}");
+        assertTrue(course.output.toString().contains("(45 now, up to 100)"), course.output::toString);
+    }
+
+    @Test
     void anotherScaleIsNoFall() throws Exception {
         course.configure("'attempts': 'last',", LIST + ", 'maxPoints': 7");
 

@@ -63,9 +63,9 @@ final class CloneReadings {
     boolean mayHaveHad(Run run, Submission row) {
         Instant time = row.submittedAt().orElse(Instant.MAX);
         return in(run, row.account()).anyMatch(finding -> switch (finding.kind()) {
-            case BRANCH, UPSTREAM -> finding.sources().equals(row.digest());
+            case BRANCH, UPSTREAM, COMMITTED, TOO_MANY_ATTEMPTS ->
+                finding.sources().equals(row.digest());
             case UNCOMMITTED -> false;
-            case TOO_MANY_ATTEMPTS -> !time.isBefore(finding.time());
             case SHALLOW, TOO_MANY_COMMITS, UNREADABLE -> !time.isAfter(finding.time());
         });
     }

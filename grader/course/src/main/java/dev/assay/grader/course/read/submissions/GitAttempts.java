@@ -93,6 +93,14 @@ final class GitAttempts {
             return List.of(attempt(row, last.path(), Optional.of(last.committedAt()), commits.size() - 1));
         }
         findBranches(row, revision, history.get());
+        if (!isRevision) {
+            digest(row.path())
+                    .filter(files -> commits.getLast()
+                            .digest()
+                            .filter(committed -> !committed.equals(files))
+                            .isPresent())
+                    .ifPresent(files -> addSources(row, CloneFinding.Kind.COMMITTED, commits.getLast(), files));
+        }
         return isOneAttempt ? List.of(row) : attempts(row, history.get());
     }
 
@@ -134,16 +142,14 @@ final class GitAttempts {
                 .filter(commit -> commit.digest().isPresent() || commit.equals(all.getLast()))
                 .toList();
         Set<SourceHistory.Commit> kept = latestAndPunctual(readable, options.maxCommits());
-        for (int i = 0; i < readable.size(); i++) {
-            if (!kept.contains(readable.get(i)) && (i == 0 || kept.contains(readable.get(i - 1)))) {
-                add(
+        readable.stream()
+                .filter(commit -> !kept.contains(commit))
+                .forEach(commit -> add(
                         repository,
                         CloneFinding.Kind.TOO_MANY_ATTEMPTS,
-                        "",
-                        readable.get(i).committedAt(),
-                        "");
-            }
-        }
+                        commit.digest().orElseThrow(),
+                        commit.committedAt(),
+                        ""));
         doubtTime(repository, history, true);
         whyIncomplete(history)
                 .ifPresent(kind -> add(repository, kind, "", all.getFirst().committedAt(), ""));
