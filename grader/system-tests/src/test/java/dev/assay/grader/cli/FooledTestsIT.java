@@ -46,6 +46,20 @@ class FooledTestsIT {
     }
 
     @Test
+    void fooledHiddenTestsAlsoNeedAHiddenTestThatRejectsTheTrick() throws Exception {
+        String hidden = tests(SORTED, SORTED, SORTED, SORTED, "assertFalse(Work.isSorted(new int[] {9, 3}));");
+        JUnitProject.write(
+                folder.resolve("project"),
+                Map.of("src/test/java/HiddenTest.java", hidden.replace("WorkTest", "HiddenTest")));
+
+        Program.Result result = importTests(REJECTS);
+
+        assertEquals(0, result.exitCode(), result.out() + result.err());
+        assertEquals(
+                List.of(2, 2, 2, 2), needs().values().stream().map(List::size).toList(), needs()::toString);
+    }
+
+    @Test
     void withoutSuchATestTheImportStopsAndPrintsOne() throws Exception {
         Map<String, String> remedies = Map.of(
                 SORTED,

@@ -143,7 +143,10 @@ public final class SolutionLeaks {
     }
 
     private static Optional<Leak> leak(String place, String text, List<Secret> secrets) {
+        // A copy may be commented out, or have comments between its statements.
         Map<String, Span> windows = windows(text);
+        windows.putAll(windows(
+                JavaLexer.replace(text, comment -> " ".repeat(comment.text().length()), JavaLexer.Token::text)));
         Set<String> origins = new TreeSet<>();
         Set<String> methods = new HashSet<>();
         List<Span> longest = List.of();

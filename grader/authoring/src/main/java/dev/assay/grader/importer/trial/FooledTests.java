@@ -93,10 +93,19 @@ public final class FooledTests {
         Set<String> failed = new HashSet<>(all);
         failed.removeAll(passed);
         List<String> remedies = new ArrayList<>();
-        fooled.forEach((method, tests) -> rejecting(method, failed, cheat)
-                .ifPresentOrElse(
-                        test -> require(test, tests, method),
-                        () -> remedies.add(trusted.remedy(method, answer, methodsOf(tests)))));
+        fooled.forEach((method, tests) -> {
+            List<Test> needs = rejecting(method, failed, cheat);
+            if (needs.isEmpty()) {
+                remedies.add(trusted.remedy(method, answer, methodsOf(tests)));
+                return;
+            }
+            require(needs.getFirst(), tests, method);
+            Set<String> hidden = lab.tests().stream()
+                    .filter(test -> test.isHidden() && tests.contains(test.id()))
+                    .map(Test::id)
+                    .collect(Collectors.toSet());
+            needs.stream().skip(1).filter(_ -> !hidden.isEmpty()).forEach(need -> require(need, hidden, method));
+        });
         return earnsMost(passed)
                 ? Optional.of("A submission that computes nothing would earn most of the points.\n"
                         + String.join("\n", remedies))
@@ -114,16 +123,24 @@ public final class FooledTests {
         return one -> one.equals(method) || !trusted.isCalled(one) ? Body.KEPT : cheat.apply(one);
     }
 
-    /** An honest student loses the fooled tests with this one, so it should need no other work, and be public. */
-    private Optional<Test> rejecting(Method method, Set<String> failed, Function<Method, Body> cheat) {
+    /**
+     * An honest student loses the fooled tests with the first of these, so it should need no other work, and be public. A
+     * submission can single out a public test, so a hidden one that needs no other work follows, if there is one.
+     */
+    private List<Test> rejecting(Method method, Set<String> failed, Function<Method, Body> cheat) {
         // A test that compares with null or another type would miss the usual lie.
         Body lie = method.isEquals() ? Body.SAME_CLASS : cheat.apply(method);
         Set<String> rejecting = ending(false, failed, one -> one.equals(method) ? lie : Body.KEPT);
         Set<String> simple = ending(true, rejecting, honestIn(method, cheat));
-        return lab.tests().stream()
+        List<Test> ranked = lab.tests().stream()
                 .filter(test -> rejecting.contains(test.id()) && test.needs().isEmpty())
-                .min(Comparator.comparing((Test test) -> !simple.contains(test.id()))
-                        .thenComparing(Test::isHidden));
+                .sorted(Comparator.comparing((Test test) -> !simple.contains(test.id()))
+                        .thenComparing(Test::isHidden))
+                .toList();
+        Stream<Test> hidden = ranked.stream()
+                .filter(test -> test.isHidden() && simple.contains(test.id()))
+                .limit(1);
+        return Stream.concat(ranked.stream().limit(1), hidden).distinct().toList();
     }
 
     /** Adds a need to some tests. A test can only need an earlier one, so that one may have to move. */

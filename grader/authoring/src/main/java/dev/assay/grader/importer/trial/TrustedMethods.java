@@ -86,9 +86,9 @@ final class TrustedMethods {
         }
         return """
                 These tests pass if the student's %s always agrees: %s
-                Add a test that rejects this, and they will depend on it:
+                Add a hidden test that rejects this, and they will depend on it. Give students a public one with other values too:
                     @Test public void rejectsAWrongResult() { %s }
-                Or, if the course provides that class, add --supplied %s\
+                Or, if that class has none of the students' work, add --supplied %s\
                 """.formatted(
                         shown(method), tests, assertion, reference.sources().get(method.type()));
     }

@@ -62,6 +62,17 @@ class SourceReviewTest {
     }
 
     @Test
+    void commentsDoNotHideACopy() {
+        String commented = (LOOP + LOGIC).replace(";", "; // and then the next step\n");
+        JUnitSources copying =
+                lab("class Calc { int count() { " + LOOP + LOGIC + " } }", "int model() { " + commented + " }");
+
+        assertThrows(
+                InvalidLab.class,
+                () -> SolutionLeaks.requireNoneInTests(copying, Optional.empty(), new Globs("--public", List.of())));
+    }
+
+    @Test
     void onlyLombokThatTheTestsNeedIsRefused() {
         String solution = "import lombok.Data;\n@Data class Calc {}";
         assertRefused("delombok", lab(solution, "Calc calc;"));
