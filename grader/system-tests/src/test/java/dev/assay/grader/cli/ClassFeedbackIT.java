@@ -72,6 +72,10 @@ class ClassFeedbackIT {
         try (Stream<Path> traces = Files.list(folder.resolve("returned/students/12/traces"))) {
             assertTrue(traces.anyMatch(file -> !file.getFileName().toString().startsWith("P")));
         }
+
+        Files.writeString(folder.resolve("returned/.assay-grades"), "written by an update");
+        Program.Result kept = new Program(folder).run((full + " --student 13").split(" "));
+        assertTrue(kept.exitCode() == 2 && kept.err().contains("the whole class's feedback"), kept.err());
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.workflow.FeedbackFolder;
 import dev.assay.grader.course.write.SkippedStudents;
 import dev.assay.grader.course.write.feedback.ClassFeedback;
 import dev.assay.grader.course.write.feedback.FullFeedback;
@@ -95,6 +96,10 @@ final class ClassFeedbackCommand extends LabCommand {
         Optional<String> objection = folder.objection();
         if (objection.isPresent()) {
             throw usage("--out: " + objection.get());
+        }
+        if (!only.isEmpty() && FeedbackFolder.isKeptByUpdate(out)) {
+            throw usage("--out %s has the whole class's feedback, which --student would remove; name another folder"
+                    .formatted(out));
         }
         Installation program = program();
         try (Gradebook grades = store.openGraded()) {

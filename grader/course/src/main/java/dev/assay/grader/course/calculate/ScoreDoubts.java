@@ -10,6 +10,8 @@ import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.UnreadTests;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.RefusedClass;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +23,8 @@ import java.util.stream.Stream;
 
 /** Reads the doubts about scores that correct code can get: from limits, from the allow-list, and from a regrade. */
 public final class ScoreDoubts {
+    private static final int MAX_MESSAGE_CHARS = 200;
+
     private ScoreDoubts() {}
 
     static Stream<Doubt> machineLimit(Inquiry grade) {
@@ -53,7 +57,7 @@ public final class ScoreDoubts {
                                     .distinct()
                                     .collect(Collectors.joining(", "));
                             return new Doubt(
-                                            classes.isEmpty() ? "see the student's report" : classes,
+                                            classes.isEmpty() ? firstRefusal(score) : classes,
                                             Evidence.of(one.graded().digest()),
                                             new Alternative.OtherScore(
                                                     one,
@@ -73,6 +77,15 @@ public final class ScoreDoubts {
                 .filter(one -> one.tests().stream().anyMatch(StoredScore.Test::wasRefused))
                 .max(Comparator.comparingInt(one -> one.withoutRefusals().score()))
                 .filter(StoredScore::isImported);
+    }
+
+    private static String firstRefusal(StoredScore score) {
+        return score.tests().stream()
+                .filter(StoredScore.Test::wasRefused)
+                .flatMap(test -> test.message().stream()
+                        .map(text -> test.id() + ": " + PrintableText.line(Wording.firstLine(text), MAX_MESSAGE_CHARS)))
+                .findFirst()
+                .orElse("see the student's report");
     }
 
     /** Whether a version that did not withhold grades for forbidden calls has stored an attempt's graded sources. */

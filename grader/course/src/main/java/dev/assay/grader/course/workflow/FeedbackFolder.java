@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Keeps {@code feedback/LAB} in the course folder in step with the grades. */
-record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
+public record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
     /** Written last. It holds a digest of everything that the feedback depends on. */
     private static final String STAMP = ".assay-grades";
 
@@ -45,6 +45,11 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
         Path top = course.file().resolveSibling("feedback");
         return course.labs().keySet().stream()
                 .anyMatch(id -> Files.exists(top.resolve(id).resolve(STAMP)));
+    }
+
+    /** Whether {@code class update} keeps a folder in step with the grades. */
+    public static boolean isKeptByUpdate(Path folder) {
+        return Files.exists(folder.resolve(STAMP));
     }
 
     /**

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * The values that exports have written into platforms' files, which tells them from what an instructor has entered
- * there. All of a student's values are kept, because only the instructor knows which export was uploaded. Staff's
+ * there. A student's values are kept until a file shows the latest, because only the instructor knows which export was
+ * uploaded. Staff's
  * choices between an entered value and Assay's are kept with them, as {@code CHOICE:ENTERED:ASSAY'S}.
  */
 public final class ExportedCells {
@@ -100,8 +101,8 @@ public final class ExportedCells {
         Set<String> values = values(mark);
         String label = mark.student().label();
         if (normalized(before).equals(normalized(now))) {
-            // The file has Assay's value, so a later edit is a new one.
-            values.removeIf(CHOICE.asMatchPredicate());
+            // The file has Assay's value, so a later edit is a new one, even if it restores an earlier value.
+            values.clear();
         } else if (!before.isEmpty()) {
             Optional<String> whyKept =
                     values.contains(normalized(before)) ? Optional.empty() : whyKept(mark, before, now, author, values);

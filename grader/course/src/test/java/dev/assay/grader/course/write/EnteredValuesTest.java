@@ -85,6 +85,17 @@ final class EnteredValuesTest {
     }
 
     @Test
+    void anEarlierExportedValueIsAnEditOnceThePlatformHasHadTheLatest() throws Exception {
+        submit(ON_TIME, "{}");
+        assertEquals("60", export(""));
+        resubmit(90);
+        assertEquals("90", export("60"));
+        assertEquals("90", export("90"));
+
+        assertEquals("60, needs a choice", export("60"));
+    }
+
+    @Test
     void onlyANameReplacesAnExcusal() throws Exception {
         submit(ON_TIME, "{}");
         assertEquals("Excused, needs a choice", export("Excused", REPLACE_ALL));
