@@ -59,7 +59,11 @@ public final class EmptySolution {
 
     private final Map<ClassDesc, ClassModel> classes = new HashMap<>();
 
-    private EmptySolution(Compiled.Classes reference) {
+    /** How many blank objects a list gets; 0 if lists, optionals and abstract types stay null. */
+    private final int elements;
+
+    private EmptySolution(Compiled.Classes reference, int elements) {
+        this.elements = elements;
         for (byte[] bytes : reference.bytes().values()) {
             ClassModel type = ClassFile.of().parse(bytes);
             classes.put(type.thisClass().asSymbol(), type);
@@ -80,7 +84,17 @@ public final class EmptySolution {
      */
     public static Compiled.Classes of(
             Compiled.Classes reference, List<String> supplied, Function<Method, Body> bodies) {
-        EmptySolution solution = new EmptySolution(reference);
+        return of(reference, supplied, bodies, 0);
+    }
+
+    /**
+     * The same, but an empty method also returns blank objects behind an interface, in an optional or in a list.
+     *
+     * @param elements the length of such a list, at least 1
+     */
+    public static Compiled.Classes of(
+            Compiled.Classes reference, List<String> supplied, Function<Method, Body> bodies, int elements) {
+        EmptySolution solution = new EmptySolution(reference, elements);
         SortedMap<String, byte[]> emptied = new TreeMap<>(reference.bytes());
         emptied.replaceAll((name, bytes) ->
                 supplied.contains(reference.sources().get(name)) ? bytes : solution.emptied(name, bytes, bodies));
@@ -95,10 +109,11 @@ public final class EmptySolution {
                     && bodies.apply(Method.of(type, method)) != Body.KEPT) {
                 Method replaced = Method.of(type, method);
                 builder.withMethodBody(
-                        method.methodName(),
-                        method.methodType(),
-                        method.flags().flagsMask(),
-                        code -> body(code, type, replaced, bodies.apply(replaced)));
+                        method.methodName(), method.methodType(), method.flags().flagsMask(), code -> {
+                            if (bodies.apply(replaced) != Body.EMPTY || !returnsWrapped(code, type, method)) {
+                                body(code, type, replaced, bodies.apply(replaced));
+                            }
+                        });
             } else {
                 builder.with(element);
             }
@@ -142,6 +157,23 @@ public final class EmptySolution {
             zero(code, result);
         }
         code.return_(TypeKind.from(result));
+    }
+
+    /** Returns blank objects that stand behind another type. Writes nothing if the method has no such result. */
+    private boolean returnsWrapped(CodeBuilder code, ClassModel user, MethodModel method) {
+        ClassDesc result = method.methodTypeSymbol().returnType();
+        Optional<ClassDesc> blank = WrappedResult.candidates(method, classes)
+                .filter(one -> elements > 0
+                        && isPlain(classes.get(one))
+                        && constructor(one, user).isPresent())
+                .findFirst();
+        blank.ifPresent(one -> WrappedResult.write(
+                code,
+                result,
+                elements,
+                () -> construct(
+                        code.new_(one).dup(), one, constructor(one, user).orElseThrow())));
+        return blank.isPresent();
     }
 
     /** A constructor of one of the classes that {@code user} can call. */

@@ -26,8 +26,12 @@ class FooledTestsIT {
                 static boolean isUnsorted(int[] a) { return a[0] > a[1]; }
                 static boolean isEven(int n) { return n % 2 == 0; }
                 static Half half(int n) { return new Half(n / 2); }
+                static java.util.Optional<Half> maybeHalf(int n) { return java.util.Optional.of(half(n)); }
+                static java.util.List<Half> halves(int n) { return java.util.List.of(half(n), half(n + 1)); }
+                static Part part(int n) { return half(n); }
             }
-            record Half(int value) {}
+            interface Part {}
+            record Half(int value) implements Part {}
             """;
     private static final String SORT = "int[] a = {2, 1}; Work.sort(a); ";
     private static final String SORTED = SORT + "assertTrue(Work.isSorted(a));";
@@ -57,6 +61,27 @@ class FooledTestsIT {
         assertEquals(0, result.exitCode(), result.out() + result.err());
         assertEquals(
                 List.of(2, 2, 2, 2), needs().values().stream().map(List::size).toList(), needs()::toString);
+    }
+
+    @Test
+    void aRejectingTestThatNeedsUnrelatedWorkDoesNotCount() throws Exception {
+        Program.Result result = importTests(SORTED, SORTED, SORTED, "assertEquals(2, Work.half(4).value());" + REJECTS);
+
+        assertEquals(1, result.exitCode(), result.out());
+        assertTrue(result.err().contains("assertFalse(Work.isSorted("), result.err());
+    }
+
+    @Test
+    void objectsBehindAnotherTypeAreTrustedToo() throws Exception {
+        for (String test : List.of(
+                "assertEquals(java.util.Optional.of(new Half(2)), Work.maybeHalf(4));",
+                "assertEquals(java.util.List.of(new Half(2), new Half(3)), Work.halves(5));",
+                "assertEquals(new Half(2), Work.part(4));")) {
+            Program.Result result = importTests(test);
+
+            assertEquals(1, result.exitCode(), result.out());
+            assertTrue(result.err().contains("Half.equals always agrees"), result.err());
+        }
     }
 
     @Test

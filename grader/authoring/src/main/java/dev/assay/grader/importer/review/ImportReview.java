@@ -103,8 +103,9 @@ public record ImportReview(RuntimeChoice.Tried tried, Notes notes) {
         });
         List<String> leaks = SolutionLeaks.in(lab.sources, texts);
         if (!leaks.isEmpty()) {
-            notes.add("Warning: students would get code of the solution. Remove it, or hide the tests that use it:\n"
-                    + String.join("\n", leaks));
+            notes.add(
+                    "Warning: students would get code of the solution. Remove it, or if it is in a test, hide that test:\n"
+                            + String.join("\n", leaks));
         }
     }
 

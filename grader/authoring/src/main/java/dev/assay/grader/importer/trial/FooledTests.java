@@ -37,11 +37,16 @@ import java.util.stream.Stream;
  * </ol>
  */
 public final class FooledTests {
+    private static final int MAX_ELEMENTS = 3;
+
     private final SolutionExaminer examiner;
     private final Compiled.Classes reference;
     private final TrustedMethods trusted;
     private final Notes notes;
     private LabManifest lab;
+
+    /** The length of the lists that the cheat returns. */
+    private int elements;
 
     /**
      * A lab whose fooled tests have their needs.
@@ -64,7 +69,11 @@ public final class FooledTests {
 
     /** Tries a cheat whose checkers return true, and one whose checkers return false. */
     Result secure() {
-        Optional<String> weakness = trusted.all().isEmpty() ? Optional.empty() : secure(true);
+        Optional<String> weakness = Optional.empty();
+        for (int length = trusted.returnsLists() ? MAX_ELEMENTS : 1; length >= 1 && weakness.isEmpty(); length--) {
+            elements = length;
+            weakness = trusted.all().isEmpty() ? Optional.empty() : secure(true);
+        }
         if (weakness.isEmpty() && trusted.all().stream().anyMatch(TrustedMethods::isPredicate)) {
             weakness = secure(false);
         }
@@ -94,7 +103,7 @@ public final class FooledTests {
         failed.removeAll(passed);
         List<String> remedies = new ArrayList<>();
         fooled.forEach((method, tests) -> {
-            List<Test> needs = rejecting(method, failed, cheat);
+            List<Test> needs = rejecting(method, tests, failed, cheat);
             if (needs.isEmpty()) {
                 remedies.add(trusted.remedy(method, answer, methodsOf(tests)));
                 return;
@@ -123,24 +132,36 @@ public final class FooledTests {
         return one -> one.equals(method) || !trusted.isCalled(one) ? Body.KEPT : cheat.apply(one);
     }
 
-    /**
-     * An honest student loses the fooled tests with the first of these, so it should need no other work, and be public. A
-     * submission can single out a public test, so a hidden one that needs no other work follows, if there is one.
+    /** An honest student loses the fooled tests with the first of these, so it must need no unrelated work, and should be
+     * public. A submission can single out a public test, so a hidden one follows, if there is one.
      */
-    private List<Test> rejecting(Method method, Set<String> failed, Function<Method, Body> cheat) {
+    private List<Test> rejecting(Method method, Set<String> fooled, Set<String> failed, Function<Method, Body> cheat) {
         // A test that compares with null or another type would miss the usual lie.
         Body lie = method.isEquals() ? Body.SAME_CLASS : cheat.apply(method);
         Set<String> rejecting = ending(false, failed, one -> one.equals(method) ? lie : Body.KEPT);
         Set<String> simple = ending(true, rejecting, honestIn(method, cheat));
+        Set<String> fair = simple.isEmpty() ? withoutUnrelatedWork(rejecting, fooled, method) : simple;
         List<Test> ranked = lab.tests().stream()
-                .filter(test -> rejecting.contains(test.id()) && test.needs().isEmpty())
-                .sorted(Comparator.comparing((Test test) -> !simple.contains(test.id()))
-                        .thenComparing(Test::isHidden))
+                .filter(test -> fair.contains(test.id()) && test.needs().isEmpty())
+                .sorted(Comparator.comparing(Test::isHidden))
                 .toList();
-        Stream<Test> hidden = ranked.stream()
-                .filter(test -> test.isHidden() && simple.contains(test.id()))
-                .limit(1);
+        Stream<Test> hidden = ranked.stream().filter(Test::isHidden).limit(1);
         return Stream.concat(ranked.stream().limit(1), hidden).distinct().toList();
+    }
+
+    /** Those of some tests that need only methods, such as a factory, without which most fooled tests fail anyway. */
+    private Set<String> withoutUnrelatedWork(Set<String> tests, Set<String> fooled, Method method) {
+        Set<String> fair = new HashSet<>(tests);
+        for (Method other : trusted.called()) {
+            if (!fair.isEmpty() && !other.equals(method)) {
+                Set<String> ids = Stream.concat(fair.stream(), fooled.stream()).collect(Collectors.toSet());
+                Set<String> needing = ending(false, ids, one -> one.equals(other) ? Body.EMPTY : Body.KEPT);
+                if (2 * fooled.stream().filter(needing::contains).count() <= fooled.size()) {
+                    fair.removeAll(needing);
+                }
+            }
+        }
+        return fair;
     }
 
     /** Adds a need to some tests. A test can only need an earlier one, so that one may have to move. */
@@ -195,7 +216,7 @@ public final class FooledTests {
                 .map(Test::withoutNeeds)
                 .toList();
         SolutionResult result = examiner.examine(
-                examiner.prepare(EmptySolution.of(reference, lab.setup().supplied(), program)),
+                examiner.prepare(EmptySolution.of(reference, lab.setup().supplied(), program, elements)),
                 all -> all.withTests(tests).forEmptyProgram());
         if (result instanceof SolutionResult.Examined(List<Outcome> outcomes)) {
             return outcomes.stream()

@@ -3,16 +3,21 @@ package dev.assay.grader.importer.trial;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.solution.EmptySolution.Method;
+import dev.assay.grader.solution.WrappedResult;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 
@@ -25,6 +30,8 @@ final class TrustedMethods {
     private final List<Method> declared = new ArrayList<>();
     private final Set<String> calledNames = new HashSet<>();
     private final Set<Method> trusted = new LinkedHashSet<>();
+    private final Set<Method> privateMethods = new HashSet<>();
+    private boolean returnsLists;
 
     TrustedMethods(Compiled.Classes reference, TestJar tests, List<String> supplied) {
         this.reference = reference;
@@ -38,12 +45,14 @@ final class TrustedMethods {
         List<String> written = reference.bytes().keySet().stream()
                 .filter(name -> !supplied.contains(reference.sources().get(name)))
                 .toList();
-        for (String name : written) {
-            ClassModel type = ClassFile.of().parse(reference.bytes().get(name));
+        Map<ClassDesc, ClassModel> program = new LinkedHashMap<>();
+        written.forEach(name -> program.put(
+                ClassDesc.of(name), ClassFile.of().parse(reference.bytes().get(name))));
+        for (ClassModel type : program.values()) {
             type.methods().stream()
                     .filter(method ->
                             method.code().isPresent() && (method.flags().flagsMask() & ClassFile.ACC_SYNTHETIC) == 0)
-                    .forEach(method -> declared.add(Method.of(type, method)));
+                    .forEach(method -> declare(type, method, program));
         }
         for (Method method : declared) {
             ClassDesc result = method.signature().returnType();
@@ -55,6 +64,29 @@ final class TrustedMethods {
                     .filter(name -> isCalled(method) && ClassDesc.of(name).equals(result))
                     .forEach(name -> trusted.add(Method.equalsOf(name)));
         }
+    }
+
+    private void declare(ClassModel type, MethodModel model, Map<ClassDesc, ClassModel> program) {
+        Method method = Method.of(type, model);
+        declared.add(method);
+        if ((model.flags().flagsMask() & ClassFile.ACC_PRIVATE) != 0) {
+            privateMethods.add(method);
+        }
+        WrappedResult.candidates(model, program).filter(_ -> isCalled(method)).forEach(returned -> {
+            trusted.add(Method.equalsOf(
+                    program.get(returned).thisClass().asInternalName().replace('/', '.')));
+            returnsLists |= WrappedResult.isList(method.signature().returnType());
+        });
+    }
+
+    /** Whether a test calls a method that returns a list of the students' objects. */
+    boolean returnsLists() {
+        return returnsLists;
+    }
+
+    /** The students' methods that tests call. */
+    List<Method> called() {
+        return declared.stream().filter(this::isCalled).toList();
     }
 
     Set<Method> all() {
@@ -93,13 +125,16 @@ final class TrustedMethods {
                         shown(method), tests, assertion, reference.sources().get(method.type()));
     }
 
-    /** A call of a class's first constructor, with values that count up from {@code first}. */
+    /** A call of a class's first constructor that is not private, with values that count up from {@code first}. */
     private String sample(String type, int first) {
-        List<ClassDesc> parameters = declared.stream()
+        Optional<Method> constructor = declared.stream()
                 .filter(method -> method.type().equals(type) && method.name().equals(ConstantDescs.INIT_NAME))
-                .limit(1)
-                .flatMap(constructor -> constructor.signature().parameterList().stream())
-                .toList();
+                .filter(method -> !privateMethods.contains(method))
+                .findFirst();
+        if (constructor.isEmpty()) {
+            return "/* %s %s */".formatted(first == 1 ? "one" : "another", simpleName(type));
+        }
+        List<ClassDesc> parameters = constructor.get().signature().parameterList();
         StringJoiner call = new StringJoiner(", ", "new " + simpleName(type) + "(", ")");
         for (int i = 0; i < parameters.size(); i++) {
             call.add(
