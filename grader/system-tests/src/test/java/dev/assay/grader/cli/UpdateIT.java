@@ -106,7 +106,11 @@ class UpdateIT {
         assertContains("not confirmed", run(2, "erase bo --reason Request."));
 
         assertContains(
-                "bo's grade changes from 8 to 28", run(0, "correct bo --lab " + LAB + " --points 50 --reason Typo."));
+                "write --points 18/40 or --points 18/100",
+                run(2, "correct bo --lab " + LAB + " --points 18 --reason Typo."));
+        assertContains(
+                "bo's grade changes from 8 to 28",
+                run(0, "correct bo --lab " + LAB + " --points 50/100 --reason Typo."));
         assertContains("bo (Bo Lind)'s grade changes from 28 to 8", run(0, "undo 2"));
 
         course(", \"overrides\": \"off.json\"");

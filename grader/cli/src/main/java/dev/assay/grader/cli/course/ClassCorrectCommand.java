@@ -175,6 +175,13 @@ final class ClassCorrectCommand extends LabCommand {
                     Wording.oneLine(one.student().label()), labId, points(one.points()), points(kept),
                     grades.keep(labId, one, kept, reason.strip()))));
             effect.print();
+            int older = new EarlierScores(grades)
+                    .offered(labId, MarksOption.termAsLastUsed(store, grades))
+                    .size();
+            if (older > 0) {
+                store.say("not kept: %s that fell before the upgrade, whose grades were released; to keep those too, repeat this command"
+                        .formatted(Wording.count(older, "score")));
+            }
         }
     }
 
@@ -268,9 +275,10 @@ final class ClassCorrectCommand extends LabCommand {
     private void requireScale(Attempt attempt, CourseFile.LabSettings lab) {
         int max = Correction.testMaxIn(attempt.score(), Optional.ofNullable(testId))
                 .orElse(attempt.score().max());
-        int scale = Points.scaled(max, lab.testPoints());
+        int ofTests = Points.scaled(max, lab.testPoints());
         int given = points(attempt).orElse(0);
-        if (given > 0 && given <= scale && scale != max && share().isEmpty()) {
+        int scale = testId == null && given > ofTests ? lab.maxPoints() : ofTests;
+        if (given > 0 && given <= scale && ofTests != max && scale != max && share().isEmpty()) {
             throw usage("--points %s could be out of %s, as in %s, or out of %s, as in score.json; write --points %s/%s or --points %s/%s"
                     .formatted(
                             points(given),

@@ -7,6 +7,7 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.grading.Assignment;
@@ -186,6 +187,10 @@ final class ClassGradeCommand extends LabCommand {
                 Term term = MarksOption.termAsLastUsed(store, grades);
                 ForbiddenCalls.of(grades, term, labId).forEach(store::say);
                 ForbiddenCalls.remedy(term, labId, lab.manifest(), "assay class regrade --lab " + labId).forEach(store::say);
+                if (store.course().isEmpty() && term.problems().stream().anyMatch(Problem::isBlocking)) {
+                    store.say("to accept a problem, run `assay class update --accept ID --reason TEXT`. Repairs need a"
+                            + " course file, which `assay class init` creates; without one, use `assay class correct`");
+                }
                 return summary(results, added.changes().number());
             }
         } catch (UnusableDataException unfit) {

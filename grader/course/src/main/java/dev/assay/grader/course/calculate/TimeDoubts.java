@@ -1,10 +1,13 @@
 package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.LateRule;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Source;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads the doubts about attempts that may be later than they seem. None can be later than its first reading. */
@@ -100,7 +103,15 @@ final class TimeDoubts {
     /** The latest time gives the lowest grade. An earlier one may spend free days, which other labs then lack. */
     private static Stream<Doubt> until(
             Inquiry grade, Attempt attempt, Instant latest, String detail, Evidence evidence) {
-        return Stream.of(firstLateMoment(grade), latest)
+        LateRule rule = grade.policy().lateIn(grade.labId());
+        int free = Math.min(
+                Math.min(rule.maxFreeDays(), rule.maxDays()),
+                grade.policy().freeDaysOf(grade.mark().student().id()));
+        // The middle of each day, which a change of the clocks cannot move into another one.
+        Stream<Instant> freeDays = IntStream.range(0, free)
+                .mapToObj(
+                        day -> firstLateMoment(grade).plus(Duration.ofDays(day).plusHours(12)));
+        return Stream.concat(freeDays, Stream.of(firstLateMoment(grade), latest))
                 .filter(time -> !time.isAfter(latest) && grade.isLate(time))
                 .filter(time -> attempt.submittedAt().filter(time::isBefore).isEmpty())
                 .map(time -> new Doubt(detail, evidence, new Alternative.OtherTime(attempt, time)));

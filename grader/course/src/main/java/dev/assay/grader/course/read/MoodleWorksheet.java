@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  */
 public final class MoodleWorksheet {
     private static final Pattern PARTICIPANT = Pattern.compile("\\D+?(\\d+)");
-    private static final Pattern EXTENSION = Pattern.compile(" - [^:-]+: ([^-]*\\d{4}[^-]*\\d:\\d\\d[^-]*?)(?: - |$)");
+    private static final Pattern EXTENSION =
+            Pattern.compile(" - [^:-]+: ([^-]*(?:\\d{4}|\\d[./]\\d\\d?[./]\\d\\d)[^-]*\\d:\\d\\d[^-]*?)(?: - |$)");
     private static final Pattern MAXIMUM = Pattern.compile("\\d+[.,]\\d+");
     private static final int MIN_COLUMNS = 7;
 

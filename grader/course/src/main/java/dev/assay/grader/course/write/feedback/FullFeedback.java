@@ -1,6 +1,9 @@
 package dev.assay.grader.course.write.feedback;
 
 import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemReason;
+import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.LastDeadline;
@@ -18,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -28,12 +32,29 @@ import java.util.stream.Stream;
  * @param labs gives the lab of an assignment in the course file, with its steps and overrides
  */
 public record FullFeedback(Term term, Optional<CourseFile> course, Function<String, Lab> labs) {
+    private static final Set<ProblemReason> HIDE_EXTENSIONS = Set.of(
+            ProblemType.UNKNOWN_STUDENT,
+            ProblemType.UNKNOWN_LAB,
+            ProblemType.UNKNOWN_SECTION,
+            ProblemType.CONTRADICTORY_RULES,
+            ProblemType.OLD_COPY,
+            ProblemType.UNREAD_SUBMISSIONS);
+
     /** Why an assignment's full feedback has to wait, and how to release it; empty if it need not. */
     public Optional<String> whyHeld(String name, Instant now) {
         Optional<ZonedDateTime> stated =
                 course.map(file -> file.publications().get(name)).flatMap(Publication::fullFeedbackFrom);
         if (stated.isPresent() && !stated.get().toInstant().isAfter(now)) {
             return Optional.empty();
+        }
+        Optional<Problem> unclear = term.problems().stream()
+                .filter(problem -> problem.isBlocking() && HIDE_EXTENSIONS.contains(problem.type()))
+                .filter(problem -> problem.labId().isEmpty() || problem.labId().equals(name))
+                .findFirst();
+        if (unclear.isPresent()) {
+            return Optional.of(
+                    "full feedback reveals hidden tests, and problem %s may hide an extension. Fix or accept it"
+                            .formatted(unclear.get().id()));
         }
         Stream<String> others = course.stream().flatMap(file -> file.labs().keySet().stream());
         for (String other : Stream.concat(Stream.of(name), others).distinct().toList()) {

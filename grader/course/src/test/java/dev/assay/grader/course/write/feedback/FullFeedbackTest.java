@@ -69,6 +69,18 @@ final class FullFeedbackTest {
     }
 
     @Test
+    void itWaitsWhileAnExtensionNamesAnUnknownStudent() throws Exception {
+        String fields =
+                "'late': {'mostDays': 0}, 'students': {'adda': {'extraDays': {'kv': 9}}}, 'labs': {'kv': {%s, 'maxPoints': 20}}";
+        FullFeedback feedback = feedback(fields.formatted(DUE));
+
+        String held =
+                feedback.whyHeld("kv", Instant.parse("2036-01-01T00:00:00Z")).orElseThrow();
+
+        assertTrue(held.contains("may hide an extension"), held);
+    }
+
+    @Test
     void itWaitsOnlyForCheckpointsWithTheSameHiddenTests() throws Exception {
         assertReleasedAfter("10-08T12:00", """
                 'late': {'mostDays': 0}, 'labs': {'kv': {%s},

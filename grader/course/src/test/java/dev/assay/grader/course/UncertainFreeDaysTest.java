@@ -1,6 +1,7 @@
 package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,10 +9,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A lab that has no grades for the moment has not spent its free late days. */
-class AbsentLabTest {
+/** A later lab is withheld while it is unknown how many free late days an earlier one has spent. */
+class UncertainFreeDaysTest {
     @Test
-    void aLaterLabDoesNotReleaseWhatItGainsFromThem(@TempDir Path folder) throws Exception {
+    void aLabWithoutGradesHasNotSpentThemYet(@TempDir Path folder) throws Exception {
         String first = "'one': {'lab': 'kv', 'due': '2020-10-01 12:00', 'submissions': 'one.csv'},";
         String file = """
                 {'schema': 'assay/course/v1', 'timeZone': 'UTC', 'late': {'percentPerDay': 10, 'freeDays': 1},
@@ -37,6 +38,26 @@ class AbsentLabTest {
                     Optional.empty(),
                     course.term().releasedMarks("two").getFirst().points(),
                     course::warnings);
+        }
+    }
+
+    @Test
+    void workWithoutATimeMayHaveSpentAllFreeDays(@TempDir Path folder) throws Exception {
+        try (FakeCourse course = new FakeCourse(folder)) {
+            course.project("first", 100);
+            course.project("second", 90);
+            course.write("one.csv", "student,path\nada,first\n");
+            course.write("two.csv", "student,path,submitted_at\nada,second,2020-10-11 10:00\n");
+            course.write("course.json", """
+                    {'schema': 'assay/course/v1', 'timeZone': 'UTC', 'late': {'percentPerDay': 10, 'freeDays': 3},
+                     'labs': {'one': {'lab': 'kv', 'due': '2020-10-01 12:00', 'submissions': 'one.csv'},
+                              'two': {'lab': 'kv', 'due': '2020-10-09 12:00', 'submissions': 'two.csv'}}}""".replace('\'', '"'));
+            course.update();
+
+            assertTrue(course.warnings().contains("two: 90 now, as low as 72"), course::warnings);
+            assertEquals(
+                    Optional.empty(),
+                    course.term().releasedMarks("two").getFirst().points());
         }
     }
 }
