@@ -49,6 +49,9 @@ public record FullFeedback(Term term, Optional<CourseFile> course, Function<Stri
         }
         Optional<Problem> unclear = term.problems().stream()
                 .filter(problem -> problem.isBlocking() && HIDE_EXTENSIONS.contains(problem.type()))
+                .filter(problem -> problem.type() != ProblemType.UNKNOWN_LAB
+                        || problem.cases().stream()
+                                .anyMatch(one -> !one.studentId().isEmpty()))
                 .filter(problem -> problem.labId().isEmpty() || problem.labId().equals(name))
                 .findFirst();
         if (unclear.isPresent()) {
