@@ -70,9 +70,9 @@ final class FullFeedbackTest {
 
     @Test
     void itWaitsWhileAnExtensionNamesAnUnknownStudent() throws Exception {
-        String fields =
-                "'late': {'mostDays': 0}, 'students': {'adda': {'extraDays': {'kv': 9}}}, 'labs': {'kv': {%s, 'maxPoints': 20}}";
-        FullFeedback feedback = feedback(fields.formatted(DUE));
+        FullFeedback feedback = feedback(
+                "'late': {'mostDays': 0}, 'students': {'adda': {'extraDays': {'kv': 9}}}, 'labs': {'kv': {%s, 'maxPoints': 20}}"
+                        .formatted(DUE));
 
         String held =
                 feedback.whyHeld("kv", Instant.parse("2036-01-01T00:00:00Z")).orElseThrow();
