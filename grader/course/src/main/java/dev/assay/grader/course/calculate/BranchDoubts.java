@@ -99,7 +99,7 @@ final class BranchDoubts {
                             Submission.ofCopy(repository.account(), branch.submission()),
                             branch.pushedAt()
                                     .orElseGet(
-                                            () -> grade.punctual(grade.ledger().now())),
+                                            () -> grade.punctual(grade.ledger().loadedAt())),
                             grade.mark().reached() == 0 || hadNoPoints);
                 });
     }

@@ -113,7 +113,7 @@ record Inquiry(
 
     /** Whether the student can no longer submit on time, or has no deadline. */
     boolean isPastDeadline() {
-        return mark.basis().deadline().isEmpty() || isLate(ledger.now());
+        return mark.basis().deadline().isEmpty() || isLate(ledger.loadedAt());
     }
 
     /** An attempt that the student has not made, as it would count. */

@@ -30,10 +30,10 @@ final class PushDoubts {
         return grade.ledger().setting(grade.labId(), Setting.GITHUB_READ).map(Instant::parse).stream()
                 .filter(read -> grade.mark().lab().github().isPresent()
                         && !grade.isLate(read)
-                        && grade.isLate(grade.ledger().now()))
+                        && grade.isLate(grade.ledger().loadedAt()))
                 .flatMap(read -> Stream.of(Doubt.FULL_SCORE, StoredScore.assumed(0))
                         .map(score -> grade.hypothetical(
-                                "", grade.punctual(grade.ledger().now()), score))
+                                "", grade.punctual(grade.ledger().loadedAt()), score))
                         .map(push -> new Doubt("", Evidence.of(read), new Alternative.MoreAttempts(List.of(push)))));
     }
 

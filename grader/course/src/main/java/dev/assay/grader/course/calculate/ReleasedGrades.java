@@ -197,7 +197,7 @@ final class ReleasedGrades {
         String rules = ReleasedRules.of(grade).json();
         Release release = new Release(
                 grade.ledger().releases(grade.labId(), account).size() + 1,
-                grade.ledger().now().toEpochMilli(),
+                grade.ledger().loadedAt().toEpochMilli(),
                 grade.mark().points().orElse(0),
                 grade.mark().lab().maxPoints(),
                 basis(grade, rules),

@@ -94,7 +94,7 @@ final class TimeDoubts {
         Instant read = attempt.provenance()
                 .firstRun()
                 .startedAt()
-                .orElse(grade.ledger().now());
+                .orElse(grade.ledger().loadedAt());
         // Canvas's mark says that the deadline had passed, whatever this machine's clock says.
         Instant latest = attempt.stored().isMarkedLate() && !grade.isLate(read) ? firstLateMoment(grade) : read;
         return until(grade, attempt, latest, detail, evidence);

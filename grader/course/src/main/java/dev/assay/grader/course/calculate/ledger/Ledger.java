@@ -469,8 +469,8 @@ public final class Ledger {
         return withdrawn.contains(run);
     }
 
-    /** When the snapshot was read. */
-    public Instant now() {
+    /** When the snapshot was read. It decides which doubts are open, and never a number of points. */
+    public Instant loadedAt() {
         return snapshot.loadedAt();
     }
 
