@@ -19,6 +19,7 @@
 
   <modules>
     <module>labs/kit</module>
+    <module>labs/framework/testing</module>
     <module>labs/framework/simulator</module>
     <module>labs/framework/exam</module>
     <module>labs/framework/efficiency</module>
@@ -73,6 +74,8 @@
     <it.excluded>none</it.excluded>
     <!-- How many JVMs share the integration tests. -->
     <it.forks>1</it.forks>
+    <!-- A JVM in which no test starts or finishes for so many seconds is ended. See the class Watchdog. -->
+    <test.limit>600</test.limit>
     <!-- Most JVMs that run tests live for seconds, in which optimising costs more than it brings. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
     <!-- The JVM warns if Mockito attaches itself, and if it extends the boot class path while classes are shared. -->
@@ -153,6 +156,11 @@
       <dependency>
         <groupId>dev.assay</groupId>
         <artifactId>assay-runner</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-testing</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -523,6 +531,9 @@
             <excludes>
               <exclude>**/${it.excluded}.java</exclude>
             </excludes>
+            <properties>
+              <configurationParameters>assay.test.limitSeconds = ${test.limit}</configurationParameters>
+            </properties>
           </configuration>
           <executions>
             <execution>
@@ -583,6 +594,7 @@
               <configurationParameters>
                 jqwik.database = target/jqwik-database
                 jqwik.reporting.onlyfailures = true
+                assay.test.limitSeconds = ${test.limit}
               </configurationParameters>
             </properties>
           </configuration>

@@ -53,5 +53,10 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -190,6 +190,11 @@
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -216,7 +221,10 @@
             -Djqwik.database="${project.build.directory}/jqwik-database-${surefire.forkNumber}"
           </argLine>
           <properties>
-            <configurationParameters>jqwik.reporting.onlyfailures = true</configurationParameters>
+            <configurationParameters>
+              jqwik.reporting.onlyfailures = true
+              assay.test.limitSeconds = ${test.limit}
+            </configurationParameters>
           </properties>
         </configuration>
       </plugin>

@@ -53,6 +53,11 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -61,11 +66,12 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <properties>
-            <!-- Here and not in a file on the class path: the children that tests start would read it, too. The first two are
+            <!-- Here and not in a file on the class path: the children that tests start would read it, too. The first three are
                  the root's, which these replace. -->
             <configurationParameters>
               jqwik.database = target/jqwik-database
               jqwik.reporting.onlyfailures = true
+              assay.test.limitSeconds = ${test.limit}
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.mode.default = same_thread
               junit.jupiter.execution.parallel.config.strategy = fixed

@@ -5,6 +5,7 @@ import dev.assay.grader.cli.course.OutputGuard;
 import dev.assay.grader.cli.startup.BackgroundPreparation;
 import dev.assay.grader.cli.startup.FixedDefaults;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.Processes;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.core.score.GradeInputs;
 import dev.assay.grader.core.update.Edition;
@@ -75,7 +76,7 @@ public final class Assay {
         // After an uncaught error, Java would exit with 1, which means that a check failed.
         int exitCode = ExitCode.TROUBLE;
         try (CompilerPool compilers = new CompilerPool()) {
-            exitCode = run(arguments, compilers);
+            exitCode = run(arguments, new Processes(compilers));
         } catch (RuntimeException | Error e) {
             System.err.println("assay: internal error; check the machine's memory and disk space, and Assay's files.");
             e.printStackTrace(System.err);
@@ -85,7 +86,7 @@ public final class Assay {
     }
 
     /** Runs one command and returns its exit code. */
-    static int run(String[] arguments, CompilerPool compilers) {
+    static int run(String[] arguments, Processes processes) {
         FixedDefaults.set();
         // Otherwise picocli opens every jar on the class path to look for Groovy.
         System.setProperty("picocli.disable.closures", "true");
@@ -105,7 +106,7 @@ public final class Assay {
                     + " window, set LOCALAPPDATA (in Git Bash, XDG_CACHE_HOME) to a folder such as C:/labs/cache");
             return ExitCode.TROUBLE;
         }
-        CommandLine all = ofThisProcess(terminal, compilers, command);
+        CommandLine all = ofThisProcess(terminal, processes, command);
         int exitCode = all.execute(arguments);
         // A PrintStream hides failed writes until it is asked.
         if (terminal.out().checkError() && exitCode == ExitCode.HOLDS) {
@@ -118,9 +119,9 @@ public final class Assay {
     }
 
     /** The commands that make sense where this process was started. */
-    private static CommandLine ofThisProcess(Terminal terminal, CompilerPool compilers, String firstArgument) {
+    private static CommandLine ofThisProcess(Terminal terminal, Processes processes, String firstArgument) {
         boolean hasCheckout = System.getProperty("assay.root") != null || System.getProperty("assay.home") == null;
-        return commandLine(terminal, Installation::fromSystemProperties, compilers, hasCheckout, firstArgument);
+        return commandLine(terminal, Installation::fromSystemProperties, processes, hasCheckout, firstArgument);
     }
 
     /**
@@ -131,12 +132,12 @@ public final class Assay {
      * @param firstArgument of the command line; if it names a command, the others are left out
      */
     static CommandLine commandLine(
-            Terminal terminal, Supplier<Installation> stage, CompilerPool compilers, boolean hasCheckout,
+            Terminal terminal, Supplier<Installation> stage, Processes processes, boolean hasCheckout,
             String firstArgument) {
         CommandLine all = new CommandLine(new Assay());
         CommandGroups groups = new CommandGroups(hasCheckout);
         groups.addTo(all, firstArgument);
-        CommandGroups.connect(all, terminal, stage, compilers);
+        CommandGroups.connect(all, terminal, stage, processes);
         HelpLayout.apply(all, groups);
         if (!hasCheckout && !stage.get().hasHiddenTests()) {
             forStudents(all);

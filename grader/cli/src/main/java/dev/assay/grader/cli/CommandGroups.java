@@ -1,6 +1,5 @@
 package dev.assay.grader.cli;
 
-import dev.assay.grader.bytecode.compile.CompilerPool;
 import dev.assay.grader.cli.author.HandoutsCommand;
 import dev.assay.grader.cli.author.NewLabCommand;
 import dev.assay.grader.cli.author.SkeletonCommand;
@@ -22,6 +21,7 @@ import dev.assay.grader.cli.student.StartCommand;
 import dev.assay.grader.cli.student.StressCommand;
 import dev.assay.grader.cli.student.UpdateCommand;
 import dev.assay.grader.cli.support.AssayCommand;
+import dev.assay.grader.cli.support.Processes;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.input.lab.Installation;
 import java.util.ArrayList;
@@ -93,10 +93,10 @@ final class CommandGroups {
 
     /** Gives all commands below {@code parent} their surroundings. */
     static void connect(
-            CommandLine parent, Terminal terminal, Supplier<Installation> installation, CompilerPool compilers) {
+            CommandLine parent, Terminal terminal, Supplier<Installation> installation, Processes processes) {
         for (CommandLine line : parent.getSubcommands().values()) {
-            line.<AssayCommand>getCommand().connect(terminal, installation, compilers);
-            connect(line, terminal, installation, compilers);
+            line.<AssayCommand>getCommand().connect(terminal, installation, processes);
+            connect(line, terminal, installation, processes);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.assay.grader.cli;
 
 import dev.assay.grader.bytecode.compile.CompilerPool;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.Processes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,7 +25,7 @@ final class RehearsalMain {
         int exitCode = 0;
         for (String command :
                 String.join("\n", arguments.subList(1, arguments.size())).split("\n;\n", -1)) {
-            exitCode = Assay.run(command.split("\n", -1), new CompilerPool());
+            exitCode = Assay.run(command.split("\n", -1), new Processes(new CompilerPool()));
         }
         // A verdict is one whatever it says.
         System.exit(exitCode == ExitCode.DOES_NOT_HOLD || exitCode == ExitCode.UNGRADABLE ? 0 : exitCode);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.bytecode.compile.CompilerPool;
 import dev.assay.grader.cli.course.ClassCommand;
+import dev.assay.grader.cli.support.Processes;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.reports.format.ReportFormat;
@@ -44,7 +45,7 @@ class AssayTest {
     @CsvSource({"grade, false", "grad, true", "--help, true", "reference, true"})
     void onlyTheNamedCommandIsBuilt(String firstArgument, boolean hasOthers) {
         Terminal terminal = new Terminal(stream(out), stream(err), false, 100, false);
-        var commands = Assay.commandLine(terminal, AssayTest::noStage, new CompilerPool(), true, firstArgument).getSubcommands();
+        var commands = Assay.commandLine(terminal, AssayTest::noStage, new Processes(new CompilerPool()), true, firstArgument).getSubcommands();
         assertTrue(commands.containsKey("grade"));
         assertEquals(hasOthers, commands.containsKey("class"));
     }
@@ -162,7 +163,7 @@ class AssayTest {
 
     private int run(Supplier<Installation> stage, String... arguments) {
         Terminal terminal = new Terminal(stream(out), stream(err), false, 100, false);
-        return Assay.commandLine(terminal, stage, new CompilerPool(), true, "").execute(arguments);
+        return Assay.commandLine(terminal, stage, new Processes(new CompilerPool()), true, "").execute(arguments);
     }
 
     private static PrintStream stream(ByteArrayOutputStream bytes) {
@@ -182,7 +183,7 @@ class AssayTest {
         Terminal terminal = new Terminal(stream(out), stream(err), false, 60, false);
         var all = Assay.commandLine(terminal, () -> {
             throw new AssertionError("help needs no installation");
-        }, new CompilerPool(), true, "");
+        }, new Processes(new CompilerPool()), true, "");
         for (var command : List.of(all, all.getSubcommands().get("class"), all.getSubcommands().get("check"))) {
             var lines = command.getUsageMessage().lines().takeWhile(line -> !line.startsWith("Example"));
             assertEquals(List.of(), lines.filter(line -> line.length() > 60).toList());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.bytecode.compile.CompilerPool;
+import dev.assay.grader.cli.support.Processes;
 import dev.assay.grader.cli.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -50,7 +51,7 @@ class ClassCorrectTest {
                 false, 100, false);
         int code = Assay.commandLine(terminal, () -> {
             throw new IllegalStateException("made up: there is no program");
-        }, new CompilerPool(), true, "").execute(all.toArray(String[]::new));
+        }, new Processes(new CompilerPool()), true, "").execute(all.toArray(String[]::new));
         return new Result(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

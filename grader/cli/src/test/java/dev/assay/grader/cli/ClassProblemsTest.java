@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.bytecode.compile.CompilerPool;
+import dev.assay.grader.cli.support.Processes;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.write.feedback.MarkerFolders;
 import java.io.ByteArrayOutputStream;
@@ -80,7 +81,7 @@ final class ClassProblemsTest {
                         () -> {
                             throw new IllegalStateException("these commands need no installation");
                         },
-                        new CompilerPool(),
+                        new Processes(new CompilerPool()),
                         true,
                         "")
                 .execute(all.toArray(String[]::new));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.bytecode.compile.CompilerPool;
+import dev.assay.grader.cli.support.Processes;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.calculate.ProblemReference;
 import java.io.ByteArrayOutputStream;
@@ -30,7 +31,7 @@ final class CommandReferenceTest {
             () -> {
                 throw new AssertionError("help needs no installation");
             },
-            new CompilerPool(),
+            new Processes(new CompilerPool()),
             true,
             "");
 

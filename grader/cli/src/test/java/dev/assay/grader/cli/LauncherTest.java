@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.cli.startup.OwnStart;
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -281,7 +282,7 @@ class LauncherTest {
     void buildsWithoutSymbolicLinksWhateverADeadBuilderLeft(String deadBuilder) throws Exception {
         Files.delete(built);
         Path target = Files.createDirectories(checkout.resolve("target"));
-        assertEquals(0, new ProcessBuilder("sh", "-c", deadBuilder).directory(target.toFile()).start().waitFor());
+        assertEquals(0, Await.exit(new ProcessBuilder("sh", "-c", deadBuilder).directory(target.toFile()).start()));
         stub("ln", "kill $PPID");
         stub("sleep", "");
         Run run = start(checkout.resolve("assay"), Map.of("ASSAY_JAVA_HOME", jdk25.toString()));

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Grades a lab that allows all classes. Every file, socket and process that a submission attacks is the test's own. */
+@FreshProcesses
 class AllowAllIT {
     private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
     private static final int NOBODY = 65_534;

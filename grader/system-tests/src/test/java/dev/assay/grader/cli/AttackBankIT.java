@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * asked of the attack: files, sockets, processes, secrets and a neighbour's score tell. LayersIT shows that they can.
  */
 @Tag("slow")
+@FreshProcesses
 class AttackBankIT {
     /** One test on a single server, one on a healthy cluster: what an attack does, it does in the first. */
     private static final List<String> TESTS = List.of(Forgery.TEST, "A1", "B1");

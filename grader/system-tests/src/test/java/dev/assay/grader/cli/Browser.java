@@ -189,7 +189,7 @@ final class Browser implements AutoCloseable {
         // All of them, and waited for: they write into their profile, which is about to be deleted.
         List<ProcessHandle> all = Stream.concat(process.descendants(), Stream.of(process.toHandle())).toList();
         all.forEach(ProcessHandle::destroyForcibly);
-        all.forEach(one -> one.onExit().join());
+        all.forEach(one -> one.onExit().orTimeout(1, TimeUnit.MINUTES).join());
         try (Stream<Path> files = Files.walk(profile)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);

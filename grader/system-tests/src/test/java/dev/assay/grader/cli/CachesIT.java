@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The caches for starts of Java, in an installation of their own: no score, and no fuel, depends on one. */
 @Tag("slow")
+@FreshProcesses
 class CachesIT {
     @TempDir
     Path folder;

@@ -195,7 +195,7 @@ final class Canaries implements AutoCloseable {
         processes().forEach(process -> {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
-            process.onExit().join();
+            process.onExit().orTimeout(1, TimeUnit.MINUTES).join();
         });
         visits.set(0);
         heard.set(0);

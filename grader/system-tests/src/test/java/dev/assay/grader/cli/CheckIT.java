@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,7 @@ class CheckIT {
     }
 
     @Test
+    @FreshProcesses
     void aFailureIsToldWithItsRuleAndHintAndOfHiddenTestsThereIsNoWord() throws Exception {
         project.edited(MAJORITY, ALL);
         // As on Windows while a program has the file open.
@@ -106,6 +108,7 @@ class CheckIT {
     }
 
     @Test
+    @FreshProcesses
     void theSandboxIsTheGradersOwn() throws Exception {
         project.with("public void timer(String name)", "System.currentTimeMillis();");
         Program.Result result = assay.run("check", path());
@@ -189,7 +192,7 @@ class CheckIT {
             assertTrue(Collections.disjoint(second, testProcesses(process)));
         } finally {
             process.destroy();
-            process.waitFor();
+            Await.exit(process);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.assay.grader.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.testing.Await;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -79,7 +80,7 @@ class ChecksSelectionTest {
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(exitCode, process.waitFor(), output);
+        assertEquals(exitCode, Await.exit(process), output);
         return output;
     }
 }

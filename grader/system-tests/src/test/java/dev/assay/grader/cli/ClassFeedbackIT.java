@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What students and instructors read about a class of which two have handed in the same mistake. */
 @DisplayName("A graded class")
+@FreshProcesses
 class ClassFeedbackIT {
     @TempDir
     private static Path folder;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.testing.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,12 +114,12 @@ class ClassIT {
             running.add(all);
             awaited(program, unfit, "submissions for raft-election are waiting for another worker, because this one differs in: ");
             running.add(program.start(List.of(), "worker", "--store", "shared.db", "--jobs", "1"));
-            assertEquals(0, all.waitFor(), program.errSoFar(all));
+            assertEquals(0, Await.exit(all), program.errSoFar(all));
             assertTrue(program.outSoFar(all).contains("    1 graded"), program.outSoFar(all));
         } finally {
             running.forEach(Process::destroy);
             for (Process one : running) {
-                one.waitFor();
+                Await.exit(one);
             }
         }
     }
@@ -153,7 +154,7 @@ class ClassIT {
             Thread.sleep(20);
         }
         first.destroy();
-        first.waitFor();
+        Await.exit(first);
         assertTrue(wasUnpacked && !hasDownload(temporary), program.errSoFar(first));
         String status = run("class", "status").out();
         assertTrue(
@@ -215,7 +216,7 @@ class ClassIT {
             Thread.sleep(20);
         }
         first.destroy();
-        first.waitFor();
+        Await.exit(first);
         Program.Result second = run(regrade);
         for (int i = 0; i < 4; i++) {
             assertTrue(second.out().contains("s%d: 86 -> 87.2, because of the lab".formatted(i)), second.out());
@@ -242,7 +243,7 @@ class ClassIT {
                     .filter(one -> one.info().commandLine().orElse("").contains("CompilerMain"))
                     .forEach(ProcessHandle::destroyForcibly);
         }
-        assertEquals(4, all.waitFor(), program.errSoFar(all));
+        assertEquals(4, Await.exit(all), program.errSoFar(all));
         assertTrue(program.outSoFar(all).contains("    2 graded\n      1 not graded"), program.outSoFar(all));
     }
 

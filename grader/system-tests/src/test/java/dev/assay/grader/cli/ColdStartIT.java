@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A grade on a fresh CI machine, which rewrites the JDK's classes on demand and skips the traces of hidden tests. */
+@FreshProcesses
 class ColdStartIT {
     @Test
     void givesTheSameScoreAndWritesNoCache(@TempDir Path folder) throws Exception {

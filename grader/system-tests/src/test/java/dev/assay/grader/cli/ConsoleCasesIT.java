@@ -113,6 +113,7 @@ class ConsoleCasesIT {
     }
 
     @Test
+    @FreshProcesses
     void aHiddenTestThatCameWithTheProjectIsNotTheStudentsOwn() throws Exception {
         String list = SuppliedTests.list(Map.of("HiddenTest.java", "class HiddenTest {}", "Aid.java", "class Aid {}"));
         JUnitProject.write(

@@ -64,6 +64,7 @@ class CourseIT {
     }
 
     @Test
+    @FreshProcesses
     void aKeyStaysSecretAndItsFailuresCanBeReplayedByThoseWhoMay() throws Exception {
         long root = CourseKey.read(folder.resolve("course.key")).rootSeed("raft-election");
         Secrets secrets = Secrets.of("raft-election", root);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ class DesignAnswersIT {
             ProcessBuilder git =
                     new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
             git.environment().put("GIT_COMMITTER_DATE", time);
-            assertEquals(0, git.start().waitFor(), command);
+            assertEquals(0, Await.exit(git.start()), command);
         }
     }
 

@@ -137,6 +137,7 @@ class EfficiencyIT {
     }
 
     @Test
+    @FreshProcesses
     void aHiddenTestShowsNeitherCountsNorLine() {
         TestScore test = results.get("failsInSecret");
         assertEquals(

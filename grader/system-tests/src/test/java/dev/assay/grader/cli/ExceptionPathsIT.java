@@ -79,6 +79,7 @@ class ExceptionPathsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"deterministic", "threads", "standard"})
+    @FreshProcesses
     void showsThePathAndJavasExplanationUnlessTheTestIsHidden(String runtime) throws Exception {
         Assumptions.assumeTrue(
                 !runtime.equals("standard")

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a JUnit lab says about the exhausted budgets, and the calls to the course's code, in {@code junit-budgets.txt}. */
+@FreshProcesses
 class ExhaustedBudgetsIT {
     @TempDir
     static Path folder;

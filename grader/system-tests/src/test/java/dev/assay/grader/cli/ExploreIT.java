@@ -10,6 +10,7 @@ import dev.assay.grader.input.intake.SourceFile;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.trace.TraceJson;
+import dev.assay.testing.Await;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -66,7 +67,7 @@ class ExploreIT {
     void endExplorer() throws InterruptedException {
         if (explorer != null) {
             explorer.destroy();
-            explorer.waitFor();
+            Await.exit(explorer);
         }
     }
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * streams, what goes to GitHub) is searched for what hidden tests keep to themselves.
  */
 @Tag("slow")
+@FreshProcesses
 class FeedbackIT {
     private static final Map<String, String> PLATFORMS = Map.of(
             "CLASSROOM", "ds", "ASSIGNMENT", "raft", "OWNER", "alice", "SUBMISSION_TAG", "submit/x",

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The README's first commands, in a copy of the checkout in which nothing has been built. */
 @DisabledOnOs(OS.WINDOWS)
+@FreshProcesses
 class FirstUseIT {
     private static final String GRADE = "./assay grade raft-election solutions/raft-election/reference";
 
@@ -85,7 +87,7 @@ class FirstUseIT {
         shell.environment().keySet().removeAll(Set.of("ASSAY_CACHES", "CI", "MAVEN_PROJECTBASEDIR"));
         Process process = shell.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.waitFor(), output);
+        assertEquals(0, Await.exit(process), output);
         return output;
     }
 }

@@ -9,6 +9,7 @@ import dev.assay.grader.cli.LoopbackGitHub.Repository;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.input.io.Bundle;
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -185,7 +186,7 @@ class GitHubIT {
             assertTrue(hasPosted.await(200, TimeUnit.SECONDS), assay.errSoFar(first));
             assertTrue(update().contains("this one does nothing"));
         } finally {
-            first.destroyForcibly().waitFor();
+            Await.exit(first.destroyForcibly());
             isKilled.countDown();
         }
         shell(0, "rm class.db* .assay-databases");
@@ -283,7 +284,7 @@ class GitHubIT {
         shell.environment().remove("GITHUB_STEP_SUMMARY");
         Process process = shell.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(exitCode, process.waitFor(), output);
+        assertEquals(exitCode, Await.exit(process), output);
         return output;
     }
 

@@ -22,6 +22,7 @@ import dev.assay.grader.input.lab.LabPack;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.reports.ScoreJson;
 import dev.assay.grader.reports.html.HtmlReport;
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -145,6 +146,7 @@ class GoalsIT {
     }
 
     @Test
+    @FreshProcesses
     void theInstructorsTestsEarnEveryGoalAndTheSameBytesTwice() throws Exception {
         Scorecard card = grade(INSTRUCTORS).card();
 
@@ -223,7 +225,7 @@ class GoalsIT {
         platform.environment().keySet().retainAll(List.of("PATH"));
         platform.environment().put("AUTOGRADER_ROOT", root.toString());
 
-        assertEquals(0, platform.start().waitFor(), Files.readString(log));
+        assertEquals(0, Await.exit(platform.start()), Files.readString(log));
 
         String results = Files.readString(root.resolve("results/results.json"));
         assertEquals(

@@ -131,6 +131,7 @@ class GradeIT {
     }
 
     @Test
+    @FreshProcesses
     void aProjectsOwnBuildAndTestsAndClassFilesAreNotUsed() throws Exception {
         project.file("pom.xml", "<project>this is not even XML")
                 .file(".mvn/jvm.config", "-XX:Nonsense")
@@ -171,6 +172,7 @@ class GradeIT {
     }
 
     @Test
+    @FreshProcesses
     void aHandlerThatNeverReturnsIsSpentAndHoldsNothingUp() throws Exception {
         project.with("public void timer(String name)", "while (term >= 0) {}");
         Program.Result result = grade(project.folder().toString());
@@ -180,6 +182,7 @@ class GradeIT {
     }
 
     @Test
+    @FreshProcesses
     void aHandlerThatCallsItselfForeverIsSpent() throws Exception {
         project.with("public void timer(String name)", "timer(name);");
         Program.Result result = grade(project.folder().toString());
@@ -188,6 +191,7 @@ class GradeIT {
     }
 
     @Test
+    @FreshProcesses
     void fiftyMegabytesOfPrintsChangeNothing() throws Exception {
         project.with("public void timer(String name)", """
             if (term == 0) {
@@ -247,6 +251,7 @@ class GradeIT {
     }
 
     @Test
+    @FreshProcesses
     void aStudentSeesOfHiddenTestsWhatTheLabAllows() throws Exception {
         project.edited("votes.size() > ctx.clusterSize() / 2", "votes.size() == ctx.clusterSize()");
         String path = project.folder().toString();

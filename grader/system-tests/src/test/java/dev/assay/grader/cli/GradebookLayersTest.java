@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Data flows one way through {@code grader/course}. {@link HouseTest} forbids cycles between its packages. */
 @Tag("slow")
+@Tag("architecture")
 class GradebookLayersTest {
     private static final String ROOT = "dev.assay.grader.course";
     private static final int MAX_ROOT_FILES = 10;

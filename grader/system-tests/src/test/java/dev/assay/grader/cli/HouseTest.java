@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 /** The map of the house: who may know whom. Labs are read as files, for they are on no class path of the grader. */
 @DisplayName("In this house")
 @Tag("slow")
+@Tag("architecture")
 class HouseTest {
     /** The line of the grader: a submission walks through these rooms from left to right. */
     private static final List<String> LINE =

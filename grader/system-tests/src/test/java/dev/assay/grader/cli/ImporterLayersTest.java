@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** The importer's packages are small layers, and a lab is built only from the description of its project. */
 @Tag("slow")
+@Tag("architecture")
 class ImporterLayersTest {
     private static final String IMPORTER = "dev.assay.grader.authoring.importer";
     private static final JavaClasses CLASSES = new ClassFileImporter()

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The attack bank's section for JUnit labs, whose tests share a class loader with the submission. */
 @Tag("slow")
+@FreshProcesses
 class JUnitAttackBankIT {
     private static final Path ATTACKS = JUnitProject.RESOURCES.resolve("junit-attacks");
 

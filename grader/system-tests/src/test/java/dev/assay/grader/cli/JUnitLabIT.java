@@ -13,6 +13,7 @@ import dev.assay.grader.input.lab.LabManifest;
 import dev.assay.grader.publish.platform.Classroom50Bundle;
 import dev.assay.grader.publish.student.StudentPackage;
 import dev.assay.grader.reports.ScoreJson;
+import dev.assay.testing.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,7 +150,7 @@ class JUnitLabIT {
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Program.Result(process.waitFor(), output, "");
+        return new Program.Result(Await.exit(process), output, "");
     }
 
     private static String json(Scorecard card) {
@@ -225,6 +226,7 @@ class JUnitLabIT {
     }
 
     @Test
+    @FreshProcesses
     void aStudentPackageRunsPublicAndOwnTestsAndHasNoHiddenOnes() throws Exception {
         Bundle bundle = new StudentPackage(bank.installation(), bank.lab()).bundle();
         Set<String> paths = bundle.items().keySet();

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * to be worth having.
  */
 @Tag("slow")
+@FreshProcesses
 class LayersIT {
     private static final int PATIENCE_SECONDS = 3;
 

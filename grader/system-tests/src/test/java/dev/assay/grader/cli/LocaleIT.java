@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("A grade has the same bytes")
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@FreshProcesses
 class LocaleIT {
     /** Numbers with a comma, as a failed test and a report have them, look different in most of these languages. */
     private static final String ENGLISH = "-Duser.language=en -Duser.country=GB -Duser.timezone=UTC";

@@ -10,6 +10,7 @@ import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -152,7 +153,7 @@ final class LoopbackGitHub implements AutoCloseable {
                 in.write(input);
             }
             byte[] output = git.getInputStream().readAllBytes();
-            git.waitFor();
+            Await.exit(git);
             return output;
         }
 
@@ -186,7 +187,7 @@ final class LoopbackGitHub implements AutoCloseable {
         keytool.addAll(
                 List.of("-genkeypair -alias host -keyalg EC -dname CN=127.0.0.1 -ext san=ip:127.0.0.1".split(" ")));
         keytool.addAll(List.of("-keystore", folder.resolve("keys.p12").toString(), "-storepass", "password"));
-        assertEquals(0, new ProcessBuilder(keytool).start().waitFor());
+        assertEquals(0, Await.exit(new ProcessBuilder(keytool).start()));
         KeyStore keys = KeyStore.getInstance(folder.resolve("keys.p12").toFile(), "password".toCharArray());
         Files.writeString(
                 folder.resolve("host.pem"),

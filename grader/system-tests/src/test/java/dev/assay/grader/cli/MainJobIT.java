@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The built program grades a lab. This is the one integration test of a plain {@code ./mvnw verify}. */
+@FreshProcesses
 class MainJobIT {
     private static final int FULL_SCORE = 10_000;
 

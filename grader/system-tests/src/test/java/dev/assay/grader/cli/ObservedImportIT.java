@@ -185,6 +185,7 @@ class ObservedImportIT {
     }
 
     @Test
+    @FreshProcesses
     void aRefusalSaysWhatPlainJUnitDidAndNamesTheSandbox() throws Exception {
         Program.Result refused = importProject("""
                 //// src/Till.java

@@ -55,6 +55,7 @@ class OwnRaftIT {
 
     @Test
     @DisplayName("is admitted and metered like a submission")
+    @FreshProcesses
     void guarded() throws Exception {
         raftThatBeginsCompactWith("new java.io.File(state).exists();");
         assertSays(1, "not allowed raftlog/RaftServer.java", run("check", LAB, SERVICE, "--on", "mine"));

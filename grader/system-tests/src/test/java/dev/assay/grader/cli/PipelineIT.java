@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 import dev.assay.grader.input.lab.Installation;
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -346,6 +347,6 @@ class PipelineIT {
         Process process = shell.start();
         process.getOutputStream().close();
         String log = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Run(process.waitFor(), log, Map.of());
+        return new Run(Await.exit(process), log, Map.of());
     }
 }

@@ -78,6 +78,7 @@ class PracticeIT {
     }
 
     @Test
+    @FreshProcesses
     void checkRunsOwnTestsReplaysThemAndReportsEditsWhileAGradeIgnoresThem() throws Exception {
         solved(StudentPackage.Contents.DEFAULT);
         String example = Files.readString(folder.resolve("docs/how-to/writing-tests.md"))

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * more to say, and so more that could differ.
  */
 @Tag("slow")
+@FreshProcesses
 class PurityIT {
     /** The child as it is, which is started with a cache. */
     private static final String NONE = "";

@@ -96,6 +96,7 @@ class QuestionsIT {
 
     @Test
     @DisplayName("are the same for the same student, and others for another one with the same code")
+    @FreshProcesses
     void repeatable() throws Exception {
         byte[] first = QuestionFormat.HTML.key(questioner.ask(submission, "", "ada", 6));
         assertArrayEquals(first, QuestionFormat.HTML.key(questioner.ask(submission, "", "ada", 6)));

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An installed program has no sources of solutions, and workflows upload its caches. */
+@FreshProcesses
 class ReferenceTrainingIT {
     /** A cache contains the names of the classes that trained it. */
     private static final String CLASS_OF_REFERENCE = "keyvalue/OnceOnly$Answered";

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Takes a class with refused calls from the import to released grades, with the commands that Assay prints. */
+@FreshProcesses
 class RefusedClassesIT {
     private static final String COURSE = """
             //// library/Steps.java

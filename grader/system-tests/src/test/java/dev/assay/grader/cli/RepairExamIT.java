@@ -12,6 +12,7 @@ import com.google.gson.JsonParser;
 import dev.assay.grader.input.io.Bundle;
 import dev.assay.grader.input.io.Jars;
 import dev.assay.grader.input.io.Readers;
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -245,7 +246,7 @@ final class RepairExamIT {
                     .redirectErrorStream(true)
                     .start();
             String said = new String(git.getInputStream().readAllBytes(), UTF_8);
-            assertEquals(0, git.waitFor(), said);
+            assertEquals(0, Await.exit(git), said);
         }
     }
 

@@ -113,6 +113,7 @@ class ReplayIT {
     }
 
     @Test
+    @FreshProcesses
     void theSameCodeFailsInTheSameWay() throws Exception {
         for (Path project : List.of(twoStepSave, lateSave)) {
             Program.Result result = replay(trace(project, "D2"), project);
@@ -164,6 +165,7 @@ class ReplayIT {
     }
 
     @Test
+    @FreshProcesses
     void aStudentSeesTracesOfPublicTestsOnlyAndCannotRunHiddenOnes() throws Exception {
         Path out = folder.resolve("out");
         Program program = new Program(folder);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -49,7 +50,7 @@ class RunIT {
     void stop() throws InterruptedException {
         if (running != null) {
             running.destroy();
-            running.waitFor();
+            Await.exit(running);
         }
     }
 
@@ -131,7 +132,7 @@ class RunIT {
         assertTrue(all.stream().anyMatch(one -> one.info().command().orElse("").contains("redis")));
         running.children().forEach(ProcessHandle::destroyForcibly);
         awaitEnd(all);
-        assertEquals(4, running.waitFor());
+        assertEquals(4, Await.exit(running));
     }
 
     @Test
@@ -268,7 +269,7 @@ class RunIT {
         shell.environment().put("no_proxy", "127.0.0.1");
         Process process = shell.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertTrue(process.waitFor() != 127, output);
+        assertTrue(Await.exit(process) != 127, output);
         return output;
     }
 

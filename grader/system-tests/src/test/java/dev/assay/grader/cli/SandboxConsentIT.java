@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Class commands and workers on a machine without a sandbox. */
+@FreshProcesses
 final class SandboxConsentIT {
     private static final String CONSENT = " --allow-no-sandbox";
 

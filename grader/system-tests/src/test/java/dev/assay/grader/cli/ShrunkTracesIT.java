@@ -109,6 +109,7 @@ class ShrunkTracesIT {
     /** Consistent hashing simulates nothing, so a shrunk failure has a list of calls in place of a trace. */
     @Tag("nightly")
     @Test
+    @FreshProcesses
     void shrunkListsOfCallsAreRepeatable() throws Exception {
         try (LabRuns runs = new LabRuns(PROGRAM, "consistent-hashing", COMPILER, EXAMINER)) {
             Lab lab = runs.lab().withStressTests();

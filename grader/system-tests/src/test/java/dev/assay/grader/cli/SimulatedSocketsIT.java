@@ -233,6 +233,7 @@ class SimulatedSocketsIT {
     }
 
     @Test
+    @FreshProcesses
     void aHiddenTestShowsNoData() {
         assertEquals("DEADLOCK", field("secret", "rule"));
         assertFalse(
@@ -241,6 +242,7 @@ class SimulatedSocketsIT {
     }
 
     @Test
+    @FreshProcesses
     void aListenerOutsideAssayIsNeverReachedEvenWithoutASandbox() throws Exception {
         try (ServerSocket outside = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             String connects = "new Socket(\"127.0.0.1\", %d); return 2;".formatted(outside.getLocalPort());

@@ -219,6 +219,7 @@ class SocketLabIT {
     }
 
     @Test
+    @FreshProcesses
     void aCheckWithoutASandboxUsesTheLoopbackToo() throws Exception {
         JUnitProject.write(folder.resolve("local"), Map.of("Echo.java", ECHO.replace("return true;", """
                 try (var server = java.nio.channels.ServerSocketChannel.open()) { return server.getClass().getName().contains("Loopback"); }

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports an assignment with files, Mockito and jqwik, and attacks it. */
+@FreshProcesses
 class StandardRuntimeIT {
     private static final String PROJECT = """
             //// data/three.txt

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.testing.Await;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,7 +68,7 @@ class StudentPackageIT {
         Process process = shell.start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Run(process.waitFor(), output);
+        return new Run(Await.exit(process), output);
     }
 
     @Test
@@ -144,7 +145,7 @@ class StudentPackageIT {
         Process process = shell.start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(1, process.waitFor(), output);
+        assertEquals(1, Await.exit(process), output);
         assertTrue(output.contains("0 of 19 tests passed."), output);
         assertFalse(output.contains("metered library"), "caches lie elsewhere: " + output);
         assertFalse(Files.exists(folder.resolve("bare/.assay/cache")), "what is handed in would be large");

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs students' tests in the lab of {@code student-tests.txt}. Includes the attack bank's section for such tests. */
 @Tag("slow")
+@FreshProcesses
 class StudentTestRunsIT {
     private static final Path ATTACKS = JUnitProject.RESOURCES.resolve("student-test-attacks");
     private static final String IMPORTS = """

@@ -9,8 +9,10 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.assay.grader.bytecode.compile.CompilerPool;
+import dev.assay.grader.cli.support.Processes;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.input.lab.Installation;
+import dev.assay.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -55,7 +57,8 @@ class TermIT {
                         ? folder.resolve(word.substring(2)).toString()
                         : word)
                 .toArray(String[]::new);
-        int actual = Assay.commandLine(terminal, Installation::fromSystemProperties, new CompilerPool(), true, "")
+        int actual = Assay.commandLine(
+                        terminal, Installation::fromSystemProperties, new Processes(new CompilerPool()), true, "")
                 .execute(words);
         out = outBytes.toString(StandardCharsets.UTF_8).replace("\r\n", "\n");
         err = errBytes.toString(StandardCharsets.UTF_8);
@@ -192,7 +195,7 @@ class TermIT {
                 .start();
 
         String said = new String(export.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(4, export.waitFor(), said);
+        assertEquals(4, Await.exit(export), said);
         assertTrue(said.contains("could not write to standard output"), said);
     }
 

@@ -182,6 +182,7 @@ class ThreadsIT {
     }
 
     @Test
+    @FreshProcesses
     void failuresNameThreadsLinesAndLocksUnlessTheTestIsHidden() {
         assertContains(
                 field("unlocked", "message"),
@@ -278,6 +279,7 @@ class ThreadsIT {
     }
 
     @Test
+    @FreshProcesses
     void scoresDoNotDependOnTheCompilerOrCollector() throws Exception {
         assay.run("grade", "demo", "buggy", "--labs", "pack", "--out", "one");
         assay.runIn(

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Architecture rules that keep decisions on types, instead of on the kind of lab or the wording of a message. */
 @Tag("slow")
+@Tag("architecture")
 class TypedDecisionsTest {
     private static final JavaClasses GRADER = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Each is the reference but for one file, and states the test that it must fail and by which rule.
  */
 @Tag("slow")
+@FreshProcesses
 class UnearnedPointsIT {
     private static final String TOLD = "@TOLD@";
 

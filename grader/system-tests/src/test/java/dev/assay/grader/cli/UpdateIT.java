@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,7 +120,7 @@ class UpdateIT {
         try {
             assertContains("grading 2 submissions", run(0, "update --workers"));
         } finally {
-            worker.destroyForcibly().waitFor();
+            Await.exit(worker.destroyForcibly());
         }
         Files.delete(folder.resolve("course.json"));
         assertContains(LAB + ",52,", run(0, "export"));

@@ -113,6 +113,7 @@ class VerdictsIT {
     }
 
     @Test
+    @FreshProcesses
     void ownTestsCannotReadHiddenResources() throws Exception {
         String out = new Program(folder)
                 .run("check", "lru", project("own-test-reads-hidden", "lru"), "--labs", "pack")

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who loops, hoards, recurses, waits or stops time is told so, with the line, the whole way through the grader. */
+@FreshProcesses
 class VerdictsTeachIT {
     private static final String CALLERS = " / at RaftServer.start (raft/RaftServer.java)";
     private static final String PATH = " / at Trap.spring (raft/Trap.java:5)" + CALLERS;

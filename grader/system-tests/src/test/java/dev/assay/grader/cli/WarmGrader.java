@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A JVM that runs one command of the built program after another, which saves warming up a grader and a compiler for
- * each. Every grade still starts its own sandboxed test process. The JVM ends with that of the tests. Linux only.
+ * each. Its commands also share test processes, except under {@link FreshProcesses}. The JVM ends with that of
+ * the tests. Linux only.
  */
 final class WarmGrader {
     private static final int MAX_IDLE = 4;
@@ -99,6 +100,7 @@ final class WarmGrader {
     private Program.Result execute(Path folder, List<String> properties, List<String> arguments) throws IOException {
         DataOutputStream command = new DataOutputStream(process.getOutputStream());
         command.write(1);
+        command.writeBoolean(FreshProcesses.Scope.isOpen());
         command.writeUTF(folder.toRealPath().toString());
         for (List<String> words : List.of(properties, arguments)) {
             command.writeInt(words.size());
@@ -132,6 +134,6 @@ final class WarmGrader {
         } catch (IOException e) {
             Program.kill(process);
         }
-        process.onExit().join();
+        process.onExit().orTimeout(1, TimeUnit.MINUTES).join();
     }
 }

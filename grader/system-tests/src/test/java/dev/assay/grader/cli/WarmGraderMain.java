@@ -1,6 +1,8 @@
 package dev.assay.grader.cli;
 
 import dev.assay.grader.bytecode.compile.CompilerPool;
+import dev.assay.grader.cli.support.Processes;
+import dev.assay.grader.sandbox.examine.TestProcessPool;
 import java.io.DataInputStream;
 import java.io.File;
 import java.io.FileInputStream;
@@ -16,7 +18,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The process of a {@link WarmGrader}. It reads commands from file descriptor 3 and writes their exit codes to
@@ -28,6 +34,12 @@ final class WarmGraderMain {
             "--add-opens=java.base/java.lang=ALL-UNNAMED",
             "--add-opens=java.base/sun.nio.fs=ALL-UNNAMED");
 
+    /** A test class alternates between a few labs, and each idle process takes up to 512 MB. */
+    private static final int MAX_LAUNCHES = 3;
+
+    /** The names of the shutdown hooks that would end what the pool keeps. */
+    private static final Set<String> POOLED = Set.of("end test process", "close sandbox");
+
     private WarmGraderMain() {}
 
     public static void main(String[] none) {
@@ -36,9 +48,14 @@ final class WarmGraderMain {
         System.setProperty("java.class.path", classPath.substring(0, classPath.lastIndexOf(File.pathSeparator)));
         try (DataInputStream commands = new DataInputStream(new FileInputStream("/dev/fd/3"));
                 OutputStream exitCodes = new FileOutputStream("/dev/fd/4");
-                CompilerPool compilers = new CompilerPool()) {
+                CompilerPool compilers = new CompilerPool();
+                TestProcessPool testProcesses = new TestProcessPool(MAX_LAUNCHES)) {
             while (commands.read() >= 0) {
-                exitCodes.write(run(commands, compilers));
+                boolean isFresh = commands.readBoolean();
+                Set<Thread> earlier = shutdownHooks();
+                exitCodes.write(run(
+                        commands, new Processes(compilers, isFresh ? Optional.empty() : Optional.of(testProcesses))));
+                runShutdownHooks(hook -> !earlier.contains(hook) && (isFresh || !POOLED.contains(hook.getName())));
             }
         } catch (Throwable e) {
             e.printStackTrace(System.err);
@@ -47,15 +64,14 @@ final class WarmGraderMain {
         System.exit(0);
     }
 
-    private static int run(DataInputStream command, CompilerPool compilers) throws Throwable {
+    private static int run(DataInputStream command, Processes processes) throws Throwable {
         Properties before = (Properties) System.getProperties().clone();
         changeDirectory(command.readUTF());
         for (String option : words(command)) {
             String[] nameAndValue = option.substring("-D".length()).split("=", 2);
             System.setProperty(nameAndValue[0], nameAndValue[1]);
         }
-        int exitCode = Assay.run(words(command), compilers);
-        runShutdownHooks();
+        int exitCode = Assay.run(words(command), processes);
         System.setProperties(before);
         return exitCode;
     }
@@ -68,18 +84,22 @@ final class WarmGraderMain {
         return words;
     }
 
-    /** Ends the command's test processes and deletes its temporary folders, as the end of the JVM would. */
-    private static void runShutdownHooks() throws ReflectiveOperationException, InterruptedException {
-        Field hooks = field("java.lang.ApplicationShutdownHooks", "hooks");
-        Object[] registered;
-        synchronized (hooks.getDeclaringClass()) {
-            registered = ((Map<?, ?>) hooks.get(null)).keySet().toArray();
-        }
-        for (Object one : registered) {
-            if (one instanceof Thread hook && Runtime.getRuntime().removeShutdownHook(hook)) {
+    /** Ends the command's processes and deletes its temporary folders, as the end of the JVM would. */
+    private static void runShutdownHooks(Predicate<Thread> isDue)
+            throws ReflectiveOperationException, InterruptedException {
+        for (Thread hook : shutdownHooks()) {
+            if (isDue.test(hook) && Runtime.getRuntime().removeShutdownHook(hook)) {
                 hook.start();
                 hook.join();
             }
+        }
+    }
+
+    private static Set<Thread> shutdownHooks() throws ReflectiveOperationException {
+        Field hooks = field("java.lang.ApplicationShutdownHooks", "hooks");
+        synchronized (hooks.getDeclaringClass()) {
+            return ((Map<?, ?>) hooks.get(null))
+                    .keySet().stream().map(Thread.class::cast).collect(Collectors.toSet());
         }
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.input.io.Shell;
 import dev.assay.grader.input.lab.Installation;
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ class WatchIT {
     @AfterEach
     void closeTerminal() throws InterruptedException {
         terminal.descendants().forEach(ProcessHandle::destroyForcibly);
-        terminal.destroyForcibly().waitFor();
+        Await.exit(terminal.destroyForcibly());
     }
 
     @Test
@@ -87,7 +88,7 @@ class WatchIT {
         project.edited(MAJORITY, ALL);
         assertContains("the search was interrupted", readUntil("Step 3 is unfinished"));
         type("quit", "quit");
-        assertEquals(1, terminal.waitFor());
+        assertEquals(1, Await.exit(terminal));
     }
 
     @Test
@@ -135,7 +136,7 @@ class WatchIT {
         assertContains("has not been checked; press Enter", stale);
         assertFalse(stale.contains("tests passed"), stale);
         type("q", "q");
-        assertEquals(1, terminal.waitFor());
+        assertEquals(1, Await.exit(terminal));
     }
 
     @Test
@@ -143,11 +144,7 @@ class WatchIT {
         start("tty > tty; stty rows 40 cols 100; exec %s");
         assertContains("[r] replay P8", readUntil(MENU));
         String device = Files.readString(folder.resolve("tty")).strip();
-        assertEquals(
-                0,
-                new ProcessBuilder("stty", "-F", device, "rows", "10", "cols", "70")
-                        .start()
-                        .waitFor());
+        assertEquals(0, Await.exit(new ProcessBuilder("stty", "-F", device, "rows", "10", "cols", "70").start()));
         String small = readUntil(MENU).replaceAll("\\e\\[[0-9;]*[A-Za-z]", "");
         assertContains("why ", small);
         assertTrue(small.lines().count() < 10 && small.lines().allMatch(line -> line.length() <= 70), small);
@@ -157,7 +154,7 @@ class WatchIT {
         assertContains("could not run your code", type("s", MENU));
         type("p", "for all tests:");
         type("q", "q");
-        assertEquals(3, terminal.waitFor());
+        assertEquals(3, Await.exit(terminal));
     }
 
     @Test
@@ -244,7 +241,7 @@ class WatchIT {
         readUntil(MENU);
         Files.writeString(home.resolve("edition.json"), "{}");
         readUntil("start check --watch again");
-        assertEquals(2, terminal.waitFor());
+        assertEquals(2, Await.exit(terminal));
     }
 
     /** Runs a shell script, in which {@code %s} stands for the command. */

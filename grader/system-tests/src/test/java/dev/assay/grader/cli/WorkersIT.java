@@ -3,6 +3,7 @@ package dev.assay.grader.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -88,7 +89,7 @@ class WorkersIT {
         Process frozen = started.get(1);
         started.getFirst().destroyForcibly();
         signal("STOP", frozen);
-        assertEquals(0, all.waitFor(), program.errSoFar(all));
+        assertEquals(0, Await.exit(all), program.errSoFar(all));
         assertTrue(program.outSoFar(all).contains("   %d graded".formatted(SUBMISSIONS)), program.outSoFar(all));
 
         signal("CONT", frozen);
@@ -111,7 +112,7 @@ class WorkersIT {
     }
 
     private static void signal(String name, Process process) throws Exception {
-        assertEquals(0, new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor());
+        assertEquals(0, Await.exit(new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start()));
     }
 
     private static int count(String url, String rows) throws SQLException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -134,7 +135,7 @@ class AotCachesTest {
         Process process = new ProcessBuilder(start().command(strict)).redirectErrorStream(true).start();
         process.getOutputStream().close();
         assertEquals("", new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-        assertEquals(0, process.waitFor());
+        assertEquals(0, Await.exit(process));
     }
 
     @Test
@@ -211,7 +212,7 @@ class AotCachesTest {
 
     @Test
     @DisplayName("survives an archive that keeps only the seconds of file times, and holds no machine code")
-    void portable() throws IOException {
+    void portable() throws IOException, InterruptedException {
         Path file = madeBefore();
         Files.setLastModifiedTime(jar, FileTime.fromMillis(BUILT.toMillis() / 1_000 * 1_000 + 321));
         assertEquals(file, use(start()).file().orElseThrow());
@@ -221,7 +222,7 @@ class AotCachesTest {
                 start().idle(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + file, "-Xlog:aot+codecache*=debug")))
                 .redirectErrorStream(true).start();
         String log = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, java.onExit().join().exitValue(), log);
+        assertEquals(0, Await.exit(java), log);
         assertFalse(log.contains("AOT code entries"), log);
     }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.assay.grader.input.intake.Diagnostic;
 import dev.assay.grader.input.intake.SubmittedSources;
+import dev.assay.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -326,7 +327,7 @@ class CompilerTest {
     }
 
     private static void signal(String name, ProcessHandle process) throws Exception {
-        assertEquals(0, new ProcessBuilder("kill", "-" + name, "" + process.pid()).start().waitFor());
+        assertEquals(0, Await.exit(new ProcessBuilder("kill", "-" + name, "" + process.pid()).start()));
     }
 
     @ParameterizedTest

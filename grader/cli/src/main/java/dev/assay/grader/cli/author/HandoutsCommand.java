@@ -53,8 +53,8 @@ public final class HandoutsCommand extends LabCommand {
         boolean holds = true;
         AotCaches caches = AotCaches.postponedIn(program.cache(), line::announce);
         // Handouts show runs of the lab's own solutions, which may share a test process as they do in `verify`.
-        Examiner examiner = Examiner.on(program, caches, line::announce).keepingChildren();
-        try (Grader grader = new Grader(program, caches, compilers.compiler(caches), examiner)) {
+        Examiner examiner = processes.examiner(Examiner.on(program, caches, line::announce)).keepingChildren();
+        try (Grader grader = new Grader(program, caches, processes.compiler(caches), examiner)) {
             HandoutRuns trials = HandoutRuns.by(grader, program);
             Consumer<String> warned = warning -> {
                 line.clear();

@@ -14,9 +14,9 @@ import dev.assay.grader.authoring.verify.VerifyOptions;
 import dev.assay.grader.authoring.verify.VerifyReport;
 import dev.assay.grader.bytecode.aot.AotCaches;
 import dev.assay.grader.bytecode.compile.Compiler;
-import dev.assay.grader.bytecode.compile.CompilerPool;
 import dev.assay.grader.cli.startup.OwnStart;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.Processes;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.core.pack.PackBuild;
@@ -41,7 +41,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** {@code assay new-lab --from}: imports a project, then builds and verifies the lab. */
-record ImportRun(Installation program, Terminal terminal, CompilerPool compilers, Path pack) {
+record ImportRun(Installation program, Terminal terminal, Processes processes, Path pack) {
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(15);
 
     /**
@@ -52,8 +52,8 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
     int run(ImportOptions options, LabManifest start) throws IOException {
         ProgressLine line = new ProgressLine(terminal, false);
         AotCaches caches = AotCaches.in(program.cache(), line::announce);
-        Examiner examiner = Examiner.forEditedLabs(program, caches, line::announce);
-        try (Compiler compiler = compilers.compiler(caches)) {
+        Examiner examiner = processes.examiner(Examiner.forEditedLabs(program, caches, line::announce));
+        try (Compiler compiler = processes.compiler(caches)) {
             Consumer<String> progress = progress(line);
             Consumer<String> failures = text -> {
                 line.clear();
@@ -142,7 +142,7 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
         // there.
         boolean readsPack = Files.exists(lab.checkstyleJar())
                 || (lab.manifest().has(Capability.UNMODIFIED_LIBRARIES) && Files.exists(lab.librariesJar()));
-        Examiner examiner = readsPack ? Examiner.on(withPack, caches, line::announce) : used;
+        Examiner examiner = readsPack ? processes.examiner(Examiner.on(withPack, caches, line::announce)) : used;
         TestProgress watcher = new TestProgress("verifying " + id, progress(line));
         Function<ExaminationRequest, ExaminationResult> examine =
                 request -> known.resultOf(request).orElseGet(() -> examiner.examine(request, watcher));

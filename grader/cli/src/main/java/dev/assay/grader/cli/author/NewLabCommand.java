@@ -123,7 +123,7 @@ public final class NewLabCommand extends AssayCommand {
         LabManifest start = existing.isPresent()
                 ? existing.get()
                 : ProjectImport.blank(id, NewLab.titleOfImported(id, Optional.ofNullable(title), pack));
-        int exitCode = new ImportRun(program, terminal, compilers, pack).run(options, start);
+        int exitCode = new ImportRun(program, terminal, processes, pack).run(options, start);
         if (exitCode == ExitCode.HOLDS) {
             terminal.out().printf(
                     Locale.ROOT, "%nNext, grade a submission: assay grade %s PATH --labs %s%n", id, Shell.ofUser().quote(pack));

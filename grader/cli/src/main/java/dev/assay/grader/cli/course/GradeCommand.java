@@ -332,7 +332,7 @@ public final class GradeCommand extends LabCommand implements LabPacks.OfCourse 
         tellGitHub(content);
         written.forEach(file -> terminal.say("wrote " + file));
         if (card.status() == Scorecard.Status.GRADED) {
-            BackgroundPreparation.afterCommand(job.program(), compilers, lab, isCacheMissing, path, terminal::say);
+            BackgroundPreparation.afterCommand(job.program(), processes.compilers(), lab, isCacheMissing, path, terminal::say);
         }
         return exitCode(card);
     }

@@ -116,7 +116,7 @@ public final class QuestionsCommand extends LabCommand {
         for (var file : files.items().entrySet()) {
             terminal.say("wrote " + folder.write(file.getKey(), file.getValue().bytes()));
         }
-        BackgroundPreparation.afterCommand(program, compilers, lab, false, path, terminal::say);
+        BackgroundPreparation.afterCommand(program, processes.compilers(), lab, false, path, terminal::say);
         return ExitCode.HOLDS;
     }
 

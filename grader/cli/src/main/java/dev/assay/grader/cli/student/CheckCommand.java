@@ -144,7 +144,7 @@ public final class CheckCommand extends LabCommand {
         // Grading shares these caches, so they are never trained on a project's copy of the lab.
         if (program.labFolders().ids().contains(subject.lab().manifest().id())) {
             boolean isMissing = program.equals(subject.program()) && grader.resources().lacksFastStarts();
-            BackgroundPreparation.afterCommand(program, compilers, subject.lab(), isMissing, subject.path(), line::announce);
+            BackgroundPreparation.afterCommand(program, processes.compilers(), subject.lab(), isMissing, subject.path(), line::announce);
         }
     }
 }

@@ -127,14 +127,15 @@ public final class StressCommand extends LabCommand {
         }
         ProgressLine line = new ProgressLine(terminal, false);
         AotCaches caches = AotCaches.postponedIn(program.cache(), line::announce);
-        Examiner examiner = runs < MIN_RUNS_TO_OPTIMIZE
-                ? Examiner.on(program, caches, line::announce).keepingChildren()
-                : Examiner.forLongRuns(program, line::announce);
+        Examiner examiner = processes.examiner(
+                runs < MIN_RUNS_TO_OPTIMIZE
+                        ? Examiner.on(program, caches, line::announce).keepingChildren()
+                        : Examiner.forLongRuns(program, line::announce));
         WorkLimit limit = spec.commandLine().getParseResult().hasMatchedOption("--runs")
                 ? WorkLimit.none()
                 : WorkLimit.standard();
         StressSearch search = new StressSearch(seed, runs, Runtime.getRuntime().availableProcessors());
-        try (Compiler compiler = compilers.compiler(caches)) {
+        try (Compiler compiler = processes.compiler(caches)) {
             return new StressRun(terminal, spec, style().of(named.path(), out.toString()), selection, search, limit)
                     .run(
                             program,

@@ -1,6 +1,5 @@
 package dev.assay.grader.cli.support;
 
-import dev.assay.grader.bytecode.compile.CompilerPool;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.input.lab.Installation;
 import java.util.concurrent.Callable;
@@ -33,7 +32,7 @@ public abstract class AssayCommand implements Callable<Integer> {
     /** Throws {@link IllegalStateException} if Assay has not been built. */
     protected Supplier<Installation> installation;
 
-    protected CompilerPool compilers;
+    protected Processes processes;
 
     @Option(
             names = {"-h", "--help"},
@@ -44,10 +43,10 @@ public abstract class AssayCommand implements Callable<Integer> {
     private boolean help;
 
     /** Gives the command its surroundings; called once, before it runs. */
-    public final void connect(Terminal terminal, Supplier<Installation> installation, CompilerPool compilers) {
+    public final void connect(Terminal terminal, Supplier<Installation> installation, Processes processes) {
         this.terminal = terminal;
         this.installation = installation;
-        this.compilers = compilers;
+        this.processes = processes;
     }
 
     /** The exception that ends the command with this message and {@link ExitCode#USAGE}. */

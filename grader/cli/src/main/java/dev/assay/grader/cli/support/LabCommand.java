@@ -32,7 +32,7 @@ public abstract class LabCommand extends AssayCommand {
     /** Like {@link #program()}, but builds only these labs, or all if there are none. */
     protected final Installation programForGrading(Set<String> labIds) {
         try (Compiler compiler =
-                compilers.compiler(AotCaches.postponedIn(installation.get().cache(), terminal::say))) {
+                processes.compiler(AotCaches.postponedIn(installation.get().cache(), terminal::say))) {
             return packs.on(installation.get(), compiler, terminal, labIds);
         }
     }
@@ -47,7 +47,11 @@ public abstract class LabCommand extends AssayCommand {
 
     /** A grader with these start-up caches. */
     protected final Grader grader(Installation program, AotCaches caches, Consumer<String> announce) {
-        return new Grader(program, caches, compilers.compiler(caches), Examiner.on(program, caches, announce));
+        return new Grader(
+                program,
+                caches,
+                processes.compiler(caches),
+                processes.examiner(Examiner.on(program, caches, announce)));
     }
 
     /** A grader for a class. Closing it prepares the caches that the next command will need. */
@@ -55,7 +59,12 @@ public abstract class LabCommand extends AssayCommand {
         Grader grader = grader(program, announce);
         var resources = grader.resources();
         resources.afterClose(lab -> BackgroundPreparation.afterCommand(
-                program, compilers, lab, resources.lacksFastStarts(), BackgroundPreparation.NO_SUBMISSION, announce));
+                program,
+                processes.compilers(),
+                lab,
+                resources.lacksFastStarts(),
+                BackgroundPreparation.NO_SUBMISSION,
+                announce));
         return grader;
     }
 

@@ -3,6 +3,7 @@ package dev.assay.grader.cli.startup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +50,7 @@ class BackgroundPreparationTest {
             assertEquals(
                     List.of("stopped building the start-up caches after 1 s"),
                     parent.inputReader().lines().toList());
-            assertEquals(ExitCode.TROUBLE, parent.waitFor());
+            assertEquals(ExitCode.TROUBLE, Await.exit(parent));
             // A killed process has no command, even if nobody has reaped it yet.
             while (child.info().command().isPresent()) {
                 Thread.sleep(10);

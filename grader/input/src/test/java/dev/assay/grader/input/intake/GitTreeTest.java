@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ class GitTreeTest {
         git.environment().putAll(Map.of("GIT_CONFIG_NOSYSTEM", "1", "GIT_CONFIG_GLOBAL", "/dev/null"));
         Process process = git.start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.waitFor(), said);
+        assertEquals(0, Await.exit(process), said);
         return said.strip();
     }
 
@@ -203,7 +204,7 @@ class GitTreeTest {
         assertFalse(Files.exists(canary), "something that the repository configures has run");
 
         ProcessBuilder trusting = new ProcessBuilder("git", "-C", repository.toString(), "cat-file", "-p", id);
-        assertNotEquals(0, trusting.start().waitFor());
+        assertNotEquals(0, Await.exit(trusting.start()));
         assertTrue(Files.exists(canary), "a trusting git would have run it, or else this test shows nothing");
     }
 

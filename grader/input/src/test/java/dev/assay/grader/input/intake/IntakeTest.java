@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -316,7 +317,7 @@ class IntakeTest {
     void a_pipe_that_nobody_writes_to_does_not_hold_up_the_grader() throws Exception {
         write("raft/A.java", "class A {}");
         Process mkfifo = new ProcessBuilder("mkfifo", temp.resolve("work/raft/B.java").toString()).start();
-        assumeTrue(mkfifo.waitFor() == 0);
+        assumeTrue(Await.exit(mkfifo) == 0);
         assertEquals(List.of("raft/B.java"), read().ignored());
     }
 }

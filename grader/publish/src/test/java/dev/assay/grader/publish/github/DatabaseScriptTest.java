@@ -3,6 +3,7 @@ package dev.assay.grader.publish.github;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.testing.Await;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -97,7 +98,7 @@ class DatabaseScriptTest {
         shell.environment().remove("ASSAY_STORE");
         Process process = shell.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(exitCode, process.waitFor(), output);
+        assertEquals(exitCode, Await.exit(process), output);
         return output;
     }
 }

@@ -3,6 +3,7 @@ package dev.assay.grader.publish.github;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.assay.testing.Await;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ class GradingStepTest {
             Process shell = new ProcessBuilder("bash", "-ec", step)
                     .directory(folder.toFile())
                     .start();
-            assertEquals(expected, shell.waitFor());
+            assertEquals(expected, Await.exit(shell));
         }
     }
 }

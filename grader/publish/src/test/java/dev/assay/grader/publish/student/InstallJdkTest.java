@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.assay.grader.input.io.Bundle;
 import dev.assay.grader.input.io.Sha256;
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -210,7 +211,7 @@ class InstallJdkTest {
         Process process = builder.start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertEquals(exitCode, process.waitFor(), output);
+        assertEquals(exitCode, Await.exit(process), output);
         return output;
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.testing.Await;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -111,7 +112,7 @@ class WindowsLauncherTest {
         Process process = wine.start();
         process.getOutputStream().close();
         output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-        assertEquals(4, process.waitFor(), "that of the last command: " + output);
+        assertEquals(4, Await.exit(process), "that of the last command: " + output);
     }
 
     private void jdk(String name, String version, boolean compiler) throws IOException {

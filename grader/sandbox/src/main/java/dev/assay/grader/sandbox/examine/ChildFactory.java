@@ -88,15 +88,36 @@ final class ChildFactory implements ChildProcess.Source {
         return startMetered(lab, isPlain, ON_SOLUTION);
     }
 
+    @Override
+    public Optional<Launch> launch(Lab lab) throws IOException {
+        if (lab.manifest().has(Capability.PRIVATE_FOLDER)) {
+            return Optional.empty();
+        }
+        Optional<Path> cache = cacheUse(lab).file().filter(Files::isReadable);
+        JvmStart start = metered(lab, library(hasThreads(lab), false), List.of());
+        List<Path> readable = Stream.concat(start.classPath().stream(), cache.stream()).toList();
+        return Optional.of(Launch.of(start.command(List.of()), readable, sandboxStatus().layersOn()));
+    }
+
+    @Override
+    public ChildProcess.Source sharing(TestProcessPool pool) {
+        sandbox.shareProbes(pool);
+        return ChildProcess.Source.super.sharing(pool);
+    }
+
     private ChildProcess startMetered(Lab lab, boolean isPlain, List<String> more) throws IOException {
         CacheUse cache = cacheUse(lab, isPlain);
         Optional<Library> jar = library(hasThreads(lab), isPlain);
+        JvmChildProcess child = JvmChildProcess.start(sandbox, metered(lab, jar, more), cache);
+        return jar.isPresent() ? child : child.serving(onDemand.computeIfAbsent(
+                hasThreads(lab), threads -> new OnDemandLibrary(installation.simulatorJar(), threads)));
+    }
+
+    private JvmStart metered(Lab lab, Optional<Library> jar, List<String> more) {
         JvmStart usual = start(lab, jar);
         List<String> flags = Stream.of(usual.flags(), more, jar.isPresent() ? List.<String>of() : WITHOUT_JAR)
                 .flatMap(List::stream).toList();
-        JvmChildProcess child = JvmChildProcess.start(sandbox, new JvmStart(flags, usual.classPath(), MAIN), cache);
-        return jar.isPresent() ? child : child.serving(onDemand.computeIfAbsent(
-                hasThreads(lab), threads -> new OnDemandLibrary(installation.simulatorJar(), threads)));
+        return new JvmStart(flags, usual.classPath(), MAIN);
     }
 
     private static boolean hasThreads(Lab lab) {
@@ -121,7 +142,9 @@ final class ChildFactory implements ChildProcess.Source {
     public ChildProcess startPlainRun(boolean usesMockito, int heapMegabytes) throws IOException {
         List<String> flags = standardFlags(JvmChildProcess.FLAGS, usesMockito ? installation.testLibraries() : List.of(), heapMegabytes);
         flags.add("--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED");
+        // Most projects finish within seconds. A test that computes for longer still reaches the optimizing compiler.
         flags.addAll(JvmStart.LONG_RUN);
+        flags.addAll(JvmStart.LATE_JIT);
         Path agent = installation.childJars().stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("assay-exam")).findFirst().orElseThrow();
         flags.add("-javaagent:" + agent.toAbsolutePath());

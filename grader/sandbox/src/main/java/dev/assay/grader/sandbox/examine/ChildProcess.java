@@ -55,6 +55,21 @@ interface ChildProcess extends AutoCloseable {
          */
         ChildProcess start(Lab lab, boolean isPlain) throws IOException;
 
+        /** How {@link #start} launches the child of a first attempt; empty if that child must never be reused. */
+        default Optional<Launch> launch(Lab lab) throws IOException {
+            return Optional.empty();
+        }
+
+        /** A source that reuses its children, as long as they are launched in the same way. */
+        default Source keeping() {
+            return new ReusedChildren(this, new TestProcessPool(1), true);
+        }
+
+        /** A source that reuses the children of a pool which outlives it. */
+        default Source sharing(TestProcessPool pool) {
+            return new ReusedChildren(this, pool, false);
+        }
+
         /** Whether children for a lab are started with a cache; makes it when there is none, which takes seconds. */
         CacheUse cacheUse(Lab lab);
 

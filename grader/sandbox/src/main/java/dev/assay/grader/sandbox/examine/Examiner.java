@@ -103,7 +103,15 @@ public final class Examiner {
      * lab's own solutions or for one student's code, as {@code stress} and {@code check --watch} do. Never grade with it.
      */
     public Examiner keepingChildren() {
-        return new Examiner(new ReusedChildren(children), patience);
+        return new Examiner(children.keeping(), patience);
+    }
+
+    /**
+     * An examiner that shares test processes and the sandbox's probe with the other examiners of a pool. Assay's own
+     * tests use it for code that they trust. Never grade with it.
+     */
+    public Examiner sharing(TestProcessPool pool) {
+        return new Examiner(children.sharing(pool), patience);
     }
 
     /** Ends the children that wait for another submission, where this keeps any. */

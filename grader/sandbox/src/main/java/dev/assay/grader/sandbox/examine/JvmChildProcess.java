@@ -92,7 +92,7 @@ final class JvmChildProcess implements ChildProcess {
         this.cleanUp = cleanUp;
         this.answers = new BufferedInputStream(process.getInputStream());
         this.errors = OutputTail.of(process.getErrorStream());
-        this.killer = Thread.ofPlatform().unstarted(this::end);
+        this.killer = Thread.ofPlatform().name("end test process").unstarted(this::end);
         Runtime.getRuntime().addShutdownHook(killer);
     }
 

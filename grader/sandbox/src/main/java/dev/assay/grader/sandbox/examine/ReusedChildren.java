@@ -1,43 +1,43 @@
 package dev.assay.grader.sandbox.examine;
 
 import dev.assay.grader.bytecode.aot.CacheUse;
-import dev.assay.grader.input.lab.Capability;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.sandbox.isolate.SandboxStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Test processes that are kept for the next examination in the same lab, which saves JVM start-up and JIT compilation.
- * A result does not depend on earlier examinations. Student code may be hostile, however, so the code of two students
- * must never share these processes.
+ * Takes test processes from a {@link TestProcessPool}, and returns those that have finished their examination.
+ *
+ * @param ownsPool false if the pool also serves other examiners, so that only its creator may end its processes
  */
-final class ReusedChildren implements ChildProcess.Source {
-    private final ChildProcess.Source source;
-    private final Deque<Kept> idle = new ArrayDeque<>();
-    private String labId = "";
-
-    ReusedChildren(ChildProcess.Source source) {
-        this.source = source;
+record ReusedChildren(ChildProcess.Source source, TestProcessPool pool, boolean ownsPool) implements ChildProcess.Source {
+    @Override
+    public ChildProcess start(Lab lab, boolean isPlain) throws IOException {
+        Optional<Launch> launch = isPlain ? Optional.empty() : source.launch(lab);
+        if (launch.isEmpty()) {
+            return source.start(lab, isPlain);
+        }
+        Optional<ChildProcess> idle = pool.take(launch.get());
+        return new Kept(idle.isPresent() ? idle.get() : source.start(lab, false), launch.get());
     }
 
     @Override
-    public ChildProcess start(Lab lab, boolean isPlain) throws IOException {
-        if (lab.manifest().has(Capability.PRIVATE_FOLDER)) {
-            return source.start(lab, isPlain);
-        }
-        String key = lab.manifest().id() + " " + lab.manifest().setup().runtime();
-        if (!isPlain) {
-            Kept next = next(key);
-            if (next != null) {
-                return next;
-            }
-        }
-        return new Kept(source.start(lab, isPlain), key);
+    public Optional<Launch> launch(Lab lab) throws IOException {
+        return source.launch(lab);
+    }
+
+    @Override
+    public ChildProcess.Source keeping() {
+        return this;
+    }
+
+    @Override
+    public ChildProcess.Source sharing(TestProcessPool shared) {
+        return source.sharing(shared);
     }
 
     @Override
@@ -45,22 +45,11 @@ final class ReusedChildren implements ChildProcess.Source {
         return source.startOnSolution(lab, isPlain);
     }
 
-    private synchronized Kept next(String wanted) {
-        if (!labId.equals(wanted)) {
-            endIdle();
-            labId = wanted;
-        }
-        return idle.poll();
-    }
-
     @Override
-    public synchronized void endIdle() {
-        idle.forEach(kept -> kept.child.close());
-        idle.clear();
-    }
-
-    private synchronized boolean keep(Kept child) {
-        return child.labId.equals(labId) && idle.add(child);
+    public void endIdle() {
+        if (ownsPool) {
+            pool.close();
+        }
     }
 
     @Override
@@ -105,13 +94,13 @@ final class ReusedChildren implements ChildProcess.Source {
 
     private final class Kept implements ChildProcess {
         private final ChildProcess child;
-        private final String labId;
+        private final Launch launch;
         private boolean isDone;
         private volatile boolean isKilled;
 
-        Kept(ChildProcess child, String labId) {
+        Kept(ChildProcess child, Launch launch) {
             this.child = child;
-            this.labId = labId;
+            this.launch = launch;
         }
 
         @Override
@@ -141,6 +130,11 @@ final class ReusedChildren implements ChildProcess.Source {
             return child.fate();
         }
 
+        @Override
+        public Optional<Duration> cpuTime() {
+            return child.cpuTime();
+        }
+
         /** Nothing of a child that lives on: the end of its errors is yet to come. */
         @Override
         public String errors() {
@@ -149,7 +143,9 @@ final class ReusedChildren implements ChildProcess.Source {
 
         @Override
         public void close() {
-            if (!isDone || isKilled || !keep(this)) {
+            if (isDone && !isKilled) {
+                pool.release(launch, child);
+            } else {
                 child.close();
             }
         }

@@ -4,11 +4,14 @@ import dev.assay.grader.sandbox.isolate.Sandbox;
 import dev.assay.grader.sandbox.isolate.SandboxLayer;
 import dev.assay.grader.sandbox.isolate.SandboxStatus;
 import dev.assay.grader.sandbox.isolate.WriteConfinement;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -22,6 +25,7 @@ final class SandboxDetection {
     private static final String OFF = "off";
 
     private final Supplier<List<Path>> readable;
+    private Optional<TestProcessPool> pool = Optional.empty();
     private Found found;
 
     private SandboxDetection(Supplier<List<Path>> readable) {
@@ -29,7 +33,19 @@ final class SandboxDetection {
     }
 
     /** @param isolation what starts children, when there is a sandbox to put around them */
-    private record Found(SandboxStatus sandboxStatus, Optional<Sandbox> isolation) {}
+    record Found(SandboxStatus sandboxStatus, Optional<Sandbox> isolation) {}
+
+    /**
+     * What the result of a probe depends on, besides the machine.
+     *
+     * @param privateFiles the children's files that a separate user could not read
+     */
+    record Question(Set<SandboxLayer> wanted, List<Path> privateFiles) {}
+
+    /** From now on, takes the result of an equal probe from this pool. */
+    synchronized void shareProbes(TestProcessPool shared) {
+        pool = Optional.of(shared);
+    }
 
     /**
      * All layers that work on this machine.
@@ -66,23 +82,44 @@ final class SandboxDetection {
     }
 
     private Found look() {
-        Sandbox isolation;
+        Set<SandboxLayer> wanted = "no-landlock".equals(System.getProperty(SWITCH))
+                ? EnumSet.complementOf(EnumSet.of(SandboxLayer.FILES))
+                : EnumSet.allOf(SandboxLayer.class);
         try {
-            isolation = "no-landlock".equals(System.getProperty(SWITCH))
-                    ? Sandbox.probe(readable.get(), EnumSet.complementOf(EnumSet.of(SandboxLayer.FILES)))
-                    : Sandbox.probe(readable.get());
+            List<Path> files = readable.get();
+            return pool.isPresent()
+                    ? pool.get().sandbox(new Question(wanted, privateFiles(files)), () -> probe(files, wanted))
+                    : probe(files, wanted);
         } catch (UncheckedIOException e) {
             return new Found(nothing("%s: %s".formatted(e.getMessage(), e.getCause().getMessage())), Optional.empty());
         } catch (RuntimeException e) {
             return new Found(nothing("the sandbox cannot be tested: " + e), Optional.empty());
         }
+    }
+
+    private static List<Path> privateFiles(List<Path> files) {
+        List<Path> closed = new ArrayList<>();
+        try {
+            for (Path file : files) {
+                if (!Sandbox.isReadableByOthers(file)) {
+                    closed.add(file);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the sandbox cannot be tested", e);
+        }
+        return closed;
+    }
+
+    private static Found probe(List<Path> files, Set<SandboxLayer> wanted) {
+        Sandbox isolation = Sandbox.probe(files, wanted);
         SandboxStatus sandboxStatus = isolation.sandboxStatus();
         if (sandboxStatus.layersOn().isEmpty()) {
             isolation.close();
             return new Found(sandboxStatus, Optional.empty());
         }
         // Its folder is there for as long as children may be started.
-        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(isolation::close));
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("close sandbox").unstarted(isolation::close));
         return new Found(sandboxStatus, Optional.of(isolation));
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.testing.Await;
 import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -167,7 +168,7 @@ class ChildTest {
         Process child = start(List.of(flag), "compute");
         assertEquals("100000 5999995 64 [x1, x2]", line(child));
         child.getOutputStream().close();
-        assertEquals(0, child.waitFor());
+        assertEquals(0, Await.exit(child));
     }
 
     @Test
@@ -185,18 +186,18 @@ class ChildTest {
         });
         assertArrayEquals(sent, child.getInputStream().readAllBytes());
         writer.join();
-        assertEquals(0, child.waitFor());
+        assertEquals(0, Await.exit(child));
     }
 
     @Test
     @DisplayName("ends with its own exit code, or with that of its killing")
     void exitCodes() throws Exception {
         Process halted = isolation.start(command(List.of(), "exit", "7"), List.of(classes()), ProcessLimits.STANDARD);
-        assertEquals(7, halted.waitFor());
+        assertEquals(7, Await.exit(halted));
         assertFalse(halted.isAlive());
         Process killed = start("stay");
         assertThrows(IllegalThreadStateException.class, killed::exitValue);
-        assertEquals(128 + 9, killed.destroyForcibly().waitFor());
+        assertEquals(128 + 9, Await.exit(killed.destroyForcibly()));
         assertEquals(killed, killed.onExit().get(1, TimeUnit.SECONDS));
     }
 
@@ -207,7 +208,7 @@ class ChildTest {
             Process child = open.start(command(List.of(), "breed"), List.of(classes()), ProcessLimits.STANDARD);
             ProcessHandle grandchild = ProcessHandle.of(Long.parseLong(line(child))).orElseThrow();
             assertTrue(grandchild.isAlive());
-            child.destroyForcibly().waitFor();
+            Await.exit(child.destroyForcibly());
             // Whoever adopts it has to bury it, and may take its time.
             assertTrue(isGone(grandchild.pid()));
         }
@@ -236,7 +237,7 @@ class ChildTest {
             children.add(child);
         }
         for (Process child : children) {
-            child.destroyForcibly().waitFor();
+            Await.exit(child.destroyForcibly());
             child.getInputStream().close();
             child.getErrorStream().close();
             child.getOutputStream().close();

@@ -3,6 +3,7 @@ package dev.assay.grader.sandbox.isolate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.testing.Await;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ class NoSandboxTest {
                     List.of(classes()), ProcessLimits.STANDARD);
             child.getOutputStream().close();
             assertEquals("at " + folder, new String(child.getInputStream().readAllBytes()).strip());
-            assertEquals(0, child.waitFor());
+            assertEquals(0, Await.exit(child));
         }
         assertTrue(Files.notExists(folder));
     }

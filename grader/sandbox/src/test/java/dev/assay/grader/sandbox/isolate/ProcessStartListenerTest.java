@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ class ProcessStartListenerTest {
         pipes.closeChildEnds();
         Process child = new ConfinedProcess(kernel, ChildUser.OURS, pid, pipes);
         String output = new String(child.getInputStream().readAllBytes());
-        child.waitFor();
+        Await.exit(child);
         pipes.close();
         return output;
     }

@@ -8,6 +8,7 @@ import dev.assay.exam.protocol.Frame;
 import dev.assay.exam.protocol.FrameCodec;
 import dev.assay.exam.protocol.Printed;
 import dev.assay.exam.protocol.Working;
+import dev.assay.testing.Await;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.File;
@@ -143,7 +144,7 @@ final class Child {
                 }
             } catch (EOFException end) {
                 frames.removeIf(Working.class::isInstance);
-                return new Answer(frames, OptionalInt.of(process.waitFor()));
+                return new Answer(frames, OptionalInt.of(Await.exit(process)));
             }
         } finally {
             process.destroyForcibly();

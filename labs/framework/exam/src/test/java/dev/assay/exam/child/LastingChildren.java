@@ -6,6 +6,7 @@ import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Frame;
 import dev.assay.exam.protocol.FrameCodec;
 import dev.assay.exam.protocol.Working;
+import dev.assay.testing.Await;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -48,7 +49,7 @@ final class LastingChildren implements AutoCloseable {
                     frames.removeIf(Working.class::isInstance);
                 }
             } catch (EOFException end) {
-                return new Answer(frames, OptionalInt.of(taken.process().waitFor()));
+                return new Answer(frames, OptionalInt.of(Await.exit(taken.process())));
             }
             idle.add(taken);
             return new Answer(frames, OptionalInt.empty());

@@ -1,5 +1,6 @@
 package dev.assay.simulator.service;
 
+import dev.assay.testing.Await;
 import io.nats.client.Connection;
 import io.nats.client.Nats;
 import java.io.IOException;
@@ -52,7 +53,7 @@ record NatsServer(Process process, Path folder, Connection connection) {
         connection.close();
         process.destroy();
         if (!process.waitFor(10, TimeUnit.SECONDS)) {
-            process.destroyForcibly().waitFor();
+            Await.exit(process.destroyForcibly());
         }
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
