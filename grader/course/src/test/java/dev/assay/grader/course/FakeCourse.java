@@ -146,10 +146,9 @@ public final class FakeCourse implements AutoCloseable {
             List<String> words =
                     new ArrayList<>(List.of("git", "-C", folder.resolve(path).toString()));
             words.addAll(List.of(command.split(" ")));
-            ProcessBuilder git =
-                    new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+            ProcessBuilder git = new ProcessBuilder(words);
             git.environment().put("GIT_COMMITTER_DATE", time);
-            assertEquals(0, git.start().waitFor(), command);
+            Commands.run(git);
         }
     }
 

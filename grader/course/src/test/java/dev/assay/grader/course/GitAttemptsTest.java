@@ -186,7 +186,7 @@ class GitAttemptsTest {
         ProcessBuilder git =
                 new ProcessBuilder("git", "-C", folder.resolve(CLONE).toString());
         git.command().addAll(List.of(arguments));
-        assertEquals(0, git.start().waitFor(), git.command()::toString);
+        Commands.run(git);
     }
 
     @Test

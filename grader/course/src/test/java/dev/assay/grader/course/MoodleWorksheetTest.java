@@ -268,12 +268,7 @@ class MoodleWorksheetTest {
     void garbledNames() throws Exception {
         course.project("jose", 94);
         String rename = "mkdir in && mv jose \"in/$(printf 'Jos+\\251 N+\\246ez_7_assignsubmission_file')\"";
-        assertEquals(
-                0,
-                new ProcessBuilder("sh", "-c", rename)
-                        .directory(folder.toFile())
-                        .start()
-                        .waitFor());
+        Commands.run(new ProcessBuilder("sh", "-c", rename).directory(folder.toFile()));
         course.grade(FakeCourse.LAB, "in", Optional.of(copy("worksheet-single-en.csv")));
 
         assertTrue(course.grades().contains("jose@example.edu=94"), course.grades());

@@ -3,9 +3,9 @@ package dev.assay.grader.course.workflow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.assay.grader.course.Commands;
 import dev.assay.grader.course.read.CourseJson;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,9 +105,6 @@ final class GitIgnoreTest {
     private List<String> git(String... words) throws Exception {
         List<String> command = new ArrayList<>(List.of("git", "-C", repository.toString()));
         command.addAll(List.of(words));
-        Process git = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, git.waitFor(), output);
-        return output.lines().toList();
+        return Commands.run(new ProcessBuilder(command)).lines().toList();
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.grader.course.Commands;
 import dev.assay.grader.course.FakeCourse;
 import dev.assay.grader.course.store.StoreCheck;
 import dev.assay.grader.course.store.StoreCopy;
@@ -17,6 +18,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
@@ -44,7 +47,12 @@ class PoolerTest {
         }
         Process pooler = start(URI.create(direct), port);
         try (BufferedReader log = pooler.errorReader(StandardCharsets.UTF_8)) {
+            // Ending a pooler that hangs at its start also ends the wait for its log.
+            CompletableFuture<Void> timeout = CompletableFuture.runAsync(
+                    pooler::destroyForcibly,
+                    CompletableFuture.delayedExecutor(Commands.TIME_LIMIT.toSeconds(), TimeUnit.SECONDS));
             assertTrue(log.lines().anyMatch(line -> line.contains("process up")), "PgBouncer did not start");
+            timeout.cancel(false);
             SmallCourse course = new SmallCourse(folder, "postgresql://127.0.0.1:%d/pooled?user=any".formatted(port));
             for (int points : List.of(10, 20)) {
                 course.submit(points);
@@ -60,7 +68,7 @@ class PoolerTest {
             StoreCopy.write(course.place, copy);
             assertEquals(StoreCheck.inspect(direct), StoreCheck.inspect(copy.toString()));
         } finally {
-            pooler.destroyForcibly().waitFor();
+            assertTrue(pooler.destroyForcibly().waitFor(Commands.TIME_LIMIT), "PgBouncer did not stop");
         }
     }
 

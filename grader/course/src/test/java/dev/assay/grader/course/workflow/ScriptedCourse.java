@@ -1,12 +1,11 @@
 package dev.assay.grader.course.workflow;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import dev.assay.grader.core.Grader;
 import dev.assay.grader.core.GraderResources;
 import dev.assay.grader.core.RunReport;
 import dev.assay.grader.core.score.GradeInputs;
 import dev.assay.grader.core.score.Scorecard;
+import dev.assay.grader.course.Commands;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.grading.Assignment;
@@ -38,7 +37,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.mockito.Mockito;
 
 /**
@@ -183,16 +181,10 @@ final class ScriptedCourse {
     }
 
     void git(String path, String input, String... arguments) throws IOException, InterruptedException {
-        Process git = new ProcessBuilder(
-                        Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
-                .directory(folder.resolve(path).toFile())
-                .redirectErrorStream(true)
-                .start();
-        try (var in = git.getOutputStream()) {
-            in.write(input.getBytes(StandardCharsets.UTF_8));
-        }
-        String said = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, git.waitFor(), said);
+        ProcessBuilder git =
+                new ProcessBuilder("git").directory(folder.resolve(path).toFile());
+        git.command().addAll(List.of(arguments));
+        Commands.run(git, input);
     }
 
     /** Stores the versions as reading a repository on GitHub does. */

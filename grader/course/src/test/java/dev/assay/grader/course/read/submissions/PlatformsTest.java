@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.Commands;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Upload;
@@ -226,7 +227,7 @@ class PlatformsTest {
                 ProcessBuilder git = new ProcessBuilder(Stream.concat(
                         Stream.of("git", "-C", clone.toString()), Stream.of(command.split(" "))).toList());
                 git.environment().put("GIT_COMMITTER_DATE", "2026-10-09T20:00:00+02:00");
-                assertEquals(0, git.inheritIO().start().waitFor());
+                Commands.run(git);
             }
         }
         try (UploadFinder finder = read()) {
