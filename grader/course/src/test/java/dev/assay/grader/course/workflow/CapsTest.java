@@ -10,6 +10,7 @@ import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.Step;
 import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.input.intake.SubmittedSources;
 import dev.assay.grader.input.lab.Guidance;
 import dev.assay.grader.input.lab.LabManifest;
 import dev.assay.grader.sandbox.examine.Outcome;
@@ -37,15 +38,12 @@ class CapsTest {
     private static final String EXAM = "{'item': 'exam', 'below': 10, 'max': 60}";
     private static final String RUBRIC = ", 'testPoints': 80, 'rubric': 'rubric.csv', 'items': {'Exam': {'max': 20%s}}";
 
-    private ScriptedCourse course;
+    private CourseFixture course;
     private String rows = "student,path,submitted_at\n";
 
     @BeforeEach
     void prepare(@TempDir Path folder) {
-        course = new ScriptedCourse(folder);
-        course.ownScripts = script -> Optional.of(script)
-                .filter(one -> one.matches("[A-Z/]+"))
-                .map(one -> score(course.labVersion == 1 ? one.substring(0, 4) : one.substring(one.length() - 4)));
+        course = new CourseFixture(folder, CapsTest::score);
         course.manifest = new LabManifest(
                 "kv",
                 "Key/value",
@@ -85,7 +83,12 @@ class CapsTest {
                 "T#" + id);
     }
 
-    private static String score(String letters) {
+    private static String score(SubmittedSources sources, int labVersion) {
+        String script = Scripts.scriptOf(sources);
+        if (!script.matches("[A-Z/]+")) {
+            return Scripts.score(sources, labVersion);
+        }
+        String letters = labVersion == 1 ? script.substring(0, 4) : script.substring(script.length() - 4);
         List<String> tests = new ArrayList<>();
         for (int i = 0; i < TESTS.size(); i++) {
             char letter = letters.charAt(i);
@@ -120,19 +123,20 @@ class CapsTest {
     }
 
     private void submit(String student, String script, int hoursLate) throws IOException {
-        rows += course.uploads(
+        rows += Scripts.uploads(
+                course,
                 student,
-                List.of(new ScriptedCourse.Version(script, ScriptedCourse.DUE.plusSeconds(3600L * hoursLate), false)));
+                List.of(new Scripts.Version(script, CourseFixture.DUE.plusSeconds(3600L * hoursLate), false)));
         course.write("list.csv", rows);
     }
 
     private void expect(String grades) throws Exception {
         course.update();
-        assertEquals(grades, course.exported().toString(), this::output);
+        assertEquals(grades, course.exportedByStudent().toString(), this::output);
     }
 
     private void acceptAll() throws Exception {
-        course.update(course.term().problems().stream()
+        course.updateAndAccept(course.term().problems().stream()
                 .filter(Problem::isBlocking)
                 .map(Problem::id)
                 .toArray(String[]::new));

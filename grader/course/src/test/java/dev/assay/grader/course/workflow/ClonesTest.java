@@ -24,16 +24,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClonesTest {
     private static final String CLONE = "clones/kv-ada";
 
-    private ScriptedCourse course;
+    private CourseFixture course;
 
     @BeforeEach
     void prepare(@TempDir Path folder) throws IOException {
-        course = new ScriptedCourse(folder);
+        course = new CourseFixture(folder, Scripts::score);
         course.configure("", ", 'submissions': 'clones', 'repositoryPrefix': 'kv-'");
     }
 
-    private static ScriptedCourse.Version version(String script, int minutesLate, boolean isOnBranch) {
-        return new ScriptedCourse.Version(script, ScriptedCourse.DUE.plusSeconds(60L * minutesLate), isOnBranch);
+    private static Scripts.Version version(String script, int minutesLate, boolean isOnBranch) {
+        return new Scripts.Version(script, CourseFixture.DUE.plusSeconds(60L * minutesLate), isOnBranch);
     }
 
     private void expect(String grade, ProblemReason... reasons) throws Exception {
@@ -45,24 +45,25 @@ class ClonesTest {
                         .map(Problem::type)
                         .toList(),
                 course.output::toString);
-        assertEquals(grade, course.exported().get("ada"));
+        assertEquals(grade, course.exportedByStudent().get("ada"));
     }
 
     @Test
     void aFetchedCloneWaitsForThePull() throws Exception {
-        course.repository("origin", "ada", List.of(version("50", -20, false), version("100", -10, false)));
-        course.git(".", "", "clone", "-q", "origin", CLONE);
-        course.git(CLONE, "", "reset", "-q", "--hard", "HEAD~");
+        Scripts.repository(course, "origin", "ada", List.of(version("50", -20, false), version("100", -10, false)));
+        Scripts.git(course, ".", "", "clone", "-q", "origin", CLONE);
+        Scripts.git(course, CLONE, "", "reset", "-q", "--hard", "HEAD~");
         expect("withheld", DoubtReason.BEHIND_UPSTREAM);
 
-        course.git(CLONE, "", "pull", "-q");
+        Scripts.git(course, CLONE, "", "pull", "-q");
         expect("100");
     }
 
     @Test
     void aShallowCloneWaitsForItsHistory() throws Exception {
-        course.repository("origin", "ada", List.of(version("100", -20, false), version("100", 10, false)));
-        course.git(
+        Scripts.repository(course, "origin", "ada", List.of(version("100", -20, false), version("100", 10, false)));
+        Scripts.git(
+                course,
                 ".",
                 "",
                 "clone",
@@ -72,24 +73,24 @@ class ClonesTest {
                 CLONE);
         expect("withheld", DoubtReason.SHALLOW_CLONE);
 
-        course.git(CLONE, "", "fetch", "-q", "--unshallow");
+        Scripts.git(course, CLONE, "", "fetch", "-q", "--unshallow");
         expect("100");
     }
 
     @Test
     void uncommittedEditsAreNoAttempt() throws Exception {
-        course.repository(CLONE, "ada", List.of(version("50", -20, false)));
-        course.write(
-                CLONE + "/" + ScriptedCourse.SOURCE, version("100", 0, false).text("staff"));
+        Scripts.repository(course, CLONE, "ada", List.of(version("50", -20, false)));
+        course.write(CLONE + "/" + Scripts.SOURCE, version("100", 0, false).text("staff"));
         expect("withheld", DoubtReason.UNCOMMITTED_EDITS);
 
-        course.git(CLONE, "", "checkout", "-q", ".");
+        Scripts.git(course, CLONE, "", "checkout", "-q", ".");
         expect("50");
     }
 
     @Test
     void theLastPunctualCommitSurvivesTheLimitOnAttempts() throws Exception {
-        course.repository(
+        Scripts.repository(
+                course,
                 CLONE,
                 "ada",
                 IntStream.rangeClosed(0, 105)
@@ -101,44 +102,43 @@ class ClonesTest {
 
     @Test
     void omittedAttemptsAreInDoubtUnlessAnEarlierUpdateHasReadThem() throws Exception {
-        List<ScriptedCourse.Version> all = IntStream.rangeClosed(0, 102)
+        List<Scripts.Version> all = IntStream.rangeClosed(0, 102)
                 .mapToObj(i -> version("75", i - 200, false))
                 .toList();
-        course.repository("clones/kv-bo", "bo", all);
-        course.git("clones/kv-bo", "", "checkout", "-q", "-b", "old", "HEAD~98");
-        course.repository(CLONE, "ada", all);
+        Scripts.repository(course, "clones/kv-bo", "bo", all);
+        Scripts.git(course, "clones/kv-bo", "", "checkout", "-q", "-b", "old", "HEAD~98");
+        Scripts.repository(course, CLONE, "ada", all);
         course.update();
-        course.git("clones/kv-bo", "", "checkout", "-q", "main");
+        Scripts.git(course, "clones/kv-bo", "", "checkout", "-q", "main");
 
         expect("withheld", DoubtReason.TOO_MANY_ATTEMPTS);
-        assertEquals("75", course.exported().get("bo"), course.output::toString);
+        assertEquals("75", course.exportedByStudent().get("bo"), course.output::toString);
     }
 
     @ParameterizedTest
     @CsvSource({"100, 50, withheld", "50, 100, withheld", "75, 75, 75"})
     void anEditedCloneInAListIsInDoubtIfItsCommitScoresOtherwise(String commit, String edit, String grade)
             throws Exception {
-        course.repository(CLONE, "ada", List.of(version(commit, -20, false)));
-        course.write(
-                CLONE + "/" + ScriptedCourse.SOURCE, version(edit, 0, false).text("staff"));
+        Scripts.repository(course, CLONE, "ada", List.of(version(commit, -20, false)));
+        course.write(CLONE + "/" + Scripts.SOURCE, version(edit, 0, false).text("staff"));
         course.write("list.csv", "student,path,submitted_at\nada,%s,2020-10-09 12:00\n".formatted(CLONE));
         course.configure("", ", 'submissions': 'list.csv'");
         course.update();
 
-        assertEquals(grade, course.exported().get("ada"), course.output::toString);
+        assertEquals(grade, course.exportedByStudent().get("ada"), course.output::toString);
     }
 
     @Test
     void aBranchIsGradedOnlyIfItCouldRaiseTheGradeAfterTheDeadline() throws Exception {
-        course.repository(CLONE, "ada", List.of(version("75", -20, false), version("50", -10, true)));
-        course.repository("clones/kv-bo", "bo", List.of(version("100", -20, false), version("25", -10, true)));
+        Scripts.repository(course, CLONE, "ada", List.of(version("75", -20, false), version("50", -10, true)));
+        Scripts.repository(course, "clones/kv-bo", "bo", List.of(version("100", -20, false), version("25", -10, true)));
         String file = Files.readString(course.folder.resolve(CourseFile.NAME));
         course.write(CourseFile.NAME, file.replace("2020-10-09", "2999-10-09"));
         expect("75");
-        assertEquals(Set.of("75", "100"), Set.copyOf(course.graded));
+        assertEquals(Set.of("75", "100"), Set.copyOf(Scripts.graded(course)));
 
         course.write(CourseFile.NAME, file);
         expect("75");
-        assertEquals(Set.of("75", "100", "50"), Set.copyOf(course.graded));
+        assertEquals(Set.of("75", "100", "50"), Set.copyOf(Scripts.graded(course)));
     }
 }

@@ -84,7 +84,7 @@ class DoubtRuleTest {
     @ParameterizedTest
     @MethodSource("courses")
     void exactlyTheGradesThatAnAlternativeChangesAreWithheld(Route route, String mode) throws Exception {
-        ScriptedCourse course = new ScriptedCourse(folder);
+        CourseFixture course = new CourseFixture(folder, Scripts::score);
         Map<String, String> expected = new TreeMap<>();
         StringBuilder rows = new StringBuilder("student,path,submitted_at\n");
         StringBuilder groups = new StringBuilder("student,group\n");
@@ -96,21 +96,21 @@ class DoubtRuleTest {
                 String student =
                         cause.name().toLowerCase(Locale.ROOT) + "-" + (char) ('a' + POSITIONS.indexOf(position));
                 List<Try> tries = parse(cause == Cause.BRANCH ? "25@-2 " + position : position, cause);
-                List<ScriptedCourse.Version> versions =
+                List<Scripts.Version> versions =
                         tries.stream().map(one -> version(one, cause)).toList();
                 expected.put(student, expected(tries, cause, mode));
                 switch (route) {
-                    case LIST -> rows.append(course.uploads(student, versions));
+                    case LIST -> rows.append(Scripts.uploads(course, student, versions));
                     case GROUP -> {
-                        rows.append(course.uploads(student, versions));
+                        rows.append(Scripts.uploads(course, student, versions));
                         groups.append("%s,%<s-team\n%<s-partner,%<s-team\n".formatted(student));
                         expected.put(student + "-partner", expected.get(student));
                     }
                     case CLONE, CLONE_IN_LIST -> {
-                        course.repository("clones/kv-" + student, student, versions);
+                        Scripts.repository(course, "clones/kv-" + student, student, versions);
                         rows.append("%s,git:clones/kv-%<s@main,\n".formatted(student));
                     }
-                    case GITHUB -> course.pushes(student, versions);
+                    case GITHUB -> Scripts.pushes(course, student, versions);
                 }
             }
         }
@@ -128,7 +128,7 @@ class DoubtRuleTest {
         course.labVersion++;
         course.update();
 
-        Map<String, String> exported = course.exported();
+        Map<String, String> exported = course.exportedByStudent();
         List<String> wrong = expected.keySet().stream()
                 .filter(student -> !expected.get(student).equals(exported.get(student)))
                 .map(student -> "%s: %s instead of %s".formatted(student, exported.get(student), expected.get(student)))
@@ -146,11 +146,11 @@ class DoubtRuleTest {
                 .toList();
     }
 
-    private static ScriptedCourse.Version version(Try one, Cause cause) {
+    private static Scripts.Version version(Try one, Cause cause) {
         boolean isOnBranch = one.isInDoubt() && cause == Cause.BRANCH;
-        return new ScriptedCourse.Version(
+        return new Scripts.Version(
                 one.isInDoubt() && !isOnBranch ? cause.name().toLowerCase(Locale.ROOT) : Integer.toString(one.points()),
-                ScriptedCourse.DUE.plus(Duration.ofDays(one.day())).minusSeconds(3600),
+                CourseFixture.DUE.plus(Duration.ofDays(one.day())).minusSeconds(3600),
                 isOnBranch);
     }
 

@@ -30,12 +30,12 @@ import org.junit.jupiter.api.io.TempDir;
 class FallsTest {
     private static final String LIST = ", 'submissions': 'list.csv'";
 
-    private ScriptedCourse course;
+    private CourseFixture course;
     private String rows = "student,path,submitted_at\n";
 
     @BeforeEach
     void release(@TempDir Path folder) throws Exception {
-        course = new ScriptedCourse(folder);
+        course = new CourseFixture(folder, Scripts::score);
         course.configure("'attempts': 'last',", LIST);
         submit("ada", "100", -1);
         submit("bo", "75", 20);
@@ -44,9 +44,10 @@ class FallsTest {
     }
 
     private void submit(String student, String script, int hoursLate) throws IOException {
-        rows += course.uploads(
+        rows += Scripts.uploads(
+                course,
                 student,
-                List.of(new ScriptedCourse.Version(script, ScriptedCourse.DUE.plusSeconds(3600L * hoursLate), false)));
+                List.of(new Scripts.Version(script, CourseFixture.DUE.plusSeconds(3600L * hoursLate), false)));
         course.write("list.csv", rows);
     }
 
@@ -57,8 +58,8 @@ class FallsTest {
     }
 
     private void expect(String grades, String... accepted) throws Exception {
-        course.update(accepted);
-        assertEquals(grades, course.exported().toString(), () -> String.join("\n", course.output));
+        course.updateAndAccept(accepted);
+        assertEquals(grades, course.exportedByStudent().toString(), () -> String.join("\n", course.output));
     }
 
     /** The ids in the one command that the last update has printed. */
@@ -157,10 +158,10 @@ class FallsTest {
     @Test
     void aLateUploadThatOverwritesTheBestAttemptIsAFall() throws Exception {
         edit("last", "best");
-        Instant punctual = ScriptedCourse.DUE.minusSeconds(3600);
+        Instant punctual = CourseFixture.DUE.minusSeconds(3600);
         course.write(
-                "uploads/ada/%d/%s".formatted(punctual.getEpochSecond(), ScriptedCourse.SOURCE),
-                new ScriptedCourse.Version("50", punctual, false).text("ada"));
+                "uploads/ada/%d/%s".formatted(punctual.getEpochSecond(), Scripts.SOURCE),
+                new Scripts.Version("50", punctual, false).text("ada"));
         expect("{ada=withheld, bo=67.5, cy=100}");
 
         course.write("list.csv", rows.replace(punctual.toString(), "2020-10-10T12:00:00Z"));
@@ -196,7 +197,7 @@ class FallsTest {
         edit("2020-10-09 23:59", "2020-10-08 23:59");
         course.update();
 
-        assertEquals("withheld", course.exported().get("a-quill"), course.exported()::toString);
+        assertEquals("withheld", course.exportedByStudent().get("a-quill"), course.exportedByStudent()::toString);
     }
 
     @Test
@@ -242,7 +243,7 @@ class FallsTest {
                 .average()
                 .orElseThrow();
         assertTrue(page.contains(String.format(Locale.ROOT, "(released grades) %.1f ", mean / 100)), page);
-        course.exported()
+        course.exportedByStudent()
                 .forEach((student, grade) -> assertTrue(
                         page.contains(" %s %s ".formatted(student, grade.equals("withheld") ? "0 (withheld)" : grade)),
                         page));

@@ -39,7 +39,7 @@ class FaultSweepTest {
     @TempDir
     Path temporary;
 
-    private SmallCourse course;
+    private CourseFixture course;
     private boolean hasSucceeded;
 
     @ParameterizedTest
@@ -65,7 +65,7 @@ class FaultSweepTest {
     private void sweep(String place, boolean isFirst, int stride) throws Exception {
         boolean isFile = place.equals("file");
         Path folder = temporary.resolve("course");
-        course = new SmallCourse(
+        course = ThreeStudents.course(
                 folder, isFile ? folder.resolve("class.db").toString() : place + "&currentSchema=sweep");
         Callable<?> reset = prepare(isFile, isFirst);
         if (isFirst) {
@@ -102,8 +102,8 @@ class FaultSweepTest {
         }
         if (!isFirst) {
             course.update();
-            course.correct();
-            course.submit(20);
+            ThreeStudents.correctAda(course);
+            ThreeStudents.submit(course, 20);
         }
         if (!isFile) {
             course.execute(FOR_TABLES.formatted("create table saved.%1$I as table %1$I"));
@@ -162,7 +162,7 @@ class FaultSweepTest {
     }
 
     private String result() throws IOException {
-        StringBuilder all = new StringBuilder(course.export());
+        StringBuilder all = new StringBuilder(course.exportedCsv());
         files(course.folder.resolve("feedback"))
                 .forEach((file, bytes) -> all.append(file).append(Sha256.hex(bytes)));
         return all.toString();

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class HeldFeedbackTest {
     @Test
     void itWritesStandardFeedbackMeanwhileAndRewritesItAfterTheRelease(@TempDir Path folder) throws Exception {
-        SmallCourse course = new SmallCourse(folder, folder.resolve("class.db").toString());
+        CourseFixture course =
+                ThreeStudents.course(folder, folder.resolve("class.db").toString());
         List<String> said = new ArrayList<>();
         course.say = said::add;
         course.update();

@@ -34,30 +34,30 @@ class LostDatabaseTest {
     @TempDir
     Path folder;
 
-    private SmallCourse graded(String place) throws Exception {
-        SmallCourse course;
+    private CourseFixture graded(String place) throws Exception {
+        CourseFixture course;
         try (FakeCourse empty = FakeCourse.in(folder, place)) {
-            course = new SmallCourse(folder, empty.place);
+            course = ThreeStudents.course(folder, empty.place);
         }
         course.update();
-        course.correct();
+        ThreeStudents.correctAda(course);
         return course;
     }
 
-    private static void assertStops(SmallCourse course, String finding) {
+    private static void assertStops(CourseFixture course, String finding) {
         String message = assertThrows(StoreException.class, course::update).getMessage();
         assertTrue(message.contains(finding) && message.contains("--start-over"), message);
     }
 
-    private static void assertAdaGets(int points, SmallCourse course) throws Exception {
+    private static void assertAdaGets(int points, CourseFixture course) throws Exception {
         assertEquals(Outcome.UP_TO_DATE, course.update());
-        assertTrue(course.export().contains("ada,ada,,kv," + points + ","), course.export());
+        assertTrue(course.exportedCsv().contains("ada,ada,,kv," + points + ","), course.exportedCsv());
     }
 
     @ParameterizedTest
     @MethodSource(PLACES)
     void anEmptiedDatabaseStopsTheCourseUntilItStartsOver(String place) throws Exception {
-        SmallCourse course = graded(place);
+        CourseFixture course = graded(place);
         if (place.equals("file")) {
             Files.writeString(Path.of(course.place), "");
         } else {
@@ -75,12 +75,13 @@ class LostDatabaseTest {
 
     @Test
     void onlyABackupReplacesAMissingDatabase() throws Exception {
-        SmallCourse course = graded("file");
+        CourseFixture course = graded("file");
         Path file = Path.of(course.place);
         Path backup = Files.move(file, folder.resolve("backup.db"));
         assertStops(course, "missing or empty");
 
-        SmallCourse trial = new SmallCourse(folder, folder.resolve("trial.db").toString());
+        CourseFixture trial =
+                ThreeStudents.course(folder, folder.resolve("trial.db").toString());
         assertAdaGets(50, trial);
         Files.copy(Path.of(trial.place), file);
         assertStops(course, "not the one");
@@ -96,8 +97,8 @@ class LostDatabaseTest {
     @ParameterizedTest
     @MethodSource(PLACES)
     void erasingAStudentIsNoDamageButALostRowIs(String place) throws Exception {
-        SmallCourse course = graded(place);
-        try (Gradebook book = new Gradebook(ClassStore.open(course.place))) {
+        CourseFixture course = graded(place);
+        try (Gradebook book = course.open()) {
             book.erase(book.ledger().classList().withId("bo").orElseThrow(), "On request.");
         }
         assertEquals(2, StoreCheck.inspectAll(course.place));
@@ -107,7 +108,7 @@ class LostDatabaseTest {
 
     @Test
     void aChangedBitStopsTheUpdateAndFailsTheCheck() throws Exception {
-        SmallCourse course = graded("file");
+        CourseFixture course = graded("file");
         Path file = Path.of(course.place);
         String intact = Files.readString(file, StandardCharsets.ISO_8859_1);
         for (String damaged : List.of(
@@ -127,29 +128,29 @@ class LostDatabaseTest {
     @ParameterizedTest
     @MethodSource(PLACES)
     void anUpdateWaitsForTheLock(String place) throws Exception {
-        SmallCourse course = graded(place);
-        course.submit(20);
-        String before = course.export();
+        CourseFixture course = graded(place);
+        ThreeStudents.submit(course, 20);
+        String before = course.exportedCsv();
         try (StoreLock _ = StoreLock.take(course.place)) {
             course.say = _ -> Thread.currentThread().interrupt();
             assertThrows(InterruptedException.class, course::update);
         }
-        assertEquals(before, course.export());
+        assertEquals(before, course.exportedCsv());
     }
 
     @ParameterizedTest
     @CsvSource({"true, false", "true, true", "false, false", "false, true"})
     void aCopyMustContinueTheRecordedHistory(boolean hasDiverged, boolean erases) throws Exception {
-        SmallCourse course = graded("file");
+        CourseFixture course = graded("file");
         Path copy = Files.copy(Path.of(course.place), folder.resolve("tutor.db"));
-        SmallCourse tutor = new SmallCourse(folder.resolve("tutor"), copy.toString());
+        CourseFixture tutor = ThreeStudents.course(folder.resolve("tutor"), copy.toString());
         if (hasDiverged) {
-            course.correct();
+            ThreeStudents.correctAda(course);
         }
         course.update();
-        tutor.correct();
+        ThreeStudents.correctAda(tutor);
         if (erases) {
-            try (Gradebook book = new Gradebook(ClassStore.open(tutor.place))) {
+            try (Gradebook book = tutor.open()) {
                 book.erase(book.ledger().classList().withId("ada").orElseThrow(), "On request.");
             }
         }
@@ -164,11 +165,11 @@ class LostDatabaseTest {
 
     @Test
     void anOlderCopyStopsTheCourseUntilItIsDeclaredRestored() throws Exception {
-        SmallCourse course = graded("file");
+        CourseFixture course = graded("file");
         Path backup = Files.copy(Path.of(course.place), folder.resolve("backup.db"));
-        course.submit(20);
+        ThreeStudents.submit(course, 20);
         course.update();
-        assertStops(new SmallCourse(folder, backup.toString()), "older copy");
+        assertStops(ThreeStudents.course(folder, backup.toString()), "older copy");
         Files.copy(backup, Path.of(course.place), StandardCopyOption.REPLACE_EXISTING);
         assertStops(course, "older copy");
 
@@ -179,8 +180,8 @@ class LostDatabaseTest {
     @Test
     @EnabledIfEnvironmentVariable(named = "ASSAY_TEST_POSTGRES", matches = ".+")
     void anUpdateReportsThatItHasLostTheLock() throws Exception {
-        SmallCourse course = graded(System.getenv("ASSAY_TEST_POSTGRES"));
-        course.submit(20);
+        CourseFixture course = graded(System.getenv("ASSAY_TEST_POSTGRES"));
+        ThreeStudents.submit(course, 20);
         List<String> said = new ArrayList<>();
         course.say = line -> {
             said.add(line);

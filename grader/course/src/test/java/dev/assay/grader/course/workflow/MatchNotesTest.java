@@ -38,11 +38,11 @@ class MatchNotesTest {
     @TempDir
     private Path folder;
 
-    private CalcCourse course;
+    private CourseFixture course;
 
     @BeforeEach
     void lab() throws IOException {
-        course = new CalcCourse(folder);
+        course = CalcLab.course(folder);
         course.write("labs/kv/" + SolutionDigests.FILE, SOLUTIONS.json());
     }
 
@@ -52,7 +52,7 @@ class MatchNotesTest {
                 .mapToObj(
                         i -> "int %s%d(int %s) { return 1%s; }\n".formatted(name, i, name, (operator + name).repeat(i)))
                 .collect(Collectors.joining());
-        return CalcCourse.STATS.replace("}", methods + "}");
+        return CalcLab.STATS.replace("}", methods + "}");
     }
 
     private List<String> update() throws Exception {
@@ -77,12 +77,12 @@ class MatchNotesTest {
 
     @Test
     void matchesAreForStaffAndChangeNoGrade() throws Exception {
-        course.submit("in/zada", program("+", "a"));
-        course.submit("in/zben", program("-", "b"));
-        course.submit("in/zcy", program("-", "c"));
-        course.submit("in/zdee", program("*", "d"));
-        course.submit("in/zeve", CalcCourse.STATS);
-        course.submit("in/zfay", CalcCourse.STATS);
+        CalcLab.submit(course, "in/zada", program("+", "a"));
+        CalcLab.submit(course, "in/zben", program("-", "b"));
+        CalcLab.submit(course, "in/zcy", program("-", "c"));
+        CalcLab.submit(course, "in/zdee", program("*", "d"));
+        CalcLab.submit(course, "in/zeve", CalcLab.STATS);
+        CalcLab.submit(course, "in/zfay", CalcLab.STATS);
         assertEquals(
                 List.of(
                         "submissions match the lab's solutions: zada (100 %)",
@@ -108,14 +108,14 @@ class MatchNotesTest {
 
     @Test
     void onlyMatchesWithANewAttemptAreNotedAndItsStudentComesFirst() throws Exception {
-        course.submit("in/ada", program("+", "a"));
+        CalcLab.submit(course, "in/ada", program("+", "a"));
         for (int i = 1; i <= 6; i++) {
-            course.submit("in/s" + i, program("-", "s" + i));
+            CalcLab.submit(course, "in/s" + i, program("-", "s" + i));
         }
         assertEquals(2, update().size());
-        course.submit("in/yan", program("*", "y"));
+        CalcLab.submit(course, "in/yan", program("*", "y"));
         assertEquals(List.of(), update());
-        course.submit("in/zoe", program("-", "s1"));
+        CalcLab.submit(course, "in/zoe", program("-", "s1"));
         assertEquals(
                 List.of("submissions match each other: zoe, s1, s2, s3, s4, and 2 more (weakest link 100 %)"),
                 update());
@@ -123,19 +123,19 @@ class MatchNotesTest {
 
     @Test
     void anUpdateWithoutANewAttemptDoesNotReadTheSolutions() throws Exception {
-        course.submit("in/ada", program("*", "a"));
+        CalcLab.submit(course, "in/ada", program("*", "a"));
         update();
         course.write("labs/kv/" + SolutionDigests.FILE, "{}");
         assertEquals(List.of(), update());
-        course.submit("in/ben", program("-", "b"));
+        CalcLab.submit(course, "in/ben", program("-", "b"));
         assertTrue(update().getFirst().contains("is damaged"));
     }
 
     @Test
     void studentsAreNotComparedWithoutTheStarterCodesFingerprint() throws Exception {
         course.write("labs/kv/" + SolutionDigests.FILE, "{\"digests\":[],\"isShort\":false,\"skipped\":[]}");
-        course.submit("in/ada", program("-", "a"));
-        course.submit("in/ben", program("-", "a"));
+        CalcLab.submit(course, "in/ada", program("-", "a"));
+        CalcLab.submit(course, "in/ben", program("-", "a"));
         assertEquals(List.of(), update());
     }
 
@@ -144,11 +144,11 @@ class MatchNotesTest {
         course.configure("'labs': {'kv': {'submissions': 'roster.csv', 'groups': 'groups.csv'}}");
         course.write("groups.csv", "student,group\nada,red\nben,red\n");
         course.write("roster.csv", "student,path\nada,a\nben,b\ncy,team\ndee,team\neve,e\nfay,f\n");
-        course.submit("a", program("-", "a"));
-        course.submit("b", program("-", "b"));
-        course.submit("team", program("*", "c"));
-        course.submit("e", program("&", "e"));
-        course.submit("f", program("&", "e"));
+        CalcLab.submit(course, "a", program("-", "a"));
+        CalcLab.submit(course, "b", program("-", "b"));
+        CalcLab.submit(course, "team", program("*", "c"));
+        CalcLab.submit(course, "e", program("&", "e"));
+        CalcLab.submit(course, "f", program("&", "e"));
         assertEquals(List.of("submissions match each other: eve, fay (weakest link 100 %)"), update());
     }
 }

@@ -53,12 +53,13 @@ class PoolerTest {
                     CompletableFuture.delayedExecutor(Commands.TIME_LIMIT.toSeconds(), TimeUnit.SECONDS));
             assertTrue(log.lines().anyMatch(line -> line.contains("process up")), "PgBouncer did not start");
             timeout.cancel(false);
-            SmallCourse course = new SmallCourse(folder, "postgresql://127.0.0.1:%d/pooled?user=any".formatted(port));
+            CourseFixture course =
+                    ThreeStudents.course(folder, "postgresql://127.0.0.1:%d/pooled?user=any".formatted(port));
             for (int points : List.of(10, 20)) {
-                course.submit(points);
+                ThreeStudents.submit(course, points);
                 assertEquals(ClassUpdate.Outcome.UP_TO_DATE, course.update());
                 StoreLock.tryTake(direct).orElseThrow().close();
-                assertTrue(course.export().contains("bo,bo,,kv," + 2 * points + ","));
+                assertTrue(course.exportedCsv().contains("bo,bo,,kv," + 2 * points + ","));
             }
             try (StoreLock _ = StoreLock.tryTake(course.place).orElseThrow()) {
                 assertTrue(StoreLock.tryTake(course.place).isEmpty());

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class PrivateFilesTest {
     @Test
     void feedbackAndRepairsAreClosedToOtherUsers(@TempDir Path folder) throws Exception {
-        CalcCourse course = new CalcCourse(folder);
-        course.submit("in/ada", CalcCourse.STATS);
+        CourseFixture course = CalcLab.course(folder);
+        CalcLab.submit(course, "in/ada", CalcLab.STATS);
         // An earlier release has left this folder open.
         Files.createDirectories(folder.resolve("feedback/kv"));
-        course.update("ada");
+        course.updateAndCopy("ada");
 
         for (String name : List.of("feedback/kv/feedback.csv", "feedback/kv/students", "repairs")) {
             Set<PosixFilePermission> mode = Files.getPosixFilePermissions(folder.resolve(name));

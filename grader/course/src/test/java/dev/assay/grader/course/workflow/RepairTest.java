@@ -26,30 +26,30 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Untested work is withheld until staff repair it or accept its grade. */
 @Tag("slow")
 class RepairTest {
-    private static final String BROKEN = CalcCourse.STATS.replace("1;", "1");
+    private static final String BROKEN = CalcLab.STATS.replace("1;", "1");
     private static final String COPY = "repairs/kv/ben/code/src/main/java/Stats.java";
     private static final String SETTINGS = "repairs/kv/ben/repair.json";
 
     @TempDir
     private Path folder;
 
-    private CalcCourse course;
+    private CourseFixture course;
 
     @BeforeEach
     void submit() throws Exception {
-        course = new CalcCourse(folder);
-        course.submit("in/ada", CalcCourse.STATS);
-        course.submit("in/ben", BROKEN);
+        course = CalcLab.course(folder);
+        CalcLab.submit(course, "in/ada", CalcLab.STATS);
+        CalcLab.submit(course, "in/ben", BROKEN);
     }
 
     private void assertUpdate(Outcome outcome, String exported, String... repairs) throws Exception {
-        assertEquals(outcome, course.update(repairs), course.output::toString);
+        assertEquals(outcome, course.updateAndCopy(repairs), course.output::toString);
         assertEquals(exported, course.exported(), course.output::toString);
     }
 
     private void repair() throws Exception {
         assertEquals(Outcome.BLOCKED, course.update());
-        course.write(COPY, CalcCourse.STATS);
+        course.write(COPY, CalcLab.STATS);
         course.write(SETTINGS, "{\"deduction\": 2.5, \"reason\": \"A missing semicolon.\"}");
     }
 
@@ -69,10 +69,10 @@ class RepairTest {
             assertTrue(feedback.contains(part), feedback);
         }
         Folders.delete(folder.resolve("repairs"));
-        course.pointsPerClass = 40;
+        course.labVersion = CalcLab.versionWithPointsPerClass(40);
         assertUpdate(Outcome.BLOCKED, "-", "ben");
         course.acceptFalls();
-        assertEquals(CalcCourse.STATS, Files.readString(folder.resolve(COPY)));
+        assertEquals(CalcLab.STATS, Files.readString(folder.resolve(COPY)));
         assertUpdate(Outcome.UP_TO_DATE, "69.5");
     }
 
@@ -101,21 +101,21 @@ class RepairTest {
                 course.output::toString);
     }
 
-    private CalcCourse colleague() throws Exception {
-        CalcCourse other = new CalcCourse(folder.resolve("colleague"));
-        other.database = course.database;
-        other.submit("in/ada", CalcCourse.STATS);
-        other.submit("in/ben", BROKEN);
+    private CourseFixture colleague() throws Exception {
+        CourseFixture other = CalcLab.course(folder.resolve("colleague"));
+        other.place = course.place;
+        CalcLab.submit(other, "in/ada", CalcLab.STATS);
+        CalcLab.submit(other, "in/ben", BROKEN);
         other.update();
         return other;
     }
 
     @Test
     void aChosenEditHasNoGradeUntilItIsGraded() throws Exception {
-        CalcCourse other = colleague();
+        CourseFixture other = colleague();
         repair();
         course.update();
-        other.write(COPY, CalcCourse.STATS + "// Another repair.");
+        other.write(COPY, CalcLab.STATS + "// Another repair.");
         other.update();
         course.decide(new Decision.Undo(3));
 
@@ -127,7 +127,7 @@ class RepairTest {
 
     @Test
     void aStrayFileIsNotReportedAgainAfterAColleaguesRepair() throws Exception {
-        CalcCourse other = colleague();
+        CourseFixture other = colleague();
         repair();
         course.update();
         other.write("repairs/kv/ben/code/.DS_Store", "");
@@ -139,7 +139,7 @@ class RepairTest {
     @Test
     void aMistypedRepairDoesNotReachTheStudent() throws Exception {
         repair();
-        course.write(COPY, CalcCourse.STATS + "oops");
+        course.write(COPY, CalcLab.STATS + "oops");
         assertUpdate(Outcome.BLOCKED, "100 -");
         assertFeedbackOnlySays("still working");
         course.decide(course.term().problems().getFirst().acceptance());
@@ -158,7 +158,7 @@ class RepairTest {
     @Test
     void aFaultyRepairReleasesNothing() throws Exception {
         repair();
-        course.write(COPY, CalcCourse.STATS.replace("package calc", "package other"));
+        course.write(COPY, CalcLab.STATS.replace("package calc", "package other"));
         assertUpdate(Outcome.BLOCKED, "100 -");
         course.write(SETTINGS, "{\"deducton\": 5}");
         assertUpdate(Outcome.INVALID_INPUT, "100 -");
@@ -168,10 +168,10 @@ class RepairTest {
     void aNewAttemptIsNoticedAndOverwritesNoEdits() throws Exception {
         repair();
         course.update();
-        course.submit("in/ben", BROKEN + "// again");
+        CalcLab.submit(course, "in/ben", BROKEN + "// again");
         assertUpdate(Outcome.BLOCKED, "100 -");
         assertTrue(course.output.toString().contains("submitted again since a repair"));
-        assertEquals(CalcCourse.STATS, Files.readString(folder.resolve(COPY)));
+        assertEquals(CalcLab.STATS, Files.readString(folder.resolve(COPY)));
         assertEquals(BROKEN + "// again", Files.readString(folder.resolve(COPY.replace("ben", "ben~2"))));
     }
 
@@ -181,7 +181,7 @@ class RepairTest {
         course.write("in/ben.rar", "Rar! one");
         assertUpdate(Outcome.BLOCKED, "100 -");
         assertEquals("Rar! one", Files.readString(folder.resolve("repairs/kv/ben/left-out/ben.rar")));
-        course.submit("repairs/kv/ben/code", CalcCourse.STUB);
+        CalcLab.submit(course, "repairs/kv/ben/code", CalcLab.STUB);
         assertUpdate(Outcome.UP_TO_DATE, "100 50");
         course.write("in/ben.rar", "Rar! two");
         assertUpdate(Outcome.BLOCKED, "100 -");
@@ -192,13 +192,13 @@ class RepairTest {
     @ParameterizedTest
     @ValueSource(strings = {"Stats.java~", "#Stats.java#", "out/Stats.java", "part2.html", "Stats2.java"})
     void workBesideAnUntouchedSkeletonIsNoticed(String name) throws Exception {
-        course.submit("in/ben", CalcCourse.STUB);
+        CalcLab.submit(course, "in/ben", CalcLab.STUB);
         course.write(
                 "in/ben/" + name,
                 switch (name) {
-                    case "part2.html" -> "<pre>" + CalcCourse.STATS.replace("class", "<b>class</b>");
-                    case "Stats2.java" -> CalcCourse.STATS.replace("Stats", "Stats2");
-                    default -> CalcCourse.STATS;
+                    case "part2.html" -> "<pre>" + CalcLab.STATS.replace("class", "<b>class</b>");
+                    case "Stats2.java" -> CalcLab.STATS.replace("Stats", "Stats2");
+                    default -> CalcLab.STATS;
                 });
         assertUpdate(Outcome.BLOCKED, "100 -");
     }
@@ -207,11 +207,11 @@ class RepairTest {
     void aRosterDropsNoArchiveSilently() throws Exception {
         course.write(
                 "two/a.zip",
-                UploadAccidentsTest.zip(Map.of("Stats.java", CalcCourse.STATS.getBytes(StandardCharsets.UTF_8))));
+                UploadAccidentsTest.zip(Map.of("Stats.java", CalcLab.STATS.getBytes(StandardCharsets.UTF_8))));
         course.write(
                 "two/b.zip",
                 UploadAccidentsTest.zip(
-                        Map.of("Stats.java", CalcCourse.STATS.replace("1", "2").getBytes(StandardCharsets.UTF_8))));
+                        Map.of("Stats.java", CalcLab.STATS.replace("1", "2").getBytes(StandardCharsets.UTF_8))));
         useRoster("ben,two,2020-10-09 10:00");
         assertUpdate(Outcome.BLOCKED, "-");
         assertTrue(course.output.toString().contains("a.zip/Stats.java"), course.output::toString);
@@ -219,7 +219,7 @@ class RepairTest {
 
     @Test
     void aTraceOfAMissingSourceIsNoticed() throws Exception {
-        course.submit("in/cy", "");
+        CalcLab.submit(course, "in/cy", "");
         Files.delete(folder.resolve("in/ben/Stats.java"));
         Files.move(folder.resolve("in/cy/Stats.java"), folder.resolve("in/cy/._Stats.java"));
         course.write("in/ben/part2.jar", UploadAccidentsTest.zip(Map.of("calc/Stats.class", new byte[1])));
@@ -228,7 +228,7 @@ class RepairTest {
 
     @Test
     void oneAcceptanceReleasesEveryGrade() throws Exception {
-        course.submit("in/cy", "");
+        CalcLab.submit(course, "in/cy", "");
         assertUpdate(Outcome.BLOCKED, "100 - -");
         course.decide(course.term().problems().getFirst().acceptance());
         assertUpdate(Outcome.UP_TO_DATE, "100 0 50");
@@ -236,7 +236,7 @@ class RepairTest {
 
     @Test
     void aGradeIsWithheldOnlyIfItCouldRise() throws Exception {
-        course.submit("half", CalcCourse.STUB);
+        CalcLab.submit(course, "half", CalcLab.STUB);
         useRoster("ben,half,2020-10-09 10:00\nben,in/ben,2020-10-13 10:00");
         assertUpdate(Outcome.BLOCKED, "-");
         useRoster("ben,half,2020-10-09 10:00\nben,in/ben,2020-10-14 10:00");
@@ -247,16 +247,16 @@ class RepairTest {
 
     @Test
     void ordinaryUnfinishedWorkIsNoProblem() throws Exception {
-        course.submit("in/ben", CalcCourse.STATS.replace("1", "2"));
-        course.write("in/ben/starter/Stats.java", CalcCourse.STUB);
+        CalcLab.submit(course, "in/ben", CalcLab.STATS.replace("1", "2"));
+        course.write("in/ben/starter/Stats.java", CalcLab.STUB);
         course.write("in/ben/Stats.class", "\0");
         course.write("in/cy/Stats.iml", "<module/>");
-        course.write("in/ben/notes.md", "I tried this:\n" + CalcCourse.STATS);
-        course.write("in/cy/Calc.java", CalcCourse.CALC);
-        course.write("in/cy/Util.java", CalcCourse.UTIL);
+        course.write("in/ben/notes.md", "I tried this:\n" + CalcLab.STATS);
+        course.write("in/cy/Calc.java", CalcLab.CALC);
+        course.write("in/cy/Util.java", CalcLab.UTIL);
         course.write("in/cy/report.pdf", "%PDF");
-        course.submit("in/di/src/main/java", CalcCourse.STUB);
-        course.write("in/di/handouts/stats.md", "Complete this:\n" + CalcCourse.STUB);
+        CalcLab.submit(course, "in/di/src/main/java", CalcLab.STUB);
+        course.write("in/di/handouts/stats.md", "Complete this:\n" + CalcLab.STUB);
         assertUpdate(Outcome.UP_TO_DATE, "100 50 50 50");
         assertTrue(course.output.toString().contains("an assigned class was not submitted: cy [calc.Stats]"));
     }
@@ -264,15 +264,15 @@ class RepairTest {
     @Test
     void anEditOfAMisnamedFileIsNoticed() throws Exception {
         Files.delete(folder.resolve("in/ben/Stats.java"));
-        course.write("in/ben/Stats", CalcCourse.STUB);
+        course.write("in/ben/Stats", CalcLab.STUB);
         assertUpdate(Outcome.UP_TO_DATE, "100 50");
-        course.write("in/ben/Stats", CalcCourse.STATS);
+        course.write("in/ben/Stats", CalcLab.STATS);
         assertUpdate(Outcome.UP_TO_DATE, "100 100");
     }
 
     @Test
     void anAttemptWithoutAReceiptIsExaminedToo() throws Exception {
-        course.submit("in/ben", "package calc;");
+        CalcLab.submit(course, "in/ben", "package calc;");
         course.update();
         try (Gradebook book = course.open();
                 Connection connection = book.store().source().getConnection();

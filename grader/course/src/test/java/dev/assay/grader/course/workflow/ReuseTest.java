@@ -42,7 +42,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.mockito.MockedStatic;
 import org.mockito.Mockito;
-import org.mockito.invocation.InvocationOnMock;
 
 /** An update reuses what it knows of unchanged uploads and feedback, and that never changes its result. */
 final class ReuseTest {
@@ -53,9 +52,9 @@ final class ReuseTest {
     @TempDir
     private Path folder;
 
-    private ScriptedCourse course;
+    private CourseFixture course;
     private Random random = new Random(0);
-    private Instant now = ScriptedCourse.DUE.minus(Duration.ofDays(2));
+    private Instant now = CourseFixture.DUE.minus(Duration.ofDays(2));
     private final List<String> rows = new ArrayList<>();
     private final Map<String, byte[]> download = new TreeMap<>();
     private final List<String> accepted = new ArrayList<>();
@@ -80,7 +79,7 @@ final class ReuseTest {
 
     @BeforeEach
     void startWithAnUploadForEachStudent() throws IOException {
-        course = new ScriptedCourse(folder);
+        course = new CourseFixture(folder, Scripts::score);
         configure("", "");
         listClass("Lee");
         course.write("rubric.csv", "student,Report\nada,0\n");
@@ -97,11 +96,13 @@ final class ReuseTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @SuppressWarnings("ReturnValueIgnored") // The call of Instant::now only names the method to stub.
     void randomChangesGiveTheSameResultAsAnUpdateThatReusesNothing(long seed) throws Exception {
         random = new Random(seed);
         List<Change> changes = new ArrayList<>();
-        try (MockedStatic<Instant> _ = Mockito.mockStatic(
-                Instant.class, Mockito.withSettings().stubOnly().defaultAnswer(this::tellTime))) {
+        try (MockedStatic<Instant> time = Mockito.mockStatic(
+                Instant.class, Mockito.withSettings().stubOnly().defaultAnswer(Mockito.CALLS_REAL_METHODS))) {
+            time.when(Instant::now).thenAnswer(_ -> now);
             course.update();
             for (int step = 0; step < STEPS; step++) {
                 for (int i = random.nextInt(3); i >= 0; i--) {
@@ -110,7 +111,7 @@ final class ReuseTest {
                 }
                 now = now.plus(Duration.ofHours(7));
                 Map<Path, byte[]> before = records();
-                execute("delete from setting where name like 'read upload %'");
+                course.execute("delete from setting where name like 'read upload %'");
                 Folders.delete(folder.resolve("feedback"));
                 String expected = resultOfUpdate();
                 restore(before);
@@ -121,16 +122,12 @@ final class ReuseTest {
         }
     }
 
-    private Object tellTime(InvocationOnMock call) throws Throwable {
-        return call.getMethod().getName().equals("now") ? now : call.callRealMethod();
-    }
-
     @Test
     void oneNewUploadIsTheOnlyOneThatIsReadStoredAndRendered() throws Exception {
         course.update();
         long stored = count("delivery");
         // Reading an upload would bring its sources back.
-        execute("delete from submission");
+        course.execute("delete from submission");
 
         upload("ada", "100");
         try (MockedStatic<HtmlReport> reports = Mockito.mockStatic(HtmlReport.class, Mockito.CALLS_REAL_METHODS)) {
@@ -139,7 +136,7 @@ final class ReuseTest {
                     () -> HtmlReport.bytes(Mockito.any(), Mockito.any(), Mockito.any(), Mockito.any(), Mockito.any()));
         }
 
-        assertEquals("100", course.exported().get("ada"));
+        assertEquals("100", course.exportedByStudent().get("ada"));
         assertEquals(1, count("submission"));
         assertEquals(stored + 1, count("delivery"));
     }
@@ -147,25 +144,25 @@ final class ReuseTest {
     @Test
     void anEditThatKeepsTheSizeAndTimeOfAFileIsNoticed() throws Exception {
         course.update();
-        Path source = folder.resolve("uploads/1/" + ScriptedCourse.SOURCE);
+        Path source = folder.resolve("uploads/1/" + Scripts.SOURCE);
         FileTime time = Files.getLastModifiedTime(source);
 
         Files.setLastModifiedTime(
                 Files.writeString(source, Files.readString(source).replace("// 50", "// 75")), time);
         course.update();
 
-        assertEquals("75", course.graded.getLast());
+        assertEquals("75", Scripts.graded(course).getLast());
     }
 
     @Test
     void aDamagedFindingIsNotUsed() throws Exception {
         course.update();
-        execute("update setting set value = replace(value, '\"digest\":\"', '\"digest\":\"0')");
+        course.execute("update setting set value = replace(value, '\"digest\":\"', '\"digest\":\"0')");
 
         upload("ada", "100");
         course.update();
 
-        assertEquals("50", course.exported().get("bo"));
+        assertEquals("50", course.exportedByStudent().get("bo"));
     }
 
     private void apply(Change change) throws Exception {
@@ -173,7 +170,7 @@ final class ReuseTest {
         String upload = "uploads/" + (1 + random.nextInt(uploads)) + "/";
         switch (change) {
             case UPLOAD -> upload(student, any(SCRIPTS));
-            case EDIT_SOURCE -> course.write(upload + ScriptedCourse.SOURCE, source(student, any(SCRIPTS)));
+            case EDIT_SOURCE -> course.write(upload + Scripts.SOURCE, source(student, any(SCRIPTS)));
             case ADD_FILE ->
                 course.write(
                         upload + any(List.of("old/Solution.java", "notes.md", "Solution.txt", "target/Solution.java")),
@@ -258,7 +255,7 @@ final class ReuseTest {
     }
 
     private void upload(String student, String script) throws IOException {
-        course.write("uploads/" + ++uploads + "/" + ScriptedCourse.SOURCE, source(student, script));
+        course.write("uploads/" + ++uploads + "/" + Scripts.SOURCE, source(student, script));
         String row = "%s,uploads/%d,%s".formatted(student, uploads, now.plusSeconds(uploads));
         rows.add(random.nextInt(rows.size() + 1), row);
         writeRoster();
@@ -271,10 +268,10 @@ final class ReuseTest {
     /** Replaces a student's file in a download from Canvas. */
     private void download(String student) throws IOException {
         download.keySet().removeIf(name -> name.contains("_" + number(student) + "_"));
-        String late = now.isAfter(ScriptedCourse.DUE) ? "_LATE" : "";
+        String late = now.isAfter(CourseFixture.DUE) ? "_LATE" : "";
         download.put(
                 "lee%s%s_%d_%d_work.zip".formatted(student, late, number(student), now.getEpochSecond() / 60),
-                zip(Map.of(ScriptedCourse.SOURCE, source(student, any(SCRIPTS)).getBytes(StandardCharsets.UTF_8))));
+                zip(Map.of(Scripts.SOURCE, source(student, any(SCRIPTS)).getBytes(StandardCharsets.UTF_8))));
         Files.write(folder.resolve("download.zip"), zip(download));
     }
 
@@ -283,7 +280,7 @@ final class ReuseTest {
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (var file : files.entrySet()) {
                 ZipEntry entry = new ZipEntry(file.getKey());
-                entry.setTime(ScriptedCourse.DUE.toEpochMilli());
+                entry.setTime(CourseFixture.DUE.toEpochMilli());
                 zip.putNextEntry(entry);
                 zip.write(file.getValue());
             }
@@ -292,7 +289,7 @@ final class ReuseTest {
     }
 
     private static String source(String student, String script) {
-        return new ScriptedCourse.Version(script, ScriptedCourse.DUE, false).text(student);
+        return new Scripts.Version(script, CourseFixture.DUE, false).text(student);
     }
 
     private <T> T any(List<T> options) {
@@ -301,8 +298,8 @@ final class ReuseTest {
 
     /** The outcome, the grades with their steps and receipts, the problems, and the feedback. */
     private String resultOfUpdate() throws Exception {
-        List<Object> lines =
-                new ArrayList<>(List.of(course.update(accepted.toArray(String[]::new)), course.exported()));
+        List<Object> lines = new ArrayList<>(
+                List.of(course.updateAndAccept(accepted.toArray(String[]::new)), course.exportedByStudent()));
         Term term = course.term();
         term.marks().forEach(mark -> {
             lines.add(mark.steps());
@@ -341,23 +338,12 @@ final class ReuseTest {
         }
     }
 
-    private void execute(String sql) throws SQLException {
-        try (Connection connection = connect();
-                Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
-    }
-
     private long count(String table) throws SQLException {
-        try (Connection connection = connect();
+        try (Connection connection = DriverManager.getConnection(course.url());
                 Statement statement = connection.createStatement();
                 ResultSet result = statement.executeQuery("select count(*) from " + table)) {
             assertTrue(result.next());
             return result.getLong(1);
         }
-    }
-
-    private Connection connect() throws SQLException {
-        return DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("class.db"));
     }
 }

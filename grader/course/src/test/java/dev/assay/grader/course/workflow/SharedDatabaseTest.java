@@ -23,21 +23,21 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two members of staff have a course folder each, and one grade database. The assistant has repaired Ben's attempt. */
 @Tag("slow")
 class SharedDatabaseTest {
-    private static final String BROKEN = CalcCourse.STATS.replace("1;", "1");
+    private static final String BROKEN = CalcLab.STATS.replace("1;", "1");
     private static final String COPY = "repairs/kv/ben/";
     private static final String CODE = COPY + "code/src/main/java/Stats.java";
 
-    private CalcCourse assistant;
-    private CalcCourse instructor;
+    private CourseFixture assistant;
+    private CourseFixture instructor;
 
     @BeforeEach
     void repair(@TempDir Path folder) throws Exception {
-        assistant = new CalcCourse(folder.resolve("assistant"));
-        instructor = new CalcCourse(folder.resolve("instructor"));
-        for (CalcCourse course : List.of(assistant, instructor)) {
-            course.database = folder.resolve("shared.db");
+        assistant = CalcLab.course(folder.resolve("assistant"));
+        instructor = CalcLab.course(folder.resolve("instructor"));
+        for (CourseFixture course : List.of(assistant, instructor)) {
+            course.place = folder.resolve("shared.db").toString();
             course.configure("'attempts': 'last', 'labs': {'kv': {'submissions': 'in'}}");
-            course.submit("in/ben", BROKEN);
+            CalcLab.submit(course, "in/ben", BROKEN);
             course.update();
         }
         deduct(assistant, 1);
@@ -53,8 +53,8 @@ class SharedDatabaseTest {
 
     @Test
     void aRequestedCopyContinuesAColleaguesRepair() throws Exception {
-        instructor.update("ben");
-        assertEquals(CalcCourse.STATS, Files.readString(instructor.folder.resolve(CODE)));
+        instructor.updateAndCopy("ben");
+        assertEquals(CalcLab.STATS, Files.readString(instructor.folder.resolve(CODE)));
         deduct(instructor, 2);
         assertUpdate(instructor, "98");
         assistant.write(COPY + ".DS_Store", "");
@@ -90,7 +90,7 @@ class SharedDatabaseTest {
     @Test
     void aFurtherEditSettlesAConflict() throws Exception {
         conflict();
-        instructor.update("ben");
+        instructor.updateAndCopy("ben");
         assertTrue(Files.readString(instructor.folder.resolve("repairs/kv/ben~2/repair.json"))
                 .contains("1.00"));
         deduct(instructor, 3);
@@ -125,7 +125,7 @@ class SharedDatabaseTest {
 
     @Test
     void copiesWithoutAStateChangeNothingUntilTheyAreEdited() throws Exception {
-        instructor.update("ben");
+        instructor.updateAndCopy("ben");
         deduct(instructor, 2);
         instructor.update();
         forgetStates();
@@ -145,18 +145,18 @@ class SharedDatabaseTest {
 
     @Test
     void anOlderDownloadCountsOnlyWhereItReplacesTheLatest() throws Exception {
-        assistant.submit("in/ben", CalcCourse.STATS);
+        CalcLab.submit(assistant, "in/ben", CalcLab.STATS);
         assertUpdate(assistant, "100");
         assertUpdate(instructor, "100");
-        instructor.submit("in/ben", BROKEN);
+        CalcLab.submit(instructor, "in/ben", BROKEN);
         assertUpdate(instructor, "100");
-        assistant.submit("in/ben", BROKEN);
+        CalcLab.submit(assistant, "in/ben", BROKEN);
         assertUpdate(assistant, "99");
     }
 
     private void conflict() throws Exception {
         deduct(instructor, 2);
-        for (CalcCourse course : List.of(instructor, assistant)) {
+        for (CourseFixture course : List.of(instructor, assistant)) {
             assertUpdate(course, "-");
             assertSaid(course, "action 1 counts; `assay class undo 3` chooses action 2 instead");
         }
@@ -164,7 +164,7 @@ class SharedDatabaseTest {
 
     /** Leaves the copies and the database as version 0.7.0 wrote them. */
     private void forgetStates() throws Exception {
-        for (CalcCourse course : List.of(instructor, assistant)) {
+        for (CourseFixture course : List.of(instructor, assistant)) {
             Path file = course.folder.resolve(COPY + ".assay-repair");
             JsonObject origin = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
             origin.remove("lastRead");
@@ -181,17 +181,17 @@ class SharedDatabaseTest {
         }
     }
 
-    private static void deduct(CalcCourse course, int points) throws Exception {
-        course.write(CODE, CalcCourse.STATS);
+    private static void deduct(CourseFixture course, int points) throws Exception {
+        course.write(CODE, CalcLab.STATS);
         course.write(COPY + "repair.json", "{\"deduction\": %d}".formatted(points));
     }
 
-    private static void assertUpdate(CalcCourse course, String exported) throws Exception {
+    private static void assertUpdate(CourseFixture course, String exported) throws Exception {
         course.update();
         assertEquals(exported, course.exported(), course.output::toString);
     }
 
-    private static void assertSaid(CalcCourse course, String text) {
+    private static void assertSaid(CourseFixture course, String text) {
         assertTrue(course.output.toString().contains(text), course.output::toString);
     }
 }

@@ -26,11 +26,11 @@ import java.util.stream.Stream;
 /** Random events in a Canvas course whose two members of staff have a course folder each, and one grade database. */
 public final class SharedTerm {
     private static final List<String> STUDENTS = List.of("ada", "ben");
-    private static final String BROKEN = CalcCourse.STATS.replace("1;", "1");
-    private static final List<String> CODE = List.of(CalcCourse.STATS, CalcCourse.STATS.replace("1", "2"), BROKEN);
+    private static final String BROKEN = CalcLab.STATS.replace("1;", "1");
+    private static final List<String> CODE = List.of(CalcLab.STATS, CalcLab.STATS.replace("1", "2"), BROKEN);
 
     private final Random random;
-    private final List<CalcCourse> staff;
+    private final List<CourseFixture> staff;
     private final Map<String, Upload> latest = new TreeMap<>();
     private final List<String> events = new ArrayList<>();
 
@@ -39,12 +39,12 @@ public final class SharedTerm {
     /** Starts with a punctual upload by each student, which both folders have read. */
     public SharedTerm(Path folder, Random random, String attempts) throws Exception {
         this.random = random;
-        staff = List.of(new CalcCourse(folder.resolve("first")), new CalcCourse(folder.resolve("second")));
+        staff = List.of(CalcLab.course(folder.resolve("first")), CalcLab.course(folder.resolve("second")));
         for (String student : STUDENTS) {
             submit(student, any(CODE), false);
         }
-        for (CalcCourse course : staff) {
-            course.database = folder.resolve("shared.db");
+        for (CourseFixture course : staff) {
+            course.place = folder.resolve("shared.db").toString();
             course.write("class.csv", "Student,ID,SIS User ID,Section\nada,100,ada,A\nben,101,ben,A\n");
             course.configure("""
                     'attempts': '%s', 'classList': ['class.csv'], 'late': {'percentPerDay': 10, 'mostDays': 7},
@@ -59,7 +59,7 @@ public final class SharedTerm {
         Upload before = latest.get(student);
         Upload upload = submit(
                 student, random.nextBoolean() ? before.code() : any(CODE), before.isLate() || random.nextBoolean());
-        CalcCourse course = any(staff);
+        CourseFixture course = any(staff);
         download(course);
         if (upload.isLate()) {
             try (Gradebook book = course.open()) {
@@ -79,7 +79,7 @@ public final class SharedTerm {
 
     /** One member of staff edits any of their copies. The edit must be stored, and must count or be reported. */
     public void repair() throws Exception {
-        CalcCourse course = any(staff);
+        CourseFixture course = any(staff);
         if (Files.notExists(course.folder.resolve("repairs")) || random.nextInt(3) == 0) {
             update(course, any(STUDENTS));
         }
@@ -89,7 +89,7 @@ public final class SharedTerm {
         }
         String reason = "Edit " + events.size();
         events.add(reason + " of " + copy);
-        course.submit(copy.resolve("code/src/main/java").toString(), any(CODE) + "// " + reason);
+        CalcLab.submit(course, copy.resolve("code/src/main/java").toString(), any(CODE) + "// " + reason);
         Files.writeString(
                 copy.resolve("repair.json"),
                 "{\"deduction\": %d, \"reason\": \"%s\"}".formatted(random.nextInt(9), reason));
@@ -112,10 +112,10 @@ public final class SharedTerm {
 
     /** A colleague runs an update in a fresh copy of a course folder, which may have an older download. */
     public void updateInCopy() throws Exception {
-        CalcCourse original = staff.getLast();
-        CalcCourse copy = new CalcCourse(original.folder.resolveSibling("copy" + events.size()));
-        copy.database = original.database;
-        copy.pointsPerClass = original.pointsPerClass;
+        CourseFixture original = staff.getLast();
+        CourseFixture copy = CalcLab.course(original.folder.resolveSibling("copy" + events.size()));
+        copy.place = original.place;
+        copy.labVersion = original.labVersion;
         try (Stream<Path> files = Files.walk(original.folder)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 copy.write(original.folder.relativize(file).toString(), Files.readAllBytes(file));
@@ -126,7 +126,7 @@ public final class SharedTerm {
 
     /** The staff regrade with a new version of the lab. Returns whether any score was there to replace. */
     public boolean replaceLab() throws Exception {
-        staff.forEach(course -> course.pointsPerClass--);
+        staff.forEach(course -> course.labVersion++);
         update();
         try (Gradebook book = staff.getFirst().open()) {
             return book.ledger().attempts("kv").stream()
@@ -136,17 +136,17 @@ public final class SharedTerm {
 
     /** One member of staff asks for a regrade while their folder has the previous version of the lab. */
     public void updateWithOlderLab() throws Exception {
-        CalcCourse course = any(staff);
-        course.pointsPerClass++;
+        CourseFixture course = any(staff);
+        course.labVersion--;
         update(course);
-        course.pointsPerClass--;
+        course.labVersion++;
         assertTrue(course.output.toString().contains("replaced this folder's version of the lab"), this::toString);
         assertFalse(course.output.toString().contains("--regrade"), this::toString);
     }
 
     /** One member of staff adds a file to each readable upload in the latest download. That must add no attempt. */
     public void addStrayFiles() throws Exception {
-        CalcCourse course = any(staff);
+        CourseFixture course = any(staff);
         Path zip = course.folder.resolve("edited.zip");
         for (Map.Entry<String, Upload> entry : latest.entrySet()) {
             Upload old = entry.getValue();
@@ -186,8 +186,8 @@ public final class SharedTerm {
         }
     }
 
-    private void update(CalcCourse course, String... repairs) throws Exception {
-        ClassUpdate.Outcome outcome = course.update(repairs);
+    private void update(CourseFixture course, String... repairs) throws Exception {
+        ClassUpdate.Outcome outcome = course.updateAndCopy(repairs);
         events.add("update in " + course.folder.getFileName() + ": " + course.output);
         assertFalse(outcome.compareTo(ClassUpdate.Outcome.BLOCKED) > 0, this::toString);
     }
@@ -211,9 +211,9 @@ public final class SharedTerm {
         Map<String, byte[]> files = new TreeMap<>();
         Map.of(
                         "Calc.java",
-                        CalcCourse.CALC,
+                        CalcLab.CALC,
                         "Util.java",
-                        CalcCourse.UTIL,
+                        CalcLab.UTIL,
                         "Stats.java",
                         code,
                         "notes.txt",
@@ -235,7 +235,7 @@ public final class SharedTerm {
         return latest.get(student);
     }
 
-    private void download(CalcCourse course) throws Exception {
+    private void download(CourseFixture course) throws Exception {
         Map<String, byte[]> files = new TreeMap<>();
         latest.values()
                 .forEach(upload -> files.put(upload.name(), HexFormat.of().parseHex(upload.hex())));

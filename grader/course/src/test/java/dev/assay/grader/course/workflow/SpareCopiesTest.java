@@ -24,19 +24,19 @@ class SpareCopiesTest {
     @TempDir
     private Path folder;
 
-    private CalcCourse course;
+    private CourseFixture course;
 
     @BeforeEach
     void submit() throws Exception {
-        course = new CalcCourse(folder);
-        course.submit("in/ada/src/main/java", stats("1"));
+        course = CalcLab.course(folder);
+        CalcLab.submit(course, "in/ada/src/main/java", stats("1"));
         course.write("in/ada/old/Stats.java", stats("99"));
-        course.submit("in/ben/src/main/java", stats("2"));
+        CalcLab.submit(course, "in/ben/src/main/java", stats("2"));
     }
 
     /** Only the value 1 earns points. */
     private static String stats(String value) {
-        return CalcCourse.STATS.replace("1", value);
+        return CalcLab.STATS.replace("1", value);
     }
 
     private Attempt attempt(String student) {
@@ -70,8 +70,8 @@ class SpareCopiesTest {
 
     @Test
     void theOnlyWorkOnAClassWithholdsTheGradeIfItDoesNotCompile() throws Exception {
-        course.submit("in/ben/src/main/java", CalcCourse.STUB);
-        course.write("in/ben/src/main/java/Util.java", CalcCourse.UTIL + "class Draft extends Stats { int OK = 1; }");
+        CalcLab.submit(course, "in/ben/src/main/java", CalcLab.STUB);
+        course.write("in/ben/src/main/java/Util.java", CalcLab.UTIL + "class Draft extends Stats { int OK = 1; }");
         assertUpdate("100 -", "may be the only work");
     }
 
@@ -82,7 +82,7 @@ class SpareCopiesTest {
         course.update();
         assertFalse(course.output.toString().contains("trying"), course.output::toString);
 
-        course.pointsPerClass = 40;
+        course.labVersion = CalcLab.versionWithPointsPerClass(40);
         assertUpdate("- -", "would score 80 instead of 40");
         course.acceptFalls();
         assertEquals("80 -", course.exported());
@@ -91,7 +91,7 @@ class SpareCopiesTest {
     @Test
     void acceptingCopiesReleasesNoUncompilableWorkAndRevealsNoScore() throws Exception {
         course.write("in/ben/old/Stats.java", stats("1"));
-        course.submit("in/cy", stats("unknown"));
+        CalcLab.submit(course, "in/cy", stats("unknown"));
         course.update();
         course.term().problems().stream()
                 .filter(problem -> problem.type() == DoubtReason.DOUBTFUL_COPY)
@@ -118,12 +118,12 @@ class SpareCopiesTest {
 
     @Test
     void aCompileErrorInAnotherFileHidesNoBetterCopy() throws Exception {
-        course.write("in/ben/src/main/java/Util.java", CalcCourse.UTIL.replace("1;", "1"));
+        course.write("in/ben/src/main/java/Util.java", CalcLab.UTIL.replace("1;", "1"));
         course.write("in/ben/src/main/java/Stats.java.bak", stats("1"));
         assertUpdate("100 -", "cannot be compiled");
         assertFalse(course.output.toString().contains("does not compile"), course.output::toString);
 
-        course.write("repairs/kv/ben/code/src/main/java/Util.java", CalcCourse.UTIL);
+        course.write("repairs/kv/ben/code/src/main/java/Util.java", CalcLab.UTIL);
         assertUpdate("100 -", "Stats.java.bak would score 100 instead of 50");
         course.update();
         assertFalse(course.output.toString().contains("trying"), course.output::toString);

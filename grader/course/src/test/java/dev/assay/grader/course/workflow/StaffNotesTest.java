@@ -26,15 +26,15 @@ class StaffNotesTest {
 
     @Test
     void aSolutionFileIsNotedOnceAndOnlyForStaff() throws Exception {
-        CalcCourse course = new CalcCourse(folder);
+        CourseFixture course = CalcLab.course(folder);
         String digest = Sha256.hex(
-                String.join(" ", JavaLexer.words(CalcCourse.STATS).toList()).getBytes(StandardCharsets.UTF_8));
+                String.join(" ", JavaLexer.words(CalcLab.STATS).toList()).getBytes(StandardCharsets.UTF_8));
         // As version 0.11.0 wrote it.
         course.write(
                 "labs/kv/" + SolutionDigests.FILE,
                 "{\"digests\":[\"%s\"],\"isShort\":false,\"skipped\":[]}".formatted(digest));
-        course.submit("in/ada", CalcCourse.STATS);
-        course.submit("in/ben", CalcCourse.STATS.replace("1", "2 - 1"));
+        CalcLab.submit(course, "in/ada", CalcLab.STATS);
+        CalcLab.submit(course, "in/ben", CalcLab.STATS.replace("1", "2 - 1"));
         course.update();
         assertTrue(course.output.toString().contains("solutions: ada (1 equal file). "), course.output::toString);
         assertEquals("100 100", course.exported());
@@ -46,10 +46,10 @@ class StaffNotesTest {
 
     @Test
     void anErasureListsLeftOutFilesThatAnotherRosterRowShares() throws Exception {
-        CalcCourse course = new CalcCourse(folder);
+        CourseFixture course = CalcLab.course(folder);
         course.configure("'labs': {'kv': {'submissions': 'roster.csv'}}");
         course.write("roster.csv", "student,path\nben,team\ncy,team\n");
-        course.submit("team", CalcCourse.STUB);
+        CalcLab.submit(course, "team", CalcLab.STUB);
         course.write("team/work.rar", "Rar!\032\007\0");
         course.update();
         try (Gradebook book = course.open()) {
@@ -62,10 +62,10 @@ class StaffNotesTest {
     @ParameterizedTest
     @CsvSource({"ben, cy", "cy, ben"})
     void aTeammateKeepsTheLeftOutFilesAndTheErasureSaysSo(String erased, String teammate) throws Exception {
-        CalcCourse course = new CalcCourse(folder);
+        CourseFixture course = CalcLab.course(folder);
         course.configure("'labs': {'kv': {'submissions': 'in', 'groups': 'groups.csv'}}");
         course.write("groups.csv", "student,group\nben,red\ncy,red\n");
-        course.submit("in/ben", CalcCourse.STUB);
+        CalcLab.submit(course, "in/ben", CalcLab.STUB);
         course.write("in/ben/work.rar", "Rar!\032\007\0");
         course.update();
         try (Gradebook book = course.open()) {

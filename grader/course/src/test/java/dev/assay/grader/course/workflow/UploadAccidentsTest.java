@@ -128,7 +128,7 @@ class UploadAccidentsTest {
 
     private static Term grade(List<Uploaded> uploads, boolean countsLast) throws Exception {
         try (TemporaryFolder temporary = new TemporaryFolder()) {
-            CalcCourse course = new CalcCourse(temporary.folder());
+            CourseFixture course = CalcLab.course(temporary.folder());
             course.configure("'attempts': '%s', 'labs': {'kv': {'submissions': 'in.zip'}}"
                     .formatted(countsLast ? "last" : "best"));
             Map<String, byte[]> download = new TreeMap<>();
@@ -152,15 +152,14 @@ class UploadAccidentsTest {
 
     private static Map<String, byte[]> files(Uploaded upload) {
         Map<String, byte[]> files = new TreeMap<>();
-        files.put("notes.txt", ("I began with this:\n" + CalcCourse.STUB).getBytes(StandardCharsets.UTF_8));
+        files.put("notes.txt", ("I began with this:\n" + CalcLab.STUB).getBytes(StandardCharsets.UTF_8));
         if (upload.hasUnassignedFile()) {
-            files.put("Extra.java", CalcCourse.EXTRA.getBytes(StandardCharsets.UTF_8));
+            files.put("Extra.java", CalcLab.EXTRA.getBytes(StandardCharsets.UTF_8));
         }
         for (int i = 0; i < 3; i++) {
             Accident accident = upload.accidents().get(i);
             String type = List.of("Calc", "Stats", "Util").get(i);
-            String code =
-                    List.of(CalcCourse.CALC, CalcCourse.STATS, CalcCourse.UTIL).get(i) + "// caf\u00e9\n";
+            String code = List.of(CalcLab.CALC, CalcLab.STATS, CalcLab.UTIL).get(i) + "// caf\u00e9\n";
             if (accident.harm() == Harm.OLD_COPY || accident.harm() == Harm.OLD_COPY_IN_ARCHIVE) {
                 files.put(
                         (accident.harm() == Harm.OLD_COPY ? "" : "v1.zip!") + type + ".java",

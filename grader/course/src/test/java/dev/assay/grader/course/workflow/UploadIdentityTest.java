@@ -37,12 +37,12 @@ class UploadIdentityTest {
     @TempDir
     private Path folder;
 
-    private CalcCourse course;
+    private CourseFixture course;
     private int downloads;
 
     @BeforeEach
     void prepare() throws Exception {
-        course = new CalcCourse(folder);
+        course = CalcLab.course(folder);
         course.write("class.csv", "Student,ID,SIS User ID,Section\nBen,502,ben,A\n");
         configure("best", "'in'");
     }
@@ -63,7 +63,7 @@ class UploadIdentityTest {
 
     private static byte[] project(String report) throws Exception {
         return UploadAccidentsTest.zip(Map.of(
-                "Stats.java", CalcCourse.STATS.getBytes(StandardCharsets.UTF_8),
+                "Stats.java", CalcLab.STATS.getBytes(StandardCharsets.UTF_8),
                 "report.txt", report.getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -146,7 +146,7 @@ class UploadIdentityTest {
             forgetHashes();
             course.update();
         }
-        course.submit("repairs/kv/ben/code", CalcCourse.STUB);
+        CalcLab.submit(course, "repairs/kv/ben/code", CalcLab.STUB);
         download(ON_TIME + "hw.rar", rarTooLargeToKeep("a"));
         assertGrade("50", 1);
 
@@ -178,13 +178,13 @@ class UploadIdentityTest {
 
     private void submitFolder(String stats) throws Exception {
         course.configure("'attempts': 'last', 'labs': {'kv': {'submissions': 'in'}}");
-        course.submit("in/ben", stats);
+        CalcLab.submit(course, "in/ben", stats);
         course.update();
     }
 
     @Test
     void aResubmissionThatAddsOnlyAPdfIsAnAttemptIfThePlatformSaysSo() throws Exception {
-        byte[] code = CalcCourse.STATS.getBytes(StandardCharsets.UTF_8);
+        byte[] code = CalcLab.STATS.getBytes(StandardCharsets.UTF_8);
         byte[] withPdf = UploadAccidentsTest.zip(Map.of("Stats.java", code, "design.pdf", new byte[] {'%', 0}));
         download(ON_TIME + "hw.zip", project(""));
         withdraw();
@@ -198,13 +198,13 @@ class UploadIdentityTest {
     @ParameterizedTest
     @ValueSource(strings = {"Stats.java", "old/Stats.java"})
     void aChangedSourceEndsAWithdrawalOnceItIsAccepted(String source) throws Exception {
-        submitFolder(CalcCourse.STATS);
+        submitFolder(CalcLab.STATS);
         withdraw();
         course.write("in/ben/design.pdf", new byte[] {'%', 0});
         course.update();
         assertGrade("-", 0);
 
-        course.write("in/ben/" + source, CalcCourse.STATS.replace("1", "2 - 1"));
+        course.write("in/ben/" + source, CalcLab.STATS.replace("1", "2 - 1"));
         course.update();
         assertGrade("-", 1);
         course.decide(course.term().problems().getFirst().acceptance());
@@ -218,7 +218,7 @@ class UploadIdentityTest {
 
     @Test
     void removingAnAddedSourceRestoresAWithdrawal() throws Exception {
-        submitFolder(CalcCourse.STATS);
+        submitFolder(CalcLab.STATS);
         withdraw();
         for (int round = 0; round < 2; round++) {
             course.write("in/ben/Try.java", "package calc; class Try {}");
@@ -235,11 +235,11 @@ class UploadIdentityTest {
     void theFeedbackAndTheMarkersLearnWhichAttemptCounts() throws Exception {
         course.configure("'labs': {'kv': {'submissions': 'in', 'testPoints': 80, 'rubric': 'rubric.csv'}}");
         course.write("rubric.csv", "student,item,points\nben,style,5\n");
-        course.submit("in/ben", CalcCourse.STATS);
+        CalcLab.submit(course, "in/ben", CalcLab.STATS);
         course.update();
         assertFalse(asksToMarkAgain());
 
-        course.submit("in/ben", CalcCourse.STUB);
+        CalcLab.submit(course, "in/ben", CalcLab.STUB);
         course.update();
         assertFalse(asksToMarkAgain());
         String feedback = Files.readString(folder.resolve("feedback/kv/students/ben/feedback.txt"))
@@ -248,7 +248,7 @@ class UploadIdentityTest {
                 feedback.contains("attempt 1 of 2. Your latest attempt does not count, because it earned fewer"),
                 feedback);
 
-        course.submit("in/ben", CalcCourse.STATS + "// Tidied.");
+        CalcLab.submit(course, "in/ben", CalcLab.STATS + "// Tidied.");
         course.update();
         assertTrue(asksToMarkAgain(), course.output::toString);
         assertGrade("85", 3);
@@ -273,9 +273,9 @@ class UploadIdentityTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "out/other/"})
     void compilingAClassInTheWrongPackageKeepsItsRepair(String output) throws Exception {
-        submitFolder(CalcCourse.STATS.replace("calc", "other"));
+        submitFolder(CalcLab.STATS.replace("calc", "other"));
         Folders.delete(folder.resolve("repairs/kv/ben/code"));
-        course.submit("repairs/kv/ben/code", CalcCourse.STATS);
+        CalcLab.submit(course, "repairs/kv/ben/code", CalcLab.STATS);
         course.update();
 
         course.write("in/ben/" + output + "Stats.class", HexFormat.of().parseHex("cafebabe00000045"));
@@ -286,7 +286,7 @@ class UploadIdentityTest {
     @Test
     void aDoubtfulFileCountsEvenIfItIsTooLargeToKeep() throws Exception {
         course.write("in/ben/work.rar", rarTooLargeToKeep("a"));
-        submitFolder(CalcCourse.STATS);
+        submitFolder(CalcLab.STATS);
         course.write("in/ben/comments.txt", "Seen.");
         course.update();
         assertGrade("100", 1);
@@ -298,19 +298,19 @@ class UploadIdentityTest {
 
     @Test
     void anOlderLabDoesNotReadTheUploadsOfAnotherAssignment() throws Exception {
-        submitFolder(CalcCourse.STATS);
-        course.pointsPerClass = 40;
+        submitFolder(CalcLab.STATS);
+        course.labVersion = CalcLab.versionWithPointsPerClass(40);
         course.update();
         course.configure("'labs': {'kv': {'submissions': 'in'}, 'resit': {'lab': 'kv', 'submissions': 'again'}}");
         course.assignments = List.of("resit");
-        course.submit("again/ben", CalcCourse.STATS);
+        CalcLab.submit(course, "again/ben", CalcLab.STATS);
 
-        course.pointsPerClass = 50;
+        course.labVersion = CalcLab.versionWithPointsPerClass(50);
         assertEquals(ClassUpdate.Outcome.BLOCKED, course.update());
         try (Gradebook book = course.open()) {
             assertEquals(List.of(), book.ledger().attempts("resit"));
         }
-        course.pointsPerClass = 40;
+        course.labVersion = CalcLab.versionWithPointsPerClass(40);
         course.update();
         try (Gradebook book = course.open()) {
             assertEquals(1, book.ledger().attempts("resit").size());
@@ -331,10 +331,10 @@ class UploadIdentityTest {
 
     @Test
     void aPartialResubmissionIsNotedAlthoughItDoesNotCount() throws Exception {
-        course.submit("in/ben", CalcCourse.STATS);
+        CalcLab.submit(course, "in/ben", CalcLab.STATS);
         course.configure("'attempts': 'best', 'labs': {'kv': {'submissions': 'in'}}");
         course.update();
-        download("ben/Stats.java", CalcCourse.STATS.getBytes(StandardCharsets.UTF_8));
+        download("ben/Stats.java", CalcLab.STATS.getBytes(StandardCharsets.UTF_8));
 
         assertGrade("100", 2);
         assertEquals(

@@ -20,21 +20,21 @@ import org.junit.jupiter.api.io.TempDir;
 class WrongDownloadTest {
     private static final List<String> STUDENTS = List.of("ada", "ben", "cy");
 
-    private CalcCourse course;
+    private CourseFixture course;
 
     @BeforeEach
     void createCourse(@TempDir Path folder) throws Exception {
-        course = new CalcCourse(folder);
+        course = CalcLab.course(folder);
     }
 
     @Test
     void gradesAreWithheldWhileMostSubmissionsLackAClass() throws Exception {
         submitOtherAssignment();
-        course.submit("in/dee", CalcCourse.STATS);
+        CalcLab.submit(course, "in/dee", CalcLab.STATS);
         assertUpdate("- - - -");
 
-        course.submit("in/eve", CalcCourse.STATS);
-        course.submit("in/fay", CalcCourse.STATS);
+        CalcLab.submit(course, "in/eve", CalcLab.STATS);
+        CalcLab.submit(course, "in/fay", CalcLab.STATS);
         assertUpdate("0 0 0 100 100 100");
     }
 
@@ -62,14 +62,14 @@ class WrongDownloadTest {
 
     private void submitSolutions() throws Exception {
         for (String student : STUDENTS) {
-            course.submit("in/" + student, CalcCourse.STATS);
+            CalcLab.submit(course, "in/" + student, CalcLab.STATS);
         }
     }
 
     /** Both assignments have a class Calc, but the other one has no class Stats. */
     private void submitOtherAssignment() throws Exception {
         for (String student : STUDENTS) {
-            course.write("in/" + student + "/Calc.java", CalcCourse.CALC.replace("Util.ONE", "2"));
+            course.write("in/" + student + "/Calc.java", CalcLab.CALC.replace("Util.ONE", "2"));
             Files.deleteIfExists(course.folder.resolve("in/" + student + "/Stats.java"));
             Files.deleteIfExists(course.folder.resolve("in/" + student + "/Util.java"));
         }
