@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import javax.sql.DataSource;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import net.bytebuddy.asm.Advice;
@@ -94,15 +95,14 @@ final class FaultyMachine implements AutoCloseable {
     private boolean isInCall;
 
     FaultyMachine(String url) {
-        Answer<Object> source = call -> {
-            if (!call.getMethod().getName().equals("getConnection")) {
-                return Mockito.RETURNS_DEFAULTS.answer(call);
-            }
+        Answer<Object> connect = _ -> {
             Connection real = DriverManager.getConnection(url);
             return wrap(Connection.class, real, real, "");
         };
-        mocks.add(Mockito.mockConstructionWithAnswer(SQLiteDataSource.class, source));
-        mocks.add(Mockito.mockConstructionWithAnswer(PGSimpleDataSource.class, source));
+        for (Class<? extends DataSource> type : List.of(SQLiteDataSource.class, PGSimpleDataSource.class)) {
+            mocks.add(Mockito.mockConstruction(
+                    type, (source, _) -> Mockito.when(source.getConnection()).thenAnswer(connect)));
+        }
         // Without other threads, the calls have a fixed order.
         mocks.add(Mockito.mockStatic(
                 Parallel.class,
