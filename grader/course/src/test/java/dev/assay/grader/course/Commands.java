@@ -1,18 +1,15 @@
 package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** Runs programs such as git with a time limit, so that one that hangs fails only its own test. */
 public final class Commands {
-    public static final Duration TIME_LIMIT = Duration.ofMinutes(2);
-
     private Commands() {}
 
     /** Runs a command that must succeed, and returns its output and errors. */
@@ -31,16 +28,9 @@ public final class Commands {
                     .redirectOutput(out.toFile())
                     .redirectErrorStream(true)
                     .start();
-            try {
-                assertTrue(process.waitFor(TIME_LIMIT), () -> command.command() + " did not finish in time");
-            } finally {
-                if (process.isAlive()) {
-                    process.descendants().forEach(ProcessHandle::destroyForcibly);
-                    process.destroyForcibly();
-                }
-            }
+            int exitCode = Await.exit(process);
             String output = new String(Files.readAllBytes(out), StandardCharsets.UTF_8);
-            assertEquals(0, process.exitValue(), () -> command.command() + "\n" + output);
+            assertEquals(0, exitCode, () -> command.command() + "\n" + output);
             return output;
         }
     }

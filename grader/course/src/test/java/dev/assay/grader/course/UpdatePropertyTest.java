@@ -39,6 +39,8 @@ import net.jqwik.api.Tag;
 /** Plays random terms, and compares the grades after each update with a model, a fresh database or the earlier grades. */
 @Tag("slow")
 class UpdatePropertyTest {
+    private static final long NIGHTLY_SEED = Long.getLong("assay.fuzz.seed", 0);
+
     private static final int ROUNDS = 10;
 
     private FakeCourse course;
@@ -46,7 +48,7 @@ class UpdatePropertyTest {
     @Tag("nightly")
     @Property(tries = 40, seed = "53", shrinking = ShrinkingMode.OFF)
     void gradesFollowTheFilesInMoreTerms(@ForAll long seed) throws Exception {
-        gradesFollowTheFiles(seed);
+        gradesFollowTheFiles(seed ^ NIGHTLY_SEED);
     }
 
     @Property(tries = 12, seed = "53", shrinking = ShrinkingMode.OFF)
@@ -95,7 +97,7 @@ class UpdatePropertyTest {
     @Tag("nightly")
     @Property(tries = 25, seed = "54", shrinking = ShrinkingMode.OFF)
     void staffWorkSideBySideInMoreTerms(@ForAll long seed) throws Exception {
-        staffWorkSideBySide(seed);
+        staffWorkSideBySide(seed ^ NIGHTLY_SEED);
     }
 
     /** An update with no edit, an older lab or stray files changes no grade, and another upload never lowers the best attempt's. */

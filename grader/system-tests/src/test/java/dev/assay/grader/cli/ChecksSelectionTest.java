@@ -3,13 +3,14 @@ package dev.assay.grader.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.testing.Await;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -74,13 +75,22 @@ class ChecksSelectionTest {
         assertTrue(shell(1, "CI=true GIT_DIR=missing .ci/style").contains("git fetch --unshallow"));
     }
 
+    @Test
+    void onlyAListedSkipPasses(@TempDir Path folder) throws Exception {
+        Path report = Files.createDirectories(folder.resolve("target/failsafe-reports")).resolve("TEST-a.xml");
+        String expected = """
+                  <testcase name="locked" classname="dev.assay.UploadFinderTest(long)" time="0.0">
+                    <skipped/>
+                  </testcase>
+                """;
+        Files.writeString(report, expected);
+        assertEquals("", shell(0, ".ci/skips '" + folder + "'"));
+
+        Files.writeString(report, expected + expected.replace("locked", "other(Path)[1]"));
+        assertTrue(shell(1, ".ci/skips '" + folder + "'").endsWith(".\nUploadFinderTest#other\n"));
+    }
+
     private static String shell(int exitCode, String command) throws Exception {
-        Process process = new ProcessBuilder("sh", "-c", command)
-                .directory(Checkout.root().toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(exitCode, Await.exit(process), output);
-        return output;
+        return new Shell(Checkout.root()).run(exitCode, command);
     }
 }

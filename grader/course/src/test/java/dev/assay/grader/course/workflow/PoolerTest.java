@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.assay.grader.course.Commands;
 import dev.assay.grader.course.FakeCourse;
 import dev.assay.grader.course.store.StoreCheck;
 import dev.assay.grader.course.store.StoreCopy;
 import dev.assay.grader.course.store.StoreLock;
+import dev.assay.testing.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -50,7 +50,7 @@ class PoolerTest {
             // Ending a pooler that hangs at its start also ends the wait for its log.
             CompletableFuture<Void> timeout = CompletableFuture.runAsync(
                     pooler::destroyForcibly,
-                    CompletableFuture.delayedExecutor(Commands.TIME_LIMIT.toSeconds(), TimeUnit.SECONDS));
+                    CompletableFuture.delayedExecutor(2, TimeUnit.MINUTES));
             assertTrue(log.lines().anyMatch(line -> line.contains("process up")), "PgBouncer did not start");
             timeout.cancel(false);
             CourseFixture course =
@@ -69,7 +69,7 @@ class PoolerTest {
             StoreCopy.write(course.place, copy);
             assertEquals(StoreCheck.inspect(direct), StoreCheck.inspect(copy.toString()));
         } finally {
-            assertTrue(pooler.destroyForcibly().waitFor(Commands.TIME_LIMIT), "PgBouncer did not stop");
+            Await.exit(pooler.destroyForcibly());
         }
     }
 
