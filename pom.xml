@@ -6,7 +6,7 @@
 
   <groupId>dev.assay</groupId>
   <artifactId>assay</artifactId>
-  <version>0.12.0</version>
+  <version>0.13.0</version>
   <packaging>pom</packaging>
   <name>Assay</name>
   <description>Grades distributed-systems labs: one submission, one lab, one grader, one score.</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.assay</groupId>
     <artifactId>assay-lab</artifactId>
-    <version>0.12.0</version>
+    <version>0.13.0</version>
   </parent>
 
   <artifactId>assay-music-streaming</artifactId>

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  assay publish program --out dist",
             "  assay publish program --no-labs --out dist",
-            "  tar xf dist/assay-0.12.0.tar.gz && assay-0.12.0/bin/assay labs"
+            "  tar xf dist/assay-0.13.0.tar.gz && assay-0.13.0/bin/assay labs"
         })
 final class PublishProgramCommand extends AssayCommand {
     private static final double MEGABYTE = 1e6;
