@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a store of an older Assay: anna has 6 and then 100 points, ben's and carl's cannot be graded, dora has none. */
 @DisplayName("A correction")
+@Tag("slow")
 class ClassCorrectTest {
     private static final Path RELEASED = Checkout.root()
             .resolve("grader/course/src/test/resources/dev/assay/grader/course/store-version-1.db.gz");

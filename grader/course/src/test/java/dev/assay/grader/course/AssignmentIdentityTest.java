@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class AssignmentIdentityTest {
 
     @ParameterizedTest
     @MethodSource("dev.assay.grader.course.store.ClassStoreTest#places")
+    @Tag("slow")
     void formerlyKeepsAttemptsCorrectionsAndAcceptancesEvenIfItIsAddedLater(String place) throws Exception {
         start(place);
         course.write("rubric.csv", "student,Report\ncanvas:1,15\ncanvas:2,5\n");

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Follows forbidden calls and lowered scores through regrades and decisions. Ada starts with 100 points. */
 @ParameterizedClass
 @MethodSource("dev.assay.grader.course.store.ClassStoreTest#places")
+@Tag("slow")
 class StandardRuntimeProblemsTest {
     private static final String PASSES = "-";
     private static final String FAILS = "assertion";

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scripts in {@code .ci} must not leave out a check without saying so. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("slow")
 class ChecksSelectionTest {
     private static final String COURSE = "grader/course/src/main/java/dev/assay/grader/course/";
     private static final String CLI = "grader/cli/src/main/java/dev/assay/grader/cli/";

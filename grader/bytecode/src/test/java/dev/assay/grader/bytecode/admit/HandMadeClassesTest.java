@@ -43,6 +43,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -52,6 +53,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * this far; should one do so nevertheless, it is refused or trapped, or breaks the reader, or the JVM's own verifier has the last
  * word. It never runs.
  */
+@Tag("slow")
 class HandMadeClassesTest {
     private static final ClassDesc MORE = ClassDesc.of("tiny.More");
     private static final ClassDesc SYSTEM = ClassDesc.of("java.lang.System");

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two checkpoints, a week apart, in one repository. The last attempt counts, and the term has two free days. */
+@Tag("slow")
 class CheckpointsTest {
     private final SimulatedGitHub github = new SimulatedGitHub();
     private GitHubCourse term;

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,6 +36,7 @@ final class ReadingsTest {
 
     @ParameterizedTest
     @MethodSource("dev.assay.grader.course.store.ClassStoreTest#places")
+    @Tag("slow")
     void everyReadingSurvivesLaterEditsCorrectionsAndErasures(String where, @TempDir Path folder) {
         String place = where.equals("file") ? folder.resolve("class.db").toString() : ownSchema(where);
         try (ClassStore writer = ClassStore.open(place);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * each: Passed, Failed, Skipped, violates the Rule M1, breaks a coDe rule, stopped at a Limit, or Not run after such
  * stops. After a slash, it has the letters for the lab's second version.
  */
+@Tag("slow")
 class CapsTest {
     private static final List<String> TESTS = List.of("A1", "A2", "C1", "C2");
     private static final String PART = "{'part': 'C', 'max': 40}";

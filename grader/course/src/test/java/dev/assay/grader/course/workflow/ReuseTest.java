@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +98,7 @@ final class ReuseTest {
     @ParameterizedTest
     @MethodSource("seeds")
     @SuppressWarnings("ReturnValueIgnored") // The call of Instant::now only names the method to stub.
+    @Tag("slow")
     void randomChangesGiveTheSameResultAsAnUpdateThatReusesNothing(long seed) throws Exception {
         random = new Random(seed);
         List<Change> changes = new ArrayList<>();

@@ -12,10 +12,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the rewritten program {@code Charges}, which reports the steps of single calls and the slots of objects. */
+@Tag("slow")
 class ChargesTest {
     private static final Map<String, String> REPORT = new TreeMap<>();
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes, each playing a script: what the operating system does is not to be imagined. */
 @DisplayName("A child JVM")
+@Tag("slow")
 class JvmChildProcessTest {
     private static final ExaminationRequest PAPER = ExaminationRequest.of(SampleLab.LAB, new TreeMap<>());
     private static final List<Path> CLASS_PATH = List.of(home(ScriptedChild.class), home(FrameCodec.class));
@@ -150,7 +151,6 @@ class JvmChildProcessTest {
 
     @Test
     @DisplayName("that falls silent is ended, and so is one that drips bytes")
-    @Tag("slow")
     void silent() {
         // At once: all that they do is let time pass.
         List.of("hangs", "drips").parallelStream().forEach(script -> {
@@ -162,7 +162,6 @@ class JvmChildProcessTest {
 
     @Test
     @DisplayName("that floods its output with noise is our trouble at once")
-    @Tag("slow")
     void floods() {
         ExaminationResult.Trouble trouble = assertInstanceOf(ExaminationResult.Trouble.class, examine("floods", LONG));
         assertTrue(trouble.message().contains("sent a malformed message"), trouble.message());

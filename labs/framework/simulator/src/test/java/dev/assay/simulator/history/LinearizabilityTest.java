@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A history of a shared object")
@@ -30,6 +31,7 @@ class LinearizabilityTest {
 
     @Test
     @DisplayName("is linearizable exactly if one of all orders explains its answers, and a contradiction is one by itself")
+    @Tag("slow")
     void agreesWithAllOrders() {
         SplittableRandom random = new SplittableRandom(20_261_221);
         int linearizable = 0;

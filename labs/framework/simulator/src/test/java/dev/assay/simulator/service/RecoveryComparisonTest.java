@@ -17,9 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With a factory of worlds, the recovery routine compares a used client with new ones. */
+@Tag("slow")
 final class RecoveryComparisonTest {
     private static final int SEEDS = 20;
     private static final Table<Item> ITEMS = new Table<>("items", Item.class);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ class AssertingClassesTest {
             []      | void test() { assertDoesNotThrow(() -> Check.equal(1, Calc.one())); }
             []      | void test() { Check.equal(1, Calc.one()); } void test2() { assertThrows(Exception.class, () -> Check.equal(1, 2)); }
             """)
+    @Tag("slow")
     void aHelperIsToldFromCodeThatMustNotThrow(String expected, String tests, @TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("CalcTest.java"), """
             import static org.junit.jupiter.api.Assertions.*;
