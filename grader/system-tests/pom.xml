@@ -102,7 +102,7 @@
                 <mkdir dir="${project.build.outputDirectory}"/>
                 <!-- The class Program records here which commands have had their real launch. -->
                 <delete dir="${project.build.directory}/launched"/>
-                <!-- The class PublishedSite keeps the handout site here, for the tests of one build. -->
+                <!-- The class Published keeps its packages here, for the tests of one build. -->
                 <delete dir="${project.build.directory}/published"/>
               </target>
             </configuration>

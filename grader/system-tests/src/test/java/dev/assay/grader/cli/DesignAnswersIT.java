@@ -205,7 +205,7 @@ class DesignAnswersIT {
 
         Files.createDirectories(project.resolve(ANSWER).getParent());
         Files.writeString(project.resolve(ANSWER), "mine");
-        run("publish", "students", "payment-gateway", "--out", "all");
+        Published.project("payment-gateway", folder.resolve("all"));
         Program.Result update = new Program(project)
                 .run("update", folder.resolve("all/payment-gateway.zip").toString(), "--replace", ".");
 

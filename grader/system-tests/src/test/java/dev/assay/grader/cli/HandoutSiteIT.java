@@ -39,7 +39,7 @@ class HandoutSiteIT {
             System.err.println("HandoutSiteIT: there is no Chromium on the path, so nobody has looked at the handouts");
         }
         Assumptions.assumeTrue(program != null, "there is no Chromium on the path");
-        Path site = PublishedSite.copyTo(folder.resolve("site"));
+        Path site = Published.site(folder.resolve("site"));
         try (Stream<Path> files = Stream.concat(Files.list(site), Stream.of(site.resolve("downloads/chat.html")))) {
             pages = files.filter(file -> file.toString().endsWith(".html")).sorted().map(Path::toUri).toList();
         }

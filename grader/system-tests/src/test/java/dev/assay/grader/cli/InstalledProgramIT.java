@@ -85,8 +85,7 @@ class InstalledProgramIT {
         Path reference = Checkout.root().resolve(REFERENCE);
         Run graded = assay("grade", "raft-election", reference.toString(), "--out", "installed", "--fail-under", "100");
         assertEquals(0, graded.exitCode(), graded.output());
-        Program.Result ours = new Program(folder).run("grade", "raft-election", reference.toString(), "--out", "ours");
-        assertEquals(0, ours.exitCode(), ours.err());
+        Published.project("raft-election", folder.resolve("by-checkout"));
         assertArrayEquals(
                 Files.readAllBytes(folder.resolve("ours/score.json")),
                 Files.readAllBytes(folder.resolve("installed/score.json")));

@@ -30,7 +30,7 @@ class OwnRaftIT {
                 "-Dassay.cache=" + Path.of(System.getProperty("assay.home"), "cache"));
         String[] check = {"check", LAB, SERVICE, "--on", "mine"};
 
-        assertSays(0, ".zip", run("publish", "students", LAB, "--out", "."));
+        Published.project(LAB, folder);
         assertSays(2, "--allow-own", new Program(folder).runIn(atHome, check));
 
         assertSays(0, ".zip", run("publish", "students", LAB, "--allow-own", "--out", "."));

@@ -28,11 +28,7 @@ class ProjectUpdateIT {
     void aReleasedProjectKeepsItsEditsAndBecomesAnOrdinaryMavenProject() throws Exception {
         Path released = Checkout.root().resolve("grader/system-tests/src/test/resources/released/dc7988af/student.zip");
         shell(0, ".", "\"$JAVA_HOME/bin/jar\" xf '" + released + "'");
-        assertEquals(
-                0,
-                new Program(folder)
-                        .run("publish", "students", LAB, "--out", "new")
-                        .exitCode());
+        Published.project(LAB, folder.resolve("new"));
         shell(0, LAB, "echo '// mine' | tee -a src/main/java/keyvalue/Clerk.java >> README.md");
 
         assertContains("is for " + LAB, shell(2, "standard", NEW + "/assay update " + NEW));

@@ -35,15 +35,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * What leaves the house is searched for what must stay in it. Every {@code assay publish ...} whose output people other
- * than instructors get has a line in {@link #PUBLISHED}, except for the {@link PublishedSite}.
+ * than instructors get has a line in {@link #published(Path)}.
  */
 @Tag("slow")
 @DisplayName("What leaves the house")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.CONCURRENT)
 class PublishedIT {
-    private static final List<String> PUBLISHED = List.of("students", "classroom50");
-
     private static final long MOST_STUDENT_BYTES = 17_000_000;
 
     /** What the labs that support {@code assay run} may add. */
@@ -56,10 +54,9 @@ class PublishedIT {
     void published(@TempDir Path out) throws Exception {
         secrets = Secrets.ofTheHouse();
         published = out;
-        for (String what : PUBLISHED) {
-            publish(what, out.resolve(what));
-        }
-        PublishedSite.copyTo(out.resolve("handouts"));
+        Published.projects(out.resolve("students"));
+        Published.site(out.resolve("handouts"));
+        publish("classroom50", out.resolve("classroom50"));
     }
 
     private static Path publish(String what, Path out, String... labs) throws Exception {

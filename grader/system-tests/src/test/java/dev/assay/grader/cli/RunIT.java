@@ -118,7 +118,7 @@ class RunIT {
     @DisplayName("the limiter runs from a student package, sends 429, and ends with a killed supervisor")
     void studentPackage() throws Exception {
         String lab = "rate-limiter";
-        assertSays(0, ".zip", new Program(folder).run("publish", "students", lab, "--out", "."));
+        Published.project(lab, folder);
         Path home = folder.resolve(lab).resolve(".assay");
         try (Stream<Path> jars = Files.list(home.resolve("run"))) {
             long bytes = jars.mapToLong(jar -> jar.toFile().length()).sum();

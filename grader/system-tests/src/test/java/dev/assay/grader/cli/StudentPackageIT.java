@@ -43,11 +43,7 @@ class StudentPackageIT {
     @BeforeAll
     void published(@TempDir Path temporary) throws Exception {
         folder = temporary;
-        Path out = folder.resolve("my labs");
-        Program.Result result =
-                new Program(folder).run("publish", "students", "raft-election", "--out", out.toString());
-        assertEquals(0, result.exitCode(), result.out() + result.err());
-        project = out.resolve("raft-election");
+        project = Published.project("raft-election", folder.resolve("my labs"));
         PreparedCache.copyFor(project, folder.resolve("caches"));
     }
 
