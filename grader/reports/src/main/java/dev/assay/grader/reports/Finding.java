@@ -34,12 +34,23 @@ record Finding(
 
     /** All findings of a scorecard. A stretch goal that is not reached is none. */
     static List<Finding> of(Scorecard card) {
-        List<Finding> findings = new ArrayList<>();
-        card.diagnostics().forEach(one -> findings.add(of(one)));
-        findings.addAll(ofRefusals(card));
+        List<Finding> findings = new ArrayList<>(ofSources(card));
         Failures.of(card).forEach(test -> findings.add(of(test, Failures.place(card, test))));
         NotStarted.of(card).ifPresent(work -> findings.add(of(work)));
         return findings;
+    }
+
+    /** The findings that no test's entry shows: the messages of the intake and the compiler, and forbidden uses. */
+    static List<Finding> ofSources(Scorecard card) {
+        List<Finding> findings = new ArrayList<>();
+        card.diagnostics().forEach(one -> findings.add(of(one)));
+        findings.addAll(ofRefusals(card));
+        return findings;
+    }
+
+    /** The text after its file and line, for formats that have no fields for them. */
+    String textWithPlace() {
+        return file.isEmpty() ? text : Sentences.line(file) + (line > 0 ? ":" + line : "") + ": " + text;
     }
 
     /** A finding for each forbidden use that a test may have reached, and one warning for all others. */
@@ -51,7 +62,7 @@ record Finding(
         return findings;
     }
 
-    private static Finding of(Scorecard.Diagnostic one) {
+    static Finding of(Scorecard.Diagnostic one) {
         boolean isError = one.severity().equals("error");
         return new Finding(
                 isError ? Level.ERROR : Level.WARNING,

@@ -80,13 +80,7 @@ public final class GradescopeJson {
             NotStarted.of(card).ifPresent(work -> lines.add("\n" + NotStarted.TITLE + ". " + work.text()));
         }
         // Failed tests speak for themselves below.
-        Finding.of(card).stream().limit(card.diagnostics().size() + Finding.ofRefusals(card).size()).forEach(finding -> {
-            String place = finding.file().isEmpty()
-                    ? ""
-                    : Sentences.line(finding.file()) + (finding.line() > 0 ? ":" + finding.line() : "") + ": ";
-            lines.add("");
-            lines.add(place + finding.text());
-        });
+        Finding.ofSources(card).forEach(finding -> lines.add("\n" + finding.textWithPlace()));
         return lines.stream().collect(Collectors.joining("\n"));
     }
 

@@ -2,13 +2,17 @@ package dev.assay.grader.reports;
 
 import dev.assay.grader.core.score.Scorecard;
 import dev.assay.grader.core.score.Scorecard.TestScore;
+import dev.assay.grader.input.intake.SubmittedSources;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes PrairieLearn's results.json, at most 1 MB. What cannot be graded is {@code gradable: false}, with what is
- * wrong as format errors, and costs the student no attempt.
+ * wrong as format errors, and costs the student no attempt. So is a submission with an undecodable source, unless it
+ * earns the full score.
  */
 public final class PrairieLearn {
     private static final int SCORE_DIGITS = 4;
@@ -19,13 +23,15 @@ public final class PrairieLearn {
     public static byte[] bytes(ReportContent content) {
         Scorecard card = content.card();
         if (card.status() == Scorecard.Status.UNGRADABLE) {
-            Json errors = new Json()
-                    .put("gradable", false)
-                    .putTexts("format_errors", Finding.of(card).stream()
-                            .limit(MOST_ERRORS)
-                            .map(finding -> place(finding) + finding.text())
-                            .toList());
-            return PlatformResult.bytes(errors, "format_errors");
+            return notGradable(Finding.of(card));
+        }
+        List<Finding> undecodable = card.diagnostics().stream()
+                .filter(one -> one.message().equals(SubmittedSources.UNDECODABLE))
+                .map(Finding::of)
+                .toList();
+        if (!undecodable.isEmpty() && card.score() < card.max()) {
+            // The lost characters may have cost the points. A free attempt must not show which tests failed.
+            return notGradable(undecodable);
         }
         List<TestScore> tests =
                 card.tests().stream().filter(test -> !test.isStretchGoal()).toList();
@@ -38,17 +44,24 @@ public final class PrairieLearn {
         return PlatformResult.bytes(result, "output", "message");
     }
 
+    private static byte[] notGradable(List<Finding> reasons) {
+        Json errors = new Json()
+                .put("gradable", false)
+                .putTexts("format_errors", reasons.stream().limit(MOST_ERRORS).map(Finding::textWithPlace).toList());
+        return PlatformResult.bytes(errors, "format_errors");
+    }
+
     private static String output(Scorecard card) {
+        return Stream.concat(Finding.ofSources(card).stream().map(Finding::textWithPlace), Stream.of(advice(card)))
+                .filter(paragraph -> !paragraph.isEmpty())
+                .collect(Collectors.joining("\n\n"));
+    }
+
+    private static String advice(Scorecard card) {
         String advice = Advice.of(card).orElse("");
         return NotStarted.of(card)
                 .map(work -> advice + "\n\n" + NotStarted.TITLE + ". " + work.text())
                 .orElse(Advice.start(card).filter(TestScore::isHidden).isPresent() ? advice : "");
-    }
-
-    private static String place(Finding finding) {
-        return finding.file().isEmpty()
-                ? ""
-                : Sentences.line(finding.file()) + (finding.line() > 0 ? ":" + finding.line() : "") + ": ";
     }
 
     private static BigDecimal share(Scorecard card) {

@@ -11,6 +11,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.assay.grader.core.score.Audience;
 import dev.assay.grader.core.score.Scorecard;
+import dev.assay.grader.input.intake.SubmittedSources;
 import dev.assay.grader.reports.format.ReportFormat;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -145,6 +147,44 @@ class PlatformFormatsTest {
         JsonArray errors = json.getAsJsonArray("format_errors");
         assertEquals("Not so.:3: Not so.", errors.get(0).getAsString());
         assertEquals("Not so.:7: Not so.\nUse Not so.", errors.get(2).getAsString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PRAIRIELEARN", "GRADESCOPE"})
+    void aGradedResultNamesIgnoredFilesAndForbiddenCalls(ReportFormat format) {
+        Scorecard card = withFindings(10_00, "was ignored: it is a copy", List.of(
+                new Scorecard.Refusal("Price.java", 4, "api", "String.intern is not allowed.", "equals.")));
+        card = card.withTests(List.of(new Scorecard.TestScore("A1", "A", "Label", true, Scorecard.TestStatus.FAILED, 0, 90_00, 10,
+                OptionalInt.empty(), Optional.of("FORBIDDEN"), Optional.empty(), Optional.empty(), OptionalInt.empty(),
+                Optional.empty(), Optional.empty(), List.of())));
+
+        String output = json(format, card).get("output").getAsString();
+
+        assertTrue(output.contains("Shop.java:2: was ignored: it is a copy"), output);
+        assertTrue(output.contains("Price.java:4: String.intern is not allowed.\nUse equals."), output);
+    }
+
+    @Test
+    void prairieLearnTakesNoAttemptAndShowsNoTestIfAnUndecodableSourceLosesPoints() {
+        JsonObject json = json(ReportFormat.PRAIRIELEARN, withFindings(10_00, SubmittedSources.UNDECODABLE, List.of()));
+        assertEquals(
+                JsonParser.parseString(
+                        "{gradable: false, format_errors: ['Shop.java:2: %s']}".formatted(SubmittedSources.UNDECODABLE)),
+                json);
+    }
+
+    @Test
+    void prairieLearnKeepsTheFullScoreOfAnUndecodableSource() {
+        JsonObject json = json(ReportFormat.PRAIRIELEARN, withFindings(100_00, SubmittedSources.UNDECODABLE, List.of()));
+        assertEquals(1, json.get("score").getAsDouble());
+        assertTrue(json.get("output").getAsString().contains("is not UTF-8"));
+    }
+
+    private static Scorecard withFindings(int score, String warning, List<Scorecard.Refusal> refusals) {
+        return new Scorecard(
+                GRADED.lab(), GRADED.grader(), GRADED.submission(), GRADED.status(), score, GRADED.max(), GRADED.parts(),
+                GRADED.tests(), List.of(new Scorecard.Diagnostic("Shop.java", 2, 0, "warning", warning)), refusals,
+                List.of(), List.of(), List.of());
     }
 
     // ------------------------------------------------------------------------------------------------------- GitHub
