@@ -40,8 +40,8 @@ import picocli.CommandLine.Option;
         exitCodeList = {
             "0:Every student has access or an invitation.",
             "1:Some students have no repository because of their account or their group's name.",
-            "2:The course file cannot be used, the lab is held back, the template does not exist, or every member"
-                    + " could read the repositories.",
+            "2:The course file cannot be used, the lab is held back, the template does not exist, or the base"
+                    + " permission is unknown or lets every member read the repositories.",
             "4:A request to GitHub failed. Run the command again."
         },
         footer = "  assay class repositories --lab raft-election --course github/grading")
@@ -52,7 +52,7 @@ final class ClassRepositoriesCommand extends LabCommand {
     @Option(
             names = "--allow-member-access",
             description =
-                    "Create repositories although the organization's base permission lets every member read them.")
+                    "Create repositories although the organization's base permission is unknown or lets every member read them.")
     private boolean allowsMemberAccess;
 
     @Mixin

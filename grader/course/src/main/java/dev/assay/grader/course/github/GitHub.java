@@ -218,15 +218,15 @@ public final class GitHub {
         }
     }
 
-    /** What every member of an organization may do. GitHub shows this only to owners. */
-    record MemberPrivileges(String basePermission, boolean canCreateRepositories) {}
+    /** What every member of an organization may do. Each setting is empty if GitHub does not show it to this login. */
+    record MemberPrivileges(Optional<String> basePermission, Optional<Boolean> canCreateRepositories) {}
 
     MemberPrivileges memberPrivileges(String organization) throws GitHubException {
         return api.get(
                 "orgs/" + organization,
                 json -> new MemberPrivileges(
-                        json.get("default_repository_permission").string(),
-                        json.get("members_can_create_repositories").bool()));
+                        json.get("default_repository_permission").optional().map(JsonValue::string),
+                        json.get("members_can_create_repositories").optional().map(JsonValue::bool)));
     }
 
     /** Pushes a template's files to an empty repository as one commit. */

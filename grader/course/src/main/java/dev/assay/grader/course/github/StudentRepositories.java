@@ -47,9 +47,9 @@ public final class StudentRepositories {
     /**
      * Creates what is missing, and invites everyone who has neither access nor a valid invitation.
      *
-     * @param allowsMemberAccess whether to create repositories that every member of the organization can read
-     * @throws UnusableDataException if there are no students or no template, or new repositories would not be private
-     * @throws GitHubException if the organization's repositories cannot be listed
+     * @param allowsMemberAccess whether to create repositories that every member of the organization may be able to read
+     * @throws UnusableDataException if there are no students or no template, or new repositories may not be private
+     * @throws GitHubException if the organization's repositories cannot be listed, or the request for its settings fails
      */
     public Outcome create(Ledger ledger, boolean allowsMemberAccess) throws UnusableDataException, GitHubException {
         List<Person> people = ledger.people().stream()
@@ -103,31 +103,46 @@ public final class StudentRepositories {
     }
 
     /** These settings do no harm while no student is a member, so staff can go on in spite of them. */
-    private void checkMemberPrivileges(boolean needsPrivacy) throws UnusableDataException {
-        Consumer<String> warn =
-                text -> say.accept("warning: in the Member privileges of %s, %s".formatted(lab.organization(), text));
+    private void checkMemberPrivileges(boolean needsPrivacy) throws UnusableDataException, GitHubException {
+        GitHub.MemberPrivileges members;
         try {
-            GitHub.MemberPrivileges members = github.memberPrivileges(lab.organization());
-            if (!members.basePermission().equals("none")) {
-                String remedy = "set the base permission to No permission. It is " + members.basePermission()
-                        + ", so every member can read the hidden tests and all students' work.";
-                if (needsPrivacy) {
-                    throw new UnusableDataException(
-                            ("no repository was created. In the Member privileges of %s, %s If no student is a member,"
-                                            + " add --allow-member-access.")
-                                    .formatted(lab.organization(), remedy));
-                }
-                warn.accept(remedy);
-            }
-            if (members.canCreateRepositories()) {
-                warn.accept(
-                        "turn off repository creation. A member can create a repository in another student's name.");
-            }
+            members = github.memberPrivileges(lab.organization());
         } catch (GitHubException e) {
-            warn.accept(
+            if (needsPrivacy) {
+                throw new GitHubException(
+                        "no repository was created, because the base permission of %s cannot be read: %s"
+                                .formatted(lab.organization(), e.getMessage()),
+                        e);
+            }
+            warnOfPrivileges(
                     "check that the base permission is No permission and repository creation is off. Assay could not"
                             + " read these settings: " + e.getMessage());
+            return;
         }
+        if (!members.basePermission().equals(Optional.of("none"))) {
+            String remedy = members.basePermission()
+                    .map(permission -> "set the base permission to No permission. It is " + permission
+                            + ", so every member can read the hidden tests and all students' work.")
+                    .orElse("the base permission must be No permission, but GitHub did not show it. Log in as an owner,"
+                            + " and run `gh auth refresh -s admin:org`.");
+            if (needsPrivacy) {
+                throw new UnusableDataException(
+                        ("no repository was created. In the Member privileges of %s, %s If no student is a member,"
+                                        + " add --allow-member-access.")
+                                .formatted(lab.organization(), remedy));
+            }
+            warnOfPrivileges(remedy);
+        }
+        if (members.canCreateRepositories().isEmpty()) {
+            warnOfPrivileges("check that repository creation is off. GitHub did not show this setting.");
+        } else if (members.canCreateRepositories().get()) {
+            warnOfPrivileges(
+                    "turn off repository creation. A member can create a repository in another student's name.");
+        }
+    }
+
+    private void warnOfPrivileges(String text) {
+        say.accept("warning: in the Member privileges of %s, %s".formatted(lab.organization(), text));
     }
 
     /** The members of each repository, by its name. A name must lead grading back to the same students. */

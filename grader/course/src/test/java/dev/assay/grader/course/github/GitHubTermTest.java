@@ -166,6 +166,25 @@ class GitHubTermTest {
     }
 
     @Test
+    void noRepositoryIsCreatedWhileTheBasePermissionIsHiddenUnlessStaffAllowIt() throws Exception {
+        github.showsPrivileges = false;
+        Exception refusal = assertThrows(UnusableDataException.class, term::createRepositories);
+        assertTrue(refusal.getMessage().contains("gh auth refresh -s admin:org"), refusal::getMessage);
+        assertFalse(github.repositories.containsKey("kv-bo"));
+
+        assertFalse(term.createRepositories(true).hasFailed());
+        assertTrue(github.repositories.containsKey("kv-bo"));
+    }
+
+    @Test
+    void noRepositoryIsCreatedIfTheRequestForTheBasePermissionFails() {
+        github.fault = request -> request.equals("GET orgs/uni") ? "502" : "";
+        Exception failure = assertThrows(GitHubException.class, term::createRepositories);
+        assertTrue(failure.getMessage().contains("base permission of uni cannot be read"), failure::getMessage);
+        assertFalse(github.repositories.containsKey("kv-bo"));
+    }
+
+    @Test
     void ifStaffAllowThatAMemberWhoCanOnlyReadGetsWriteAccessAndLaterRunsOnlyWarn() throws Exception {
         github.basePermission = "read";
         term.createRepositories(true);

@@ -41,6 +41,9 @@ final class SimulatedGitHub implements Host {
     /** If it is not "none", all students are members. */
     String basePermission = "none";
 
+    /** GitHub leaves them out unless an owner's token has the scope admin:org. */
+    boolean showsPrivileges = true;
+
     int writesOverLimit;
     int writesBeforeCrash = Integer.MAX_VALUE;
     private final List<Instant> writes = new ArrayList<>();
@@ -227,6 +230,9 @@ final class SimulatedGitHub implements Host {
         List<String> path = List.of(url.replaceFirst("\\?.*", "").split("/", -1));
         return switch (path.getFirst()) {
             case "orgs" -> {
+                if (path.size() == 2 && !showsPrivileges) {
+                    yield reply(200, "", Map.of("login", "uni"));
+                }
                 if (path.size() == 2) {
                     yield reply(
                             200,
