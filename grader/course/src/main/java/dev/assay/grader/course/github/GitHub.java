@@ -232,8 +232,9 @@ public final class GitHub {
     /** Pushes a template's files to an empty repository as one commit. */
     void pushFiles(Repository template, Repository empty) throws GitHubException {
         try (TemporaryFolder temporary = new TemporaryFolder()) {
-            fetch(template, List.of("refs/heads/" + template.branch()), 1, temporary.folder());
-            String folder = "--git-dir=" + temporary.folder();
+            Path bare = temporary.folder();
+            fetch(template, List.of("refs/heads/" + template.branch()), 1, bare);
+            String folder = "--git-dir=" + bare;
             String commit = git(List.of(
                             folder,
                             "-c",
