@@ -1,5 +1,6 @@
 package dev.assay.grader.course.github;
 
+import dev.assay.grader.input.io.ErrorOutput;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.List;
 interface Host {
     record Output(int exitCode, String out, String err) {
         String firstErrorLine() {
-            return err.strip().lines().findFirst().orElse("exit code " + exitCode);
+            return ErrorOutput.firstError(err).orElse("exit code " + exitCode);
         }
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A submission that is named {@code git:DIR@REF}.
@@ -62,10 +63,16 @@ record GitLocation(String folder, String ref, Path top, List<String> below) {
 
     /** The id of the {@code tree} or {@code commit} that REF names. */
     String resolve(GitRepository repository, String type) throws IOException, Rejected {
-        return repository
-                .resolve(ref + "^{" + type + "}")
-                .orElseThrow(() -> Rejected.usage("%s: there is no revision \"%s\" in this repository"
-                        .formatted(at(ref), SubmissionPaths.shown(ref))));
+        Optional<String> id = repository.resolve(ref + "^{" + type + "}");
+        if (id.isPresent()) {
+            return id.get();
+        }
+        String revision = SubmissionPaths.shown(ref);
+        String problem = repository
+                .lastError()
+                .map(error -> "the revision \"%s\" cannot be read (git: %s)".formatted(revision, error))
+                .orElse("there is no revision \"%s\" in this repository".formatted(revision));
+        throw Rejected.usage(at(ref) + ": " + problem);
     }
 
     Rejected notInRevision() {

@@ -1,6 +1,7 @@
 package dev.assay.grader.input.intake;
 
 import dev.assay.grader.input.io.ChildEnvironment;
+import dev.assay.grader.input.io.ErrorOutput;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -16,9 +17,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,6 +38,11 @@ final class GitRepository implements AutoCloseable {
     private static final int MAX_CACHE_BYTES = 16 << 20;
     private static final int CACHE_ENTRY_BYTES = 200;
     private static final int MAX_PARENTS = 16;
+    private static final int MAX_ERROR_CHARS = 300;
+    private static final String DAMAGED = "the repository has a missing or damaged object; clone it again";
+
+    /** Git for Windows translates this name, whereas some of its builds reject {@code NUL}. */
+    private static final String NOWHERE = "/dev/null";
 
     private final String name;
     private final Path gitDir;
@@ -49,6 +55,8 @@ final class GitRepository implements AutoCloseable {
     private long cacheBytes;
     private Process process;
     private InputStream answers;
+    private CompletableFuture<String> errors;
+    private Optional<String> lastError = Optional.empty();
     private volatile boolean isLate;
 
     /** @param committedAt by the clock of the machine on which it was committed */
@@ -82,6 +90,18 @@ final class GitRepository implements AutoCloseable {
         if (Files.isSymbolicLink(gitDir)) {
             throw Rejected.ungradable("the repository's .git is a symbolic link; clone it again");
         }
+        // Git's errors quote a malformed line of these files, so a link could reveal another file of this machine.
+        for (String quoted : List.of("packed-refs", "shallow", "info", "info/grafts")) {
+            if (Files.isSymbolicLink(gitDir.resolve(quoted))) {
+                throw Rejected.ungradable(
+                        "the repository's .git/%s is a symbolic link; clone it again".formatted(quoted));
+            }
+        }
+    }
+
+    /** Git's own reason why the last question got no answer; empty if it gave none, as for an unknown revision. */
+    Optional<String> lastError() {
+        return lastError;
     }
 
     /** The id of the object that a revision such as {@code HEAD^{tree}} names; empty if there is none. */
@@ -130,7 +150,7 @@ final class GitRepository implements AutoCloseable {
                         "--format=%(refname) %(committerdate:unix)",
                         "refs/heads",
                         "refs/remotes")
-                .orElseThrow(GitRepository::damaged);
+                .orElseThrow(this::unreadable);
         return BRANCH.matcher(listing)
                 .results()
                 .filter(line -> !line.group(1).endsWith("/HEAD"))
@@ -151,9 +171,11 @@ final class GitRepository implements AutoCloseable {
     /** What a git command prints; empty if it fails. */
     private Optional<String> output(String... arguments) throws IOException, Rejected {
         Process command = start(arguments);
+        CompletableFuture<String> commandErrors = ErrorOutput.collect(command);
         try (InputStream lines = command.getInputStream()) {
             String text = new String(lines.readAllBytes(), StandardCharsets.UTF_8);
             if (command.onExit().join().exitValue() != 0) {
+                rememberError(commandErrors);
                 checkTime();
                 return Optional.empty();
             }
@@ -179,7 +201,7 @@ final class GitRepository implements AutoCloseable {
             if (header == null || header.bytes() > maxBytes) {
                 close(); // Git has started to send contents that will not be read.
                 if (header == null) {
-                    throw damaged();
+                    throw unreadable();
                 }
                 return false;
             }
@@ -210,9 +232,11 @@ final class GitRepository implements AutoCloseable {
     /** Asks for an object and reads the line before its contents; empty if git has no such object, or has failed. */
     private Optional<Header> request(String object) throws Rejected {
         checkTime();
+        lastError = Optional.empty();
         if (process == null) {
             process = start("cat-file", "--batch");
             answers = new BufferedInputStream(process.getInputStream());
+            errors = ErrorOutput.collect(process);
         }
         StringBuilder line = new StringBuilder();
         try {
@@ -225,14 +249,38 @@ final class GitRepository implements AutoCloseable {
                 line.append((char) b);
             }
         } catch (IOException e) {
-            close();
-            checkTime();
+            stopAfterFailure();
             return Optional.empty();
         }
         Matcher header = HEADER.matcher(line);
-        return header.matches()
-                ? Optional.of(new Header(header.group(1), header.group(2), Long.parseLong(header.group(3))))
-                : Optional.empty();
+        if (!header.matches()) {
+            stopAfterFailure();
+            return Optional.empty();
+        }
+        return Optional.of(new Header(header.group(1), header.group(2), Long.parseLong(header.group(3))));
+    }
+
+    /** Lets git end by itself, because killing it would lose the error that it is about to print. */
+    private void stopAfterFailure() throws Rejected {
+        try {
+            answers.close();
+            process.getOutputStream().close();
+        } catch (IOException e) {
+            // Git has already ended, and its standard error says why.
+        }
+        rememberError(errors);
+        close();
+        checkTime();
+    }
+
+    /** The line may become part of a score, which must not depend on where the repository is. */
+    private void rememberError(CompletableFuture<String> output) {
+        String text = output.completeOnTimeout("", deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
+                .join();
+        String place = gitDir.toAbsolutePath().toString();
+        lastError = ErrorOutput.firstError(text)
+                .map(line -> line.replace(place, ".git").replace(place.replace('\\', '/'), ".git"))
+                .map(line -> PrintableText.line(line, MAX_ERROR_CHARS));
     }
 
     private void contents(Header header, OutputStream out) throws IOException, Rejected {
@@ -241,14 +289,14 @@ final class GitRepository implements AutoCloseable {
             // Transfer reads one byte more than its limit, which leaves the line feed after the contents.
             isComplete =
                     FileTree.transfer(answers, header.bytes() - 1, out) == header.bytes() && answers.read() == '\n';
+            if (!isComplete) {
+                stopAfterFailure();
+                throw unreadable();
+            }
         } finally {
             if (!isComplete) {
                 close();
             }
-        }
-        if (!isComplete) {
-            checkTime();
-            throw damaged();
         }
     }
 
@@ -261,32 +309,34 @@ final class GitRepository implements AutoCloseable {
     }
 
     static Rejected damaged() {
-        return Rejected.ungradable("the repository has a missing or damaged object; clone it again");
+        return Rejected.ungradable(DAMAGED);
+    }
+
+    private Rejected unreadable() {
+        return Rejected.ungradable(
+                DAMAGED + lastError.map(" (git: %s)"::formatted).orElse(""));
     }
 
     private Process start(String... command) throws Rejected {
-        String nowhere =
-                System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("windows") ? "NUL" : "/dev/null";
         ProcessBuilder git = new ProcessBuilder(
-                        "git",
-                        "--git-dir=" + gitDir.toAbsolutePath(),
-                        "--no-pager",
-                        "--no-replace-objects",
-                        "--no-optional-locks",
-                        "-c",
-                        "protocol.allow=never",
-                        "-c",
-                        "core.fsmonitor=false",
-                        "-c",
-                        "core.hooksPath=" + nowhere)
-                .redirectError(ProcessBuilder.Redirect.DISCARD);
+                "git",
+                "--git-dir=" + gitDir.toAbsolutePath(),
+                "--no-pager",
+                "--no-replace-objects",
+                "--no-optional-locks",
+                "-c",
+                "protocol.allow=never",
+                "-c",
+                "core.fsmonitor=false",
+                "-c",
+                "core.hooksPath=" + NOWHERE);
         git.command().addAll(List.of(command));
         ChildEnvironment.TOOL
                 .applyTo(git)
                 .environment()
                 .putAll(Map.of(
                         "GIT_CONFIG_NOSYSTEM", "1",
-                        "GIT_CONFIG_GLOBAL", nowhere,
+                        "GIT_CONFIG_GLOBAL", NOWHERE,
                         "GIT_ATTR_NOSYSTEM", "1",
                         "GIT_NO_LAZY_FETCH", "1",
                         "GIT_TERMINAL_PROMPT", "0",

@@ -209,6 +209,33 @@ class GitTreeTest {
     }
 
     @Test
+    void a_repository_that_git_refuses_is_reported_with_the_reason() throws Exception {
+        commit(A, "class A {}");
+        git("config", "core.repositoryFormatVersion", "1");
+        git("config", "extensions.fromTheFuture", "true");
+        String message = rejected("HEAD").getMessage();
+        assertTrue(message.contains("cannot be read (git: fatal: unknown repository extension"), message);
+    }
+
+    @Test
+    void a_damaged_object_is_reported_with_the_reason_but_without_the_path() throws Exception {
+        commit(A, "class A {}");
+        String id = git("rev-parse", "HEAD:" + A);
+        Path object = repository.resolve(".git/objects").resolve(id.substring(0, 2)).resolve(id.substring(2));
+        assertTrue(object.toFile().setWritable(true));
+        Files.write(object, new byte[0]);
+        String message = rejected("HEAD").getMessage();
+        assertTrue(message.contains("(git: error: object file .git/objects/"), message);
+    }
+
+    @Test
+    void an_error_of_git_does_not_quote_a_linked_file() throws Exception {
+        commit(A, "class A {}");
+        Files.createSymbolicLink(repository.resolve(".git/shallow"), Files.writeString(temp.resolve("key"), "secret\n"));
+        assertEquals("the repository's .git/shallow is a symbolic link; clone it again", rejected("HEAD").getMessage());
+    }
+
+    @Test
     void a_tree_that_explodes_is_not_listed_to_its_end() throws Exception {
         write("f", "");
         commit();
