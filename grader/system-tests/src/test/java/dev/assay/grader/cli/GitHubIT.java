@@ -76,6 +76,7 @@ class GitHubIT {
                 "1");
         assertEquals(0, published.exitCode(), published.err());
         assertTrue(published.out().contains("gh repo create course/raft-election-grading --private"), published.out());
+        assertTrue(published.out().contains("git init -qb main --object-format=sha1"), published.out());
         grading = folder.resolve("out/grading");
     }
 

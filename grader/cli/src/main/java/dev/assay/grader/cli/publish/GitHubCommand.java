@@ -305,8 +305,10 @@ final class GitHubCommand extends LabCommand implements LabPacks.OfCourse {
     private boolean printUpload(Path folder, String name) {
         boolean isNew = !Files.exists(folder.resolve(".git"));
         String commit = "git add -A && git commit -qm 'Publish with Assay'";
+        // `gh repo create` makes a SHA-1 repository, whatever this machine's git would choose.
         String steps = isNew
-                ? "git init -qb main && %s && gh repo create %s --private --source . --push".formatted(commit, name)
+                ? "git init -qb main --object-format=sha1 && %s && gh repo create %s --private --source . --push"
+                        .formatted(commit, name)
                 : commit + " && git push";
         terminal.out().println("(cd %s && %s)".formatted(quoted(folder), steps));
         return isNew;

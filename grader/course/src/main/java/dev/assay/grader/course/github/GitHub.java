@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
 /** Everything that one run asks of GitHub. It lists each organization only once. */
 public final class GitHub {
     private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
+    private static final int SHA1_HEX_DIGITS = 40;
 
     /** With this helper, the token passes from gh to git through a pipe, and no other helper stores it. */
     private static final List<String> GIT = List.of(
@@ -232,8 +233,13 @@ public final class GitHub {
     /** Pushes a template's files to an empty repository as one commit. */
     void pushFiles(Repository template, Repository empty) throws GitHubException {
         try (TemporaryFolder temporary = new TemporaryFolder()) {
+            String head = branches(template).get(template.branch());
+            if (head == null) {
+                throw new GitHubException("the template %s has no branch %s; push its files first"
+                        .formatted(template.fullName(), template.branch()));
+            }
             Path bare = temporary.folder();
-            fetch(template, List.of("refs/heads/" + template.branch()), 1, bare);
+            fetch(template, List.of(head), 1, bare);
             String folder = "--git-dir=" + bare;
             String commit = git(List.of(
                             folder,
@@ -335,9 +341,15 @@ public final class GitHub {
         return commits;
     }
 
-    /** Fetches commits with their history up to a depth into a bare repository, which is created if necessary. */
+    /**
+     * Fetches commits with their history up to a depth into a bare repository, which is created if necessary.
+     *
+     * @param commits at least one full commit id
+     */
     void fetch(Repository repository, List<String> commits, int depth, Path folder) throws GitHubException {
-        git(List.of("init", "--quiet", "--bare", "--template=", folder.toString()));
+        // Git fetches only between repositories with the same hash function, and its default depends on the machine.
+        String format = commits.getFirst().length() == SHA1_HEX_DIGITS ? "sha1" : "sha256";
+        git(List.of("init", "--quiet", "--bare", "--template=", "--object-format=" + format, folder.toString()));
         List<String> words = new ArrayList<>(List.of(
                 "--git-dir=" + folder,
                 "fetch",
