@@ -12,7 +12,9 @@ import dev.assay.grader.input.io.JavaLexer.Token;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -30,6 +32,8 @@ public record SafeComments(String rest, List<String> removed) {
     private static final Pattern CODE = Pattern.compile(
             "(?s)\\{(?!@)|(\\w\\((?![cC]\\))|[\\w\\]]\\s*[-+*/%]?=\\s*[-\\w(\"']|\\w\\+\\+|\\breturn\\b).*;");
 
+    private static final Pattern LINE = Pattern.compile(".+");
+
     private static final Pattern METHOD_BODY = Pattern.compile("\\)\\s*(throws [\\w., ]+\\s*)?\\{");
 
     /** A comment, or a line without code and without the tags of Javadoc. */
@@ -44,7 +48,7 @@ public record SafeComments(String rest, List<String> removed) {
     /** A fenced example, or an indented one after an empty line. */
     private static final Pattern MARKDOWN_EXAMPLE = Pattern.compile("(?s:```.*?```)|///\\h*(\\R\\h*/// {5}.*)+");
 
-    /** A block comment, or consecutive line comments of one kind. */
+    /** A block comment, or consecutive line comments of one kind. The range of a block TODO may be only its code. */
     private record Comment(int start, int end, String text) {}
 
     /** Removes the other comments from a Java source. One with syntax errors has no declarations. */
@@ -87,12 +91,16 @@ public record SafeComments(String rest, List<String> removed) {
         boolean awaitsJavadoc = precedesDeclaration;
         for (int i = comments.size() - 1; i >= 0; i--) {
             String text = comments.get(i).text();
-            boolean hasCode = CODE.matcher(text).find();
+            boolean hasCode = hasCode(text);
             boolean isJavadoc = text.startsWith("/**") || text.lines().allMatch(MARKDOWN_LINE.asMatchPredicate());
-            boolean isSafe = (awaitsJavadoc && isJavadoc)
+            boolean documents = awaitsJavadoc && isJavadoc;
+            boolean isSafe = documents
                     ? isDocumentation(text)
                     : !hasCode && (i < headers || TODO.matcher(text).matches());
-            if (!isSafe) {
+            Optional<Comment> codeOfTodo = documents ? Optional.empty() : codeOfBlockTodo(comments.get(i));
+            if (codeOfTodo.isPresent()) {
+                unsafe.addFirst(codeOfTodo.get());
+            } else if (!isSafe) {
                 unsafe.addFirst(comments.get(i));
             }
             // Javadoc above disabled code describes that code.
@@ -101,11 +109,47 @@ public record SafeComments(String rest, List<String> removed) {
         return unsafe;
     }
 
-    /** A TODO is a comment of its own, because nothing says whether the next line belongs to it. */
+    /** The lines of a TODO are judged one by one, so that "return" and a semicolon in its prose are no statement. */
+    private static boolean hasCode(String comment) {
+        return isLineTodo(comment)
+                ? comment.lines().anyMatch(CODE.asPredicate())
+                : CODE.matcher(comment).find();
+    }
+
+    private static boolean isLineTodo(String comment) {
+        return comment.startsWith("//")
+                && !comment.startsWith("///")
+                && TODO.matcher(comment).matches();
+    }
+
+    /** The inside of a TODO in a block comment from its first line with code on; empty unless prose comes first. */
+    private static Optional<Comment> codeOfBlockTodo(Comment comment) {
+        String text = comment.text();
+        if (!text.startsWith("/*")
+                || !text.endsWith("*/")
+                || !TODO.matcher(text).matches()) {
+            return Optional.empty();
+        }
+        boolean hasProse = false;
+        for (MatchResult line : LINE.matcher(text).results().toList()) {
+            boolean isCode = CODE.matcher(line.group()).find() || TodoLines.hasCode(line.group());
+            if (isCode && !hasProse && hasCode(text)) {
+                return Optional.empty(); // A statement may start on the first line, so the whole comment is removed.
+            }
+            if (isCode && hasProse) {
+                int endOfProse = text.substring(0, line.start()).stripTrailing().length();
+                return Optional.of(new Comment(comment.start() + endOfProse, comment.end() - "*/".length(), text));
+            }
+            hasProse |= line.group().chars().anyMatch(Character::isLetter);
+        }
+        return Optional.empty();
+    }
+
+    /** A TODO in line comments is a comment of its own, which ends with its sentence or before a line with code. */
     private static List<Comment> joined(List<Token> tokens, String source) {
         List<Comment> comments = new ArrayList<>();
         for (int i = 0; i < tokens.size(); i++) {
-            boolean continues = i > 0 && continues(tokens.get(i - 1), tokens.get(i));
+            boolean continues = i > 0 && continues(comments.getLast(), tokens.get(i - 1), tokens.get(i));
             int start =
                     continues ? comments.removeLast().start() : tokens.get(i).start();
             int end = Math.min(tokens.get(i).end(), source.length());
@@ -114,15 +158,20 @@ public record SafeComments(String rest, List<String> removed) {
         return comments;
     }
 
-    private static boolean continues(Token last, Token next) {
+    private static boolean continues(Comment comment, Token last, Token next) {
         boolean areLines = last.text().startsWith("//") && next.text().startsWith("//");
         boolean isMarkdown = last.text().startsWith("///");
-        boolean hasTodo =
-                TODO.matcher(last.text()).matches() || TODO.matcher(next.text()).matches();
-        return areLines
-                && next.line() == last.line() + 1
-                && isMarkdown == next.text().startsWith("///")
-                && (isMarkdown || !hasTodo);
+        if (!areLines
+                || next.line() != last.line() + 1
+                || isMarkdown != next.text().startsWith("///")) {
+            return false;
+        }
+        if (isLineTodo(next.text())) {
+            return false;
+        }
+        return !isLineTodo(comment.text())
+                || (TodoLines.continuesSentence(last.text(), next.text())
+                        && !CODE.matcher(next.text()).find());
     }
 
     private static String firstToken(String text) {

@@ -79,12 +79,68 @@ class SafeCommentsTest {
 
     @Test
     void theNeighboursOfATodoAndJavadocWithoutADeclarationAreRemoved() {
-        String source = "class A {\n// TODO sort\n// by the end time\nint a; // a heap\nint/* n */b;\n/** Old. */\n}";
+        String source = "class A {\n// TODO sort.\n// by the end time\nint a; // a heap\nint/* n */b;\n/** Old. */\n}";
 
         SafeComments cleaned = SafeComments.in(source);
 
-        assertEquals("class A {\n// TODO sort\nint a;\nint b;\n}", cleaned.rest());
+        assertEquals("class A {\n// TODO sort.\nint a;\nint b;\n}", cleaned.rest());
         assertEquals(List.of(3, 4, 5, 6), cleaned.linesIn(source));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "// TODO: charge 25 cents for each day, but not\n// more than five euros in all.",
+                "// TODO: charge for each day,\r\n// except on\r\n// Sundays and\r\n// public holidays",
+                "// TODO: reject a negative number of days with a new\n// IllegalArgumentException.",
+                "// TODO: return the fee, which is\n// never negative; round it down.",
+                "// TODO: skip holidays, e.g.\n// Christmas.",
+                "// TODO\n// Add up the fees of\n// all size() day(s) in O(n) time, or\n// return -1 if days < 0.",
+                "// TODO: accept only numbers that are\n// non-negative"
+            })
+    void aTodoKeepsItsWholeSentence(String todo) {
+        String source = "class A {\n%s\nint b;\n}".formatted(todo);
+
+        assertEquals(new SafeComments(source, List.of()), SafeComments.in(source));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "return Math.min(25 * days, 500);",
+                "return Math.min(25 * days,\n// 500);",
+                "use Math.min(25 * days, 500) for this",
+                "return 25 * days",
+                "int fee = 25\n// and so on",
+                "int fee;",
+                "if (days > 20)\n// return 500;",
+                "fees.stream().sorted()",
+                "days > 20 ? 500 : fee",
+                "}",
+                "The trick is to take the minimum.",
+                "Hint: take the minimum",
+                "\n// take the minimum"
+            })
+    void aTodoEndsBeforeCodeOrAnotherSentence(String rest) {
+        String todo = "class A {\n// TODO: charge for each day,\n// up to a limit";
+        String source = "%s\n// %s\nint b;\n}".formatted(todo, rest);
+
+        SafeComments cleaned = SafeComments.in(source);
+
+        assertEquals(todo + "\nint b;\n}", cleaned.rest());
+        assertEquals(List.of(4), cleaned.linesIn(source));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"return 25 * days;\n */", "Math.min(25 * days, 500)\n * will do. */"})
+    void aTodoInABlockCommentLosesOnlyItsCode(String rest) {
+        String todo = "class A {\n/*\n * TODO: charge for each day,\n * up to a limit.";
+        String source = "%s\n * %s\nint b;\n}".formatted(todo, rest);
+
+        SafeComments cleaned = SafeComments.in(source);
+
+        assertEquals(todo + " */\nint b;\n}", cleaned.rest());
+        assertEquals(List.of(2), cleaned.linesIn(source));
     }
 
     @Test
