@@ -11,8 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Writes PrairieLearn's results.json, at most 1 MB. What cannot be graded is {@code gradable: false}, with what is
- * wrong as format errors, and costs the student no attempt. So is a submission with an undecodable source, unless it
- * earns the full score.
+ * wrong as format errors, and costs the student no attempt. So is a submission with an undecodable source.
  */
 public final class PrairieLearn {
     private static final int SCORE_DIGITS = 4;
@@ -29,8 +28,8 @@ public final class PrairieLearn {
                 .filter(one -> one.message().equals(SubmittedSources.UNDECODABLE))
                 .map(Finding::of)
                 .toList();
-        if (!undecodable.isEmpty() && card.score() < card.max()) {
-            // The lost characters may have cost the points. A free attempt must not show which tests failed.
+        if (!undecodable.isEmpty()) {
+            // The lost characters may cost points. A free attempt must reveal nothing, not even whether the score is full.
             return notGradable(undecodable);
         }
         List<TestScore> tests =

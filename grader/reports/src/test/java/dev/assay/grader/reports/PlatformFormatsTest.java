@@ -164,20 +164,14 @@ class PlatformFormatsTest {
         assertTrue(output.contains("Price.java:4: String.intern is not allowed.\nUse equals."), output);
     }
 
-    @Test
-    void prairieLearnTakesNoAttemptAndShowsNoTestIfAnUndecodableSourceLosesPoints() {
-        JsonObject json = json(ReportFormat.PRAIRIELEARN, withFindings(10_00, SubmittedSources.UNDECODABLE, List.of()));
+    @ParameterizedTest
+    @CsvSource({"1000", "10000"})
+    void anUndecodableSourceCostsNoAttemptOnPrairieLearnAndRevealsNoScore(int score) {
+        JsonObject json = json(ReportFormat.PRAIRIELEARN, withFindings(score, SubmittedSources.UNDECODABLE, List.of()));
         assertEquals(
                 JsonParser.parseString(
                         "{gradable: false, format_errors: ['Shop.java:2: %s']}".formatted(SubmittedSources.UNDECODABLE)),
                 json);
-    }
-
-    @Test
-    void prairieLearnKeepsTheFullScoreOfAnUndecodableSource() {
-        JsonObject json = json(ReportFormat.PRAIRIELEARN, withFindings(100_00, SubmittedSources.UNDECODABLE, List.of()));
-        assertEquals(1, json.get("score").getAsDouble());
-        assertTrue(json.get("output").getAsString().contains("is not UTF-8"));
     }
 
     private static Scorecard withFindings(int score, String warning, List<Scorecard.Refusal> refusals) {
