@@ -79,7 +79,8 @@ class ChecksSelectionTest {
 
     @Test
     void onlyAListedSkipPasses(@TempDir Path folder) throws Exception {
-        Path report = Files.createDirectories(folder.resolve("target/failsafe-reports")).resolve("TEST-a.xml");
+        Path report = Files.createDirectories(folder.resolve("target/failsafe-reports"))
+                .resolve("TEST-a.xml");
         String expected = """
                   <testcase name="locked" classname="dev.assay.UploadFinderTest(long)" time="0.0">
                     <skipped/>

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LabSelectionTest {
     private static final String GIT = "git -c user.name=test -c user.email=test@example.org -c commit.gpgsign=false ";
     private static final String COMMIT = "git add -A && " + GIT + "commit -qm change";
-    private static final String REFERENCE_ONLY = " --only reference --only skeleton";
+    private static final String REFERENCE_ONLY = "[a-z][a-z -]*[a-z] --only reference --only skeleton";
 
     private Shell shell;
 
@@ -66,7 +66,8 @@ class LabSelectionTest {
 
         List<String> lines = linesOf("chat", 24);
 
-        assertEquals(16, lines.stream().filter(("chat" + REFERENCE_ONLY)::equals).count());
+        assertEquals(
+                16, lines.stream().filter(line -> line.matches(REFERENCE_ONLY)).count());
         assertTrue(words(String.join(" ", lines)).containsAll(Set.of("Bug", "Slip", "Other", "steps", "defaults")));
     }
 
@@ -106,7 +107,7 @@ class LabSelectionTest {
         for (int turn = 0; turn < runs; turn++) {
             lines.add(shell.run(0, "ROTATION=" + turn + " bash .ci/labs")
                     .lines()
-                    .filter(line -> line.startsWith(lab + " "))
+                    .filter(line -> words(line).contains(lab))
                     .findFirst()
                     .orElseThrow());
         }

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -37,7 +37,9 @@ class TimeLimitsTest {
     static class Hanging {
         @Test
         void readsForever() throws IOException {
-            assertEquals(-1, new ProcessBuilder("sleep", "100").start().getInputStream().read());
+            assertEquals(
+                    -1,
+                    new ProcessBuilder("sleep", "100").start().getInputStream().read());
         }
 
         public static void main(String[] none) {
@@ -51,7 +53,8 @@ class TimeLimitsTest {
 
     @Test
     void mavenSetsALimit() {
-        assertTrue(context.getConfigurationParameter(Watchdog.LIMIT).orElseThrow().matches("[1-9][0-9]*"));
+        assertTrue(
+                context.getConfigurationParameter(Watchdog.LIMIT).orElseThrow().matches("[1-9][0-9]*"));
     }
 
     @Test

@@ -49,8 +49,7 @@ class PoolerTest {
         try (BufferedReader log = pooler.errorReader(StandardCharsets.UTF_8)) {
             // Ending a pooler that hangs at its start also ends the wait for its log.
             CompletableFuture<Void> timeout = CompletableFuture.runAsync(
-                    pooler::destroyForcibly,
-                    CompletableFuture.delayedExecutor(2, TimeUnit.MINUTES));
+                    pooler::destroyForcibly, CompletableFuture.delayedExecutor(2, TimeUnit.MINUTES));
             assertTrue(log.lines().anyMatch(line -> line.contains("process up")), "PgBouncer did not start");
             timeout.cancel(false);
             CourseFixture course =
