@@ -1,2 +1,2 @@
-/** Time limits for Assay's own tests. Neither labs nor the program use this package. */
+/** Time limits for Assay's own tests. Internal: not part of the supported API. */
 package dev.assay.testing;
