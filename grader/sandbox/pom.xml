@@ -82,6 +82,7 @@
             <!-- Replaces the root's: two JVMs cannot share a database of failures, so its place stands above. -->
             <configurationParameters>
               jqwik.reporting.onlyfailures = true
+              assay.test.limitSeconds = ${test.limit}
             </configurationParameters>
           </properties>
         </configuration>
