@@ -85,7 +85,8 @@ class InstalledProgramIT {
         Path reference = Checkout.root().resolve(REFERENCE);
         Run graded = assay("grade", "raft-election", reference.toString(), "--out", "installed", "--fail-under", "100");
         assertEquals(0, graded.exitCode(), graded.output());
-        Published.project("raft-election", folder.resolve("by-checkout"));
+        Program.Result ours = new Program(folder).run("grade", "raft-election", reference.toString(), "--out", "ours");
+        assertEquals(0, ours.exitCode(), ours.err());
         assertArrayEquals(
                 Files.readAllBytes(folder.resolve("ours/score.json")),
                 Files.readAllBytes(folder.resolve("installed/score.json")));
@@ -135,8 +136,7 @@ class InstalledProgramIT {
     void publishes() throws Exception {
         Run published = assay("publish", "students", "raft-election", "--out", "by-installed");
         assertEquals(0, published.exitCode(), published.output());
-        Program.Result ours = new Program(folder).run("publish", "students", "raft-election", "--out", "by-checkout");
-        assertEquals(0, ours.exitCode(), ours.err());
+        Published.project("raft-election", folder.resolve("by-checkout"));
         assertArrayEquals(
                 Files.readAllBytes(folder.resolve("by-checkout/raft-election.zip")),
                 Files.readAllBytes(folder.resolve("by-installed/raft-election.zip")));
