@@ -54,10 +54,11 @@ final class Classroom50Command extends LabCommand {
         Installation program = program();
         Map<String, Lab> labs = overrides.labs(program.labFolders(), labIds, terminal);
         OutputFolder.asked(spec, out);
+        Classroom50Bundle bundles = new Classroom50Bundle(program);
         for (String name : labs.keySet()) {
             Lab lab = announced(labs.get(name));
             Path folder = out.resolve(name);
-            Bundle bundle = new Classroom50Bundle(program).of(lab);
+            Bundle bundle = bundles.of(lab);
             selfTest.run(new PackageSelfTest(program, bundle).withPublicTestsOnly(), List.of(lab), terminal);
             Classroom50Bundle.write(bundle, folder);
             terminal.out().println(folder);

@@ -8,7 +8,12 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.ZipEntry;
@@ -24,6 +29,11 @@ public final class Classroom50Bundle {
     private static final int MOST_BYTES = 10 * 1024 * 1024;
 
     private final Installation installation;
+
+    /** By path. The labs of a course share most jars, and compressing those is nearly all of the work. */
+    private final Map<String, UncompressedJar> jars = new HashMap<>();
+
+    private record UncompressedJar(ByteBuffer original, byte[] bytes, long packedBytes) {}
 
     public Classroom50Bundle(Installation installation) {
         this.installation = installation;
@@ -63,7 +73,7 @@ public final class Classroom50Bundle {
     }
 
     /** A jar compresses each class separately. The platform's .tar.gz is smaller if it can compress them together. */
-    private static Bundle withJarsUncompressed(Bundle program) throws IOException {
+    private Bundle withJarsUncompressed(Bundle program) throws IOException {
         Bundle bundle = new Bundle();
         for (var item : program.items().entrySet()) {
             String path = item.getKey();
@@ -71,10 +81,24 @@ public final class Classroom50Bundle {
             if (item.getValue().isExecutable()) {
                 bundle.addProgram(path, bytes);
             } else {
-                bundle.add(path, path.matches(BuiltProgram.FOLDER + "(lib|box|junit)/[^/]*\\.jar") ? uncompressed(path, bytes) : bytes);
+                bundle.add(path, isProgramJar(path) ? jar(path, bytes).bytes() : bytes);
             }
         }
         return bundle;
+    }
+
+    private static boolean isProgramJar(String path) {
+        return path.matches(BuiltProgram.FOLDER + "(lib|box|junit)/[^/]*\\.jar");
+    }
+
+    private UncompressedJar jar(String path, byte[] original) throws IOException {
+        UncompressedJar jar = jars.get(path);
+        if (jar == null || !jar.original().equals(ByteBuffer.wrap(original))) {
+            byte[] bytes = uncompressed(path, original);
+            jar = new UncompressedJar(ByteBuffer.wrap(original), bytes, deflatedBytes(List.of(bytes)));
+            jars.put(path, jar);
+        }
+        return jar;
     }
 
     private static byte[] uncompressed(String path, byte[] jar) throws IOException {
@@ -98,11 +122,24 @@ public final class Classroom50Bundle {
     }
 
     /** The platform packs the folder into a .tar.gz, whose size this comes close to. */
-    private static long packedBytes(Bundle bundle) throws IOException {
+    private long packedBytes(Bundle bundle) throws IOException {
+        long ofJars = 0;
+        List<byte[]> others = new ArrayList<>();
+        for (var item : bundle.items().entrySet()) {
+            if (isProgramJar(item.getKey())) {
+                ofJars += jars.get(item.getKey()).packedBytes();
+            } else {
+                others.add(item.getValue().bytes());
+            }
+        }
+        return ofJars + deflatedBytes(others);
+    }
+
+    private static long deflatedBytes(List<byte[]> files) throws IOException {
         Deflater deflater = new Deflater();
         try (DeflaterOutputStream out = new DeflaterOutputStream(OutputStream.nullOutputStream(), deflater)) {
-            for (Bundle.Item item : bundle.items().values()) {
-                out.write(item.bytes());
+            for (byte[] file : files) {
+                out.write(file);
             }
             out.finish();
             return deflater.getBytesWritten();
