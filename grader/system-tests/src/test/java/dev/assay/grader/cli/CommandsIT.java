@@ -45,6 +45,7 @@ class CommandsIT {
     }
 
     @Test
+    @FreshProcesses
     void gradingIsRefusedWhereTheSystemOffersLessThanIsRequired() throws Exception {
         Program.Result result = new Program(folder).runIn(List.of("-Dassay.isolation=off"),
                 "grade", "raft-election", StudentProject.REFERENCE.toString(), "--require-level", "2");
@@ -54,6 +55,7 @@ class CommandsIT {
     }
 
     @Test
+    @FreshProcesses
     void verifyingIsRefusedThereToo() throws Exception {
         Program.Result result = new Program(folder).runIn(List.of("-Dassay.isolation=off"),
                 "verify", "raft-election", "--only", "reference", "--require-level", "1");

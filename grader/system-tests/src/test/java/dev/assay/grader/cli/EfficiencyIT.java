@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports a project with efficiency assertions, and grades fast and slow code with it. */
+@FreshProcesses
 class EfficiencyIT {
     private static final Map<String, String> EXPECTED_RULES = new TreeMap<>();
 
@@ -137,7 +138,6 @@ class EfficiencyIT {
     }
 
     @Test
-    @FreshProcesses
     void aHiddenTestShowsNeitherCountsNorLine() {
         TestScore test = results.get("failsInSecret");
         assertEquals(

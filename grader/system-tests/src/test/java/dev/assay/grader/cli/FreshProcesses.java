@@ -14,7 +14,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Every command that this test or class runs with {@link Program} probes the sandbox and starts its own test processes,
- * as it does for users. Tests of attacks, isolation, hidden files, determinism and start-up need that.
+ * as it does for users. Tests of attacks, isolation, hidden files, determinism and start-up need that. If the commands
+ * run in a {@code BeforeAll} method, annotate the class.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})

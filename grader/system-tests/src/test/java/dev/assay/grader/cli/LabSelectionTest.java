@@ -102,6 +102,27 @@ class LabSelectionTest {
         assertTrue(output.contains("git fetch origin " + missing), output);
     }
 
+    @Test
+    void aShallowCloneIsToldToFetchItsHistory() throws Exception {
+        shell.run(0, COMMIT + " && git clone -q --depth 1 \"file://$PWD\" shallow");
+
+        String output = shell.run(1, "ROTATION=0 bash shallow/.ci/labs");
+
+        assertTrue(output.contains("git fetch --unshallow"), output);
+        shell.run(0, "cd shallow && git fetch -q --unshallow && ROTATION=0 bash .ci/labs");
+    }
+
+    @Test
+    void anOddNameStaysOneArgumentAndABackupIsNoSolution() throws Exception {
+        shell.run(0, "cd solutions/chat/flawed && touch \"Doesn't save.edit\" Bug.edit~");
+
+        List<String> arguments = shell.run(0, "ROTATION=0 bash .ci/labs | xargs printf '%s\\n'")
+                .lines()
+                .toList();
+
+        assertTrue(arguments.contains("Doesn't save") && !arguments.contains("Bug.edit~"), arguments::toString);
+    }
+
     private List<String> linesOf(String lab, int runs) throws Exception {
         List<String> lines = new ArrayList<>();
         for (int turn = 0; turn < runs; turn++) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A reference solution that prints in its methods and loops loses no point without being told why. */
+@FreshProcesses
 class PrintingReferencesIT {
     /** Each commit tries one of these. */
     private static final List<String> LABS =

@@ -55,6 +55,7 @@ final class RepairExamIT {
     private Path folder;
 
     @Test
+    @FreshProcesses
     void raftTasksFailIndependentlyAndLeakNothing() throws Exception {
         StudentProject.copyOf(
                 Checkout.root().resolve("skeletons/raft-election/src/main"), folder.resolve("in/ben/src/main"));

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Correct, buggy and hostile socket programs in the threads runtime, under all network faults. */
+@FreshProcesses
 class SimulatedSocketsIT {
     private static final String PRELUDE = """
             import java.io.*; import java.net.*; import java.nio.ByteBuffer; import java.nio.charset.*; import java.util.*;
@@ -233,7 +234,6 @@ class SimulatedSocketsIT {
     }
 
     @Test
-    @FreshProcesses
     void aHiddenTestShowsNoData() {
         assertEquals("DEADLOCK", field("secret", "rule"));
         assertFalse(
@@ -242,7 +242,6 @@ class SimulatedSocketsIT {
     }
 
     @Test
-    @FreshProcesses
     void aListenerOutsideAssayIsNeverReachedEvenWithoutASandbox() throws Exception {
         try (ServerSocket outside = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             String connects = "new Socket(\"127.0.0.1\", %d); return 2;".formatted(outside.getLocalPort());

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Correct, buggy and hostile programs with threads. The import compares the correct ones with a plain JVM. */
+@FreshProcesses
 class ThreadsIT {
     @TempDir
     static Path folder;
@@ -182,7 +183,6 @@ class ThreadsIT {
     }
 
     @Test
-    @FreshProcesses
     void failuresNameThreadsLinesAndLocksUnlessTheTestIsHidden() {
         assertContains(
                 field("unlocked", "message"),
@@ -279,7 +279,6 @@ class ThreadsIT {
     }
 
     @Test
-    @FreshProcesses
     void scoresDoNotDependOnTheCompilerOrCollector() throws Exception {
         assay.run("grade", "demo", "buggy", "--labs", "pack", "--out", "one");
         assay.runIn(
