@@ -17,12 +17,13 @@ import java.util.Optional;
 record ReusedChildren(ChildProcess.Source source, TestProcessPool pool, boolean ownsPool) implements ChildProcess.Source {
     @Override
     public ChildProcess start(Lab lab, boolean isPlain) throws IOException {
-        Optional<Launch> launch = isPlain ? Optional.empty() : source.launch(lab);
+        // The process of a second attempt lacks the start-up cache, so it only stands in for this examiner's own.
+        Optional<Launch> launch = isPlain && !ownsPool ? Optional.empty() : source.launch(lab);
         if (launch.isEmpty()) {
             return source.start(lab, isPlain);
         }
-        Optional<ChildProcess> idle = pool.take(launch.get());
-        return new Kept(idle.isPresent() ? idle.get() : source.start(lab, false), launch.get());
+        Optional<ChildProcess> idle = isPlain ? Optional.empty() : pool.take(launch.get());
+        return new Kept(idle.isPresent() ? idle.get() : source.start(lab, isPlain), launch.get());
     }
 
     @Override
