@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything that a test process is started with. A process can only stand in for another if their launches are equal.
+ * Everything that a test process is started with. A process can only replace another if their launches are equal.
  *
  * @param readable the files that the process may read, as they were at its start
  * @param layers the layers of the sandbox around it

@@ -17,7 +17,7 @@ import java.util.Optional;
 record ReusedChildren(ChildProcess.Source source, TestProcessPool pool, boolean ownsPool) implements ChildProcess.Source {
     @Override
     public ChildProcess start(Lab lab, boolean isPlain) throws IOException {
-        // The process of a second attempt lacks the start-up cache, so it only stands in for this examiner's own.
+        // The process of a second attempt lacks the start-up cache, so it never enters a shared pool.
         Optional<Launch> launch = isPlain && !ownsPool ? Optional.empty() : source.launch(lab);
         if (launch.isEmpty()) {
             return source.start(lab, isPlain);
