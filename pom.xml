@@ -57,6 +57,7 @@
     <module>grader/course</module>
     <module>grader/questions</module>
     <module>grader/explore</module>
+    <module>grader/server</module>
     <module>grader/cli</module>
     <module>grader/unit-tests</module>
     <module>grader/system-tests</module>
@@ -114,6 +115,9 @@
     <xz.version>1.13</xz.version>
     <commonmark.version>0.33.0</commonmark.version>
     <axe-core.version>4.6.3</axe-core.version>
+    <javalin.version>7.3.0</javalin.version>
+    <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
+    <nimbus-jwt.version>11.0</nimbus-jwt.version>
     <jmustache.version>1.17</jmustache.version>
     <jsoup.version>1.24.1</jsoup.version>
     <lunr.version>2.3.9</lunr.version>
@@ -217,6 +221,16 @@
         <groupId>dev.assay</groupId>
         <artifactId>assay-grader-explore</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-grader-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus-jwt.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -635,7 +649,8 @@
         <excludedGroups>nightly</excludedGroups>
         <it.included>*IT</it.included>
         <it.excluded>MainJobIT</it.excluded>
-        <it.forks>2</it.forks>
+        <!-- One more than CI has processors, because many tests wait for a browser, a lease or a server. -->
+        <it.forks>3</it.forks>
         <delegate-tests.phase>none</delegate-tests.phase>
       </properties>
       <build>

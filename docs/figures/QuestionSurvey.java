@@ -1,5 +1,7 @@
 package dev.assay.grader.authoring.verify;
 
+import dev.assay.grader.bytecode.aot.AotCaches;
+import dev.assay.grader.bytecode.compile.Compiler;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.input.intake.Intake;
 import dev.assay.grader.input.intake.SubmittedSources;
@@ -10,6 +12,7 @@ import dev.assay.grader.questions.QuestionSheet;
 import dev.assay.grader.questions.Questioner;
 import dev.assay.grader.questions.format.QuestionFormat;
 import dev.assay.grader.questions.marking.AnswerKey;
+import dev.assay.grader.sandbox.examine.Examiner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,7 +42,9 @@ final class QuestionSurvey {
         int asked = 0;
         int full = 0;
         for (String lab : named.isEmpty() ? program.labFolders().ids() : named) {
-            try (Questioner questioner = new Questioner(program, program.labFolders().lab(lab), System.err::println)) {
+            AotCaches caches = AotCaches.in(program.cache(), System.err::println);
+            try (Questioner questioner = new Questioner(program, program.labFolders().lab(lab), new Compiler(caches),
+                    Examiner.on(program, caches, System.err::println))) {
                 for (var solution : solutions(program.sources(lab).orElseThrow(), lab, sample).entrySet()) {
                     asked++;
                     full += ask(questioner, lab + "." + solution.getKey(), solution.getValue(), out) == WANTED ? 1 : 0;

@@ -30,15 +30,15 @@
   <dependencies>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-grader-publish</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.assay</groupId>
       <artifactId>assay-grader-questions</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-grader-explore</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-grader-server</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

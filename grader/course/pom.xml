@@ -88,7 +88,19 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- SQLite is a library of the system's own kind. -->
-          <argLine>${test.jvm} ${mockito.agent} --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>
+            ${test.jvm} ${mockito.agent} --enable-native-access=ALL-UNNAMED
+            -Djqwik.database="${project.build.directory}/jqwik-database-${surefire.forkNumber}"
+          </argLine>
+          <!-- The slow tests take minutes, and the later modules wait for them. -->
+          <forkCount>2</forkCount>
+          <properties>
+            <!-- Replaces the root's, because two JVMs cannot share jqwik's database. -->
+            <configurationParameters>
+              jqwik.reporting.onlyfailures = true
+              assay.test.limitSeconds = ${test.limit}
+            </configurationParameters>
+          </properties>
         </configuration>
       </plugin>
     </plugins>

@@ -1,4 +1,4 @@
-# Workers on Kubernetes: they grade what `assay class grade --workers` puts into the store, for as long as they run.
+# Workers on Kubernetes: they grade what `assay class update --workers` puts into the store, for as long as they run.
 #
 #     kubectl create secret generic assay --from-literal=store='postgresql://HOST/DATABASE?user=...&password=...' \
 #         --from-file=course.key

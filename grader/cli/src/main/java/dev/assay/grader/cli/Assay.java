@@ -216,6 +216,10 @@ public final class Assay {
                 terminal.say(withoutUrls(invalid(path), new String[] {path.getInput()}));
                 return ExitCode.USAGE;
             }
+            case InvalidLab invalid when invalid.stopsOnlyPublishing() -> {
+                err.println("assay: " + invalid.getMessage());
+                return ExitCode.USAGE;
+            }
             case InvalidLab invalid -> {
                 invalid.problems().forEach(err::println);
                 err.println("assay: the lab is invalid, so nothing was graded. Fix the problems"

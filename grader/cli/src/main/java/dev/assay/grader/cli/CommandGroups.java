@@ -7,6 +7,7 @@ import dev.assay.grader.cli.author.VerifyCommand;
 import dev.assay.grader.cli.course.ClassCommand;
 import dev.assay.grader.cli.course.GradeCommand;
 import dev.assay.grader.cli.course.QuestionsCommand;
+import dev.assay.grader.cli.course.ServeCommand;
 import dev.assay.grader.cli.course.SimilarCommand;
 import dev.assay.grader.cli.course.WorkerCommand;
 import dev.assay.grader.cli.publish.PublishCommand;
@@ -19,6 +20,7 @@ import dev.assay.grader.cli.student.ReplayCommand;
 import dev.assay.grader.cli.student.RunCommand;
 import dev.assay.grader.cli.student.StartCommand;
 import dev.assay.grader.cli.student.StressCommand;
+import dev.assay.grader.cli.student.SubmitCommand;
 import dev.assay.grader.cli.student.UpdateCommand;
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.Processes;
@@ -53,11 +55,11 @@ final class CommandGroups {
             add(STUDENTS, new StartCommand());
         }
         add(STUDENTS, new CheckCommand(), new StressCommand(), new ReplayCommand(), new ExploreCommand());
-        add(STUDENTS, new RunCommand(), new UpdateCommand());
+        add(STUDENTS, new RunCommand(), new SubmitCommand(), new UpdateCommand());
         add(STUDENTS, new LabsCommand(), new AllowedCommand(), new DoctorCommand());
         add(INSTRUCTORS, new GradeCommand());
         if (isComplete) {
-            add(INSTRUCTORS, new PublishCommand(), new ClassCommand(), new WorkerCommand());
+            add(INSTRUCTORS, new PublishCommand(), new ClassCommand(), new ServeCommand(), new WorkerCommand());
             add(INSTRUCTORS, new QuestionsCommand(), new SimilarCommand());
             add(AUTHORS, new NewLabCommand(), new VerifyCommand(), new SkeletonCommand(), new HandoutsCommand());
             add(AUTHORS, new ReferenceCommand(this));

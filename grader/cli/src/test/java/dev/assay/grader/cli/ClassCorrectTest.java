@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("A correction")
 @Tag("slow")
 class ClassCorrectTest {
+    private static final String HOME = "assay.home";
     private static final Path RELEASED = Checkout.root()
             .resolve("grader/course/src/test/resources/dev/assay/grader/course/store-version-1.db.gz");
 
@@ -35,8 +37,24 @@ class ClassCorrectTest {
     /** What a command has printed, and how it ended. */
     private record Result(int exitCode, String out, String err) {}
 
+    private String earlierHome;
+
+    @AfterEach
+    void restoreHome() {
+        if (earlierHome == null) {
+            System.clearProperty(HOME);
+        } else {
+            System.setProperty(HOME, earlierHome);
+        }
+    }
+
     @BeforeEach
     void store() throws Exception {
+        // The commands list the installed labs. This installation has none.
+        earlierHome = System.setProperty(HOME, folder.toString());
+        Files.createDirectory(folder.resolve("labs"));
+        Files.createDirectory(folder.resolve("box"));
+        Files.writeString(folder.resolve("course.json"), "{\"schema\": \"assay/course/v1\"}");
         try (InputStream packed = Files.newInputStream(RELEASED)) {
             Files.write(folder.resolve("class.db"), new GZIPInputStream(packed).readAllBytes());
         }
@@ -45,7 +63,7 @@ class ClassCorrectTest {
     private Result run(String... arguments) {
         List<String> all = new ArrayList<>(List.of("class"));
         all.addAll(Arrays.asList(arguments));
-        all.addAll(List.of("--store", folder.resolve("class.db").toString()));
+        all.addAll(List.of("--course", folder.toString()));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(
@@ -66,18 +84,18 @@ class ClassCorrectTest {
     @Test
     @DisplayName("is seen with its reason in the list and in every export, and another one takes it back")
     void seen() {
-        String before = run("status").out();
+        String before = run("status", "--lab", "raft-election").out();
         Result done = correct("anna", "--points", "93,5", "--reason", "Shown in the exam.");
         assertEquals("anna, raft-election: 100 -> 93.5 points\n", done.out().replace("\r\n", "\n"), done.err());
-        assertTrue(done.err().contains("select with --submission: 2796ecfc4650 (2026-10-08T10:00:00Z, 6 points)"), done.err());
+        assertTrue(done.err().contains("2796ecfc4650 (2026-10-08T10:00:00Z, 6 points); select one with --submission"), done.err());
         String sentence = "Corrected from 100 to 93.5 points: Shown in the exam.";
-        assertTrue(run("status").out().contains(sentence));
+        assertTrue(run("status", "--lab", "raft-election").out().contains(sentence));
         for (String format : List.of("csv", "json", "moodle", "lti")) {
             String marks = run("export", "--lab", "raft-election", "--format", format).out();
             assertTrue(marks.contains(sentence) && marks.contains("93.5"), marks);
         }
         assertEquals(0, correct("anna", "--computed", "--reason", "It was somebody else.").exitCode());
-        assertEquals(before, run("status").out());
+        assertEquals(before, run("status", "--lab", "raft-election").out());
     }
 
     @Test
@@ -86,8 +104,8 @@ class ClassCorrectTest {
         assertEquals(0, correct(
                 "anna", "--submission", "2796", "--test", "A2", "--points", "5", "--reason", "The handout allows it.")
                 .exitCode());
-        assertTrue(run("status").out().contains("A2 corrected from 0 to 5 points: The handout allows it."));
-        assertTrue(run("status").out().matches(
+        assertTrue(run("status", "--lab", "raft-election").out().contains("A2 corrected from 0 to 5 points: The handout allows it."));
+        assertTrue(run("status", "--lab", "raft-election").out().matches(
                 "(?s).*anna \\(Anna Berg\\) +11  2026-10-08T10:00:00Z.*anna \\(Anna Berg\\) +100 .*"));
     }
 
@@ -102,7 +120,7 @@ class ClassCorrectTest {
     @Test
     @DisplayName("that makes no sense is refused with the reason, and changes nothing")
     void refused() {
-        String before = run("status").out();
+        String before = run("status", "--lab", "raft-election").out();
         refused("test A2 is worth 0 to 5 points", "anna", "--test", "A2", "--points", "6", "--reason", "x");
         refused("has no test \"Z9\"; its tests are: P1, ", "anna", "--test", "Z9", "--points", "6", "--reason", "x");
         refused("a submission is worth 0 to 100 points", "anna", "--points", "1.234", "--reason", "x");
@@ -111,9 +129,9 @@ class ClassCorrectTest {
             refused("or a share such as 15/20", "anna", "--points=" + share, "--reason", "x");
         }
         refused("dora has no submission", "dora", "--points", "5", "--reason", "x");
-        refused("--reason must have 1 to 250", "anna", "--points", "5", "--reason", " ");
-        refused("matches no submission", "anna", "--submission", "9", "--points", "5", "--reason", "x");
-        assertEquals(before, run("status").out());
+        refused("the reason must have 1 to 250", "anna", "--points", "5", "--reason", " ");
+        refused("has no matching submission", "anna", "--submission", "9", "--points", "5", "--reason", "x");
+        assertEquals(before, run("status", "--lab", "raft-election").out());
         assertEquals(0, correct("anna", "--points", "50", "--reason", "x").exitCode());
         refused("total score of this submission is corrected", "anna", "--test", "A2", "--points", "5", "--reason", "x");
     }

@@ -15,6 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -57,10 +61,11 @@ final class ClassProblemsTest {
 
     @BeforeEach
     void store() throws Exception {
-        // With a course file, the commands list the installed labs. This installation has none.
+        // The commands list the installed labs. This installation has none.
         earlierHome = System.setProperty(HOME, folder.toString());
         Files.createDirectory(folder.resolve("labs"));
         Files.createDirectory(folder.resolve("box"));
+        Files.writeString(folder.resolve("course.json"), "{\"schema\": \"assay/course/v1\"}");
         try (InputStream packed = Files.newInputStream(RELEASED)) {
             Files.write(folder.resolve("class.db"), new GZIPInputStream(packed).readAllBytes());
         }
@@ -69,7 +74,7 @@ final class ClassProblemsTest {
     private Result run(String... arguments) {
         List<String> all = new ArrayList<>(List.of("class"));
         all.addAll(Arrays.asList(arguments));
-        all.addAll(List.of("--store", folder.resolve("class.db").toString()));
+        all.addAll(List.of("--course", folder.toString()));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(
@@ -90,19 +95,19 @@ final class ClassProblemsTest {
         return new Result(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
-    /** A course file whose rule for an unknown student withholds every grade of the lab. */
-    private String courseWithProblem() throws Exception {
-        return Files.writeString(folder.resolve("course.json"), """
+    /** Writes a course file whose rule for an unknown student withholds every grade of the lab. */
+    private void addProblem() throws Exception {
+        Files.writeString(folder.resolve("course.json"), """
                 {"schema": "assay/course/v1", "labs": {"raft-election": {"maxPoints": 100}},
-                 "students": {"nobody": {"excused": ["raft-election"]}}}""").toString();
+                 "students": {"nobody": {"excused": ["raft-election"]}}}""");
     }
 
     @Test
     void statusPointsToTheProblems() throws Exception {
-        String course = courseWithProblem();
-        Result overview = run("status", "--course", course);
+        addProblem();
+        Result overview = run("status");
         assertTrue(overview.out().contains("docs/reference/problems.md"), overview.toString());
-        Result lab = run("status", "--lab", "raft-election", "--course", course);
+        Result lab = run("status", "--lab", "raft-election");
         assertTrue(lab.err().contains("docs/reference/problems.md"), lab.toString());
     }
 
@@ -114,13 +119,13 @@ final class ClassProblemsTest {
         String export = "export|--lab|raft-election|--column|Raft|--into|" + canvas;
         Result kept = run(export.split("\\|"));
         assertEquals(1, kept.exitCode(), kept.toString());
-        assertTrue(kept.out().contains("anna,93") && kept.err().contains("93 (Assay has 100)"), kept.toString());
+        assertTrue(kept.out().contains("501,anna\n") && kept.err().contains("93 (Assay has 100)"), kept.toString());
 
         assertEquals(
                 2, run((export + "|--keep|anna|--replace|anna").split("\\|")).exitCode());
         assertEquals(0, run((export + "|--keep|anna").split("\\|")).exitCode());
         Result remembered = run(export.split("\\|"));
-        assertTrue(remembered.exitCode() == 0 && remembered.out().contains("anna,93"), remembered.toString());
+        assertTrue(remembered.exitCode() == 0 && remembered.out().contains("501,anna\n"), remembered.toString());
         assertTrue(run((export + "|--replace|anna").split("\\|")).out().contains("anna,100"));
     }
 
@@ -134,21 +139,19 @@ final class ClassProblemsTest {
                 "rubric.csv",
                 "roster.csv",
                 "work/ada/A.java",
-                "policy.json",
                 "pack/labs/fee/lab.json",
                 "work/../rubric.csv",
                 "link"
             })
     void noOutputOverwritesAnInput(String name) throws Exception {
-        String course = courseWithFiles();
+        addFiles();
         Path file = folder.resolve(name);
         if (name.equals("link")) {
             Files.createLink(file, folder.resolve("rubric.csv"));
         }
         Optional<String> before = content(file);
         for (String command : List.of("export", "report")) {
-            String policy = folder.resolve("policy.json").toString();
-            Result refused = run(command, "--course", course, "--policy", policy, "--out", file.toString());
+            Result refused = run(command, "--out", file.toString());
             assertTrue(refused.exitCode() == 2 && refused.err().contains("would overwrite"), refused.toString());
             assertEquals(before, content(file));
         }
@@ -178,25 +181,26 @@ final class ClassProblemsTest {
         run("export", "--out", folder.resolve("grades.csv").toString());
         run("report", "--out", folder.resolve("class.html").toString());
         run("export", "--lab", "raft-election", "--code", folder.resolve("code").toString());
-        Files.delete(folder.resolve("class.db"));
-        run("import", plain.toString());
+        Files.writeString(folder.resolve("course.json"), """
+                {"schema": "assay/course/v1", "store": "new.db", "classList": "list.csv"}""");
+        Files.delete(folder.resolve(".assay-databases"));
+        run("status");
 
-        for (String name : List.of("grades.csv", "class.html", "code/" + MarkerFolders.INDEX, "class.db")) {
+        for (String name : List.of("grades.csv", "class.html", "code/" + MarkerFolders.INDEX, "new.db")) {
             assertEquals(expected, Files.getPosixFilePermissions(folder.resolve(name)), name);
         }
         assertFalse(Files.getPosixFilePermissions(folder.resolve("code")).contains(PosixFilePermission.OTHERS_EXECUTE));
     }
 
-    private String courseWithFiles() throws Exception {
+    private void addFiles() throws Exception {
         for (String name : List.of("course.key", "rubric.csv", "work/ada/A.java", "pack/labs/fee/lab.json")) {
             Files.createDirectories(folder.resolve(name).getParent());
             Files.writeString(folder.resolve(name), "student,design\n");
         }
         Files.writeString(folder.resolve("roster.csv"), "student,path\nada,work/ada\n");
-        Files.writeString(folder.resolve("policy.json"), "{\"schema\": \"assay/policy/v1\"}");
-        return Files.writeString(folder.resolve("course.json"), """
+        Files.writeString(folder.resolve("course.json"), """
                 {"schema": "assay/course/v1", "courseKey": "course.key", "packs": "pack",
-                 "labs": {"raft-election": {"rubric": "rubric.csv", "submissions": "roster.csv"}}}""").toString();
+                 "labs": {"raft-election": {"rubric": "rubric.csv", "submissions": "roster.csv"}}}""");
     }
 
     private static Optional<String> content(Path file) throws Exception {
@@ -204,12 +208,39 @@ final class ClassProblemsTest {
     }
 
     @Test
+    void anExportThatCannotRecordItsReleaseWritesNothing() throws Exception {
+        assertEquals(0, run("export").exitCode());
+        Result corrected = run("correct", "anna", "--lab", "raft-election", "--points", "90/100", "--reason", "Oral.");
+        assertEquals(0, corrected.exitCode(), corrected.toString());
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("class.db"));
+                Statement statement = connection.createStatement()) {
+            List<String> tables = new ArrayList<>();
+            try (ResultSet names = statement.executeQuery("select name from sqlite_master where type = 'table'")) {
+                while (names.next()) {
+                    tables.add(names.getString(1));
+                }
+            }
+            for (String table : tables) {
+                statement.execute("create trigger full_%s before insert on %<s begin select raise(abort, 'full'); end"
+                        .formatted(table));
+            }
+        }
+        Path file = folder.resolve("grades.csv");
+
+        for (Result stopped : List.of(run("export"), run("export", "--out", file.toString()))) {
+            assertEquals(4, stopped.exitCode(), stopped.toString());
+            assertTrue(stopped.out().isEmpty() && stopped.err().contains("nothing was written"), stopped.toString());
+        }
+        assertFalse(Files.exists(file));
+    }
+
+    @Test
     void withheldGradesHaveNoParts() throws Exception {
         Result released = run("export", "--lab", "raft-election", "--format", "json", "--parts");
         assertTrue(released.out().contains("\"A\": "), released.toString());
 
-        Result withheld =
-                run("export", "--lab", "raft-election", "--format", "json", "--parts", "--course", courseWithProblem());
+        addProblem();
+        Result withheld = run("export", "--lab", "raft-election", "--format", "json", "--parts");
         assertEquals(1, withheld.exitCode(), withheld.toString());
         assertTrue(withheld.out().contains("\"parts\": {}") && !withheld.out().contains("\"A\": "), withheld.out());
     }

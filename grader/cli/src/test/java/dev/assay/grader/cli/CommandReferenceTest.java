@@ -61,7 +61,7 @@ final class CommandReferenceTest {
 
     @Test
     void remediesNameOnlyCommandsAndOptionsThatExist() {
-        List<MatchResult> quoted = Pattern.compile("`assay class (\\w+)([^`]*)`")
+        List<MatchResult> quoted = Pattern.compile("`assay class ([\\w-]+)([^`]*)`")
                 .matcher(ProblemReference.markdown())
                 .results()
                 .toList();

@@ -210,7 +210,7 @@ class LauncherTest {
             --help                  | -Dassay.partial -pl grader/cli
             verify                  | -pl grader/cli
             grade                   | -Dassay.partial -pl grader/cli
-            class grade --help      | -Dassay.partial -pl grader/cli
+            class update --help     | -Dassay.partial -pl grader/cli
             grade chatt .           | -pl grader/cli
             check chat . --on other | -pl grader/cli
             publish students chat   | -pl grader/cli

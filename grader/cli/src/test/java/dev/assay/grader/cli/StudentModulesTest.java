@@ -35,7 +35,9 @@ final class StudentModulesTest {
         addTo.setAccessible(true);
         addTo.invoke(create.newInstance(false), root, "");
         assertEquals(
-                Set.of("check", "stress", "replay", "explore", "run", "update", "labs", "allowed", "doctor", "grade"),
+                Set.of(
+                        "check", "stress", "replay", "explore", "run", "submit", "update", "labs", "allowed", "doctor",
+                        "grade"),
                 root.getSubcommands().keySet());
     }
 
@@ -70,7 +72,8 @@ final class StudentModulesTest {
 
     /** Defines Assay's classes again, except those of the modules that student packages leave out. */
     private static final class WithoutInstructorModules extends ClassLoader {
-        private static final Pattern LEFT_OUT = Pattern.compile("grader[-/](course|publish|questions|authoring)[-/]");
+        private static final Pattern LEFT_OUT =
+                Pattern.compile("grader[-/](course|publish|questions|authoring|server)[-/]");
 
         static URL find(String name) {
             URL file = StudentModulesTest.class.getResource("/" + name.replace('.', '/') + ".class");

@@ -22,7 +22,9 @@ import dev.assay.grader.input.junit.TestMethods;
 import dev.assay.grader.input.lab.Capability;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.LabManifest;
+import dev.assay.grader.input.lab.TrustedMethod;
 import dev.assay.grader.rules.design.Review;
+import dev.assay.grader.sandbox.examine.ExaminationProgress;
 import dev.assay.grader.sandbox.examine.ExaminationRequest;
 import dev.assay.grader.sandbox.examine.ExaminationResult;
 import dev.assay.grader.sandbox.examine.ExaminationResult.Outcomes;
@@ -50,8 +52,8 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
     /** The tests and classes to run, with the stubs and forbidden calls that a test may reach. */
     record Plan(TestChoice.Chosen tests, UnwrittenCode unwritten, List<Refusal> trapped) {}
 
-    /** What the lab's tests and rules found. */
-    record Examined(Outcomes outcomes, Review review) {}
+    /** What the lab's tests and rules found, and which trusted methods have accepted something wrong. */
+    record Examined(Outcomes outcomes, Review review, List<TrustedMethod> refuted) {}
 
     static Stages start(GradeRequest request, GraderResources resources, Watcher watcher) {
         Lab lab = request instanceof Check ? request.lab().withPublicTests() : request.lab();
@@ -108,7 +110,7 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
         ExaminationResult result = timer.in("examine", () -> runTests(tests, continues(plan)));
         try {
             return switch (result) {
-                case Outcomes outcomes -> new Examined(outcomes, review.get());
+                case Outcomes outcomes -> new Examined(outcomes, review.get(), refuted(program, tests, outcomes));
                 case ExaminationResult.Trouble error -> throw new NoVerdict(error.message(), null, Optional.of(error));
             };
         } catch (ExecutionException e) {
@@ -117,6 +119,25 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted during the design review", e);
         }
+    }
+
+    /** A selected test runs on its own. A grade also consults the tests of unassigned steps. */
+    private List<TrustedMethod> refuted(SubmissionBuild.Ready program, ExaminationRequest tests, Outcomes outcomes)
+            throws NoVerdict {
+        if (!request.choice().only().isEmpty()) {
+            return List.of();
+        }
+        ExaminationProgress silent = new ExaminationProgress() {
+            @Override
+            public boolean isCancelled() {
+                return watcher.isCancelled();
+            }
+        };
+        return new TrustCheck(
+                        lab.withAllSteps(),
+                        !(request instanceof Check),
+                        probe -> timer.in("examine", () -> resources.examiner.examine(probe, silent)))
+                .refuted(program.compiled(), tests.submission(), outcomes);
     }
 
     /** The plan without the tests and goals that a stepwise check has not reached. */
@@ -173,7 +194,8 @@ record Stages(GradeRequest request, Lab lab, GraderResources resources, Watcher 
         SubmittedSources sources = program.sources();
         // Coverage is of the compiled program, which includes the course's copies of its files.
         List<SourceFile> covered = concat(program.compiled().files(), sources.tests());
-        Outcomes judged = goals.addedTo(examined.review().judged(examined.outcomes()));
+        Outcomes judged = goals.addedTo(
+                TrustCheck.applied(examined.refuted(), examined.review().judged(examined.outcomes())));
         Scorer scorer = new Scorer(plan.tests().request().lab().manifest(), resources.identity(lab), SEED_FACTOR);
         return new Graded.Verdict(
                 scorer.graded(

@@ -53,6 +53,23 @@ class AssignmentIdentityTest {
         return course.update();
     }
 
+    @Test
+    void anAssignmentThatAMarkerHasCanBeRenamed() throws Exception {
+        start("file");
+        String json = """
+                {"schema": "assay/course/v1", "timeZone": "UTC",
+                 "server": {"staff": [{"id": "ta", "role": "marker", "labs": ["%s"]}]}, "labs": {%s}}""";
+        course.write("course.json", json.formatted("one", first("one", "")).replace('\'', '"'));
+        course.update();
+        course.write(
+                "course.json",
+                json.formatted("two", first("two", ", 'formerly': 'one'")).replace('\'', '"'));
+        course.update();
+
+        assertEquals(List.of("two"), course.term().labs());
+        expect();
+    }
+
     private static String first(String name, String fields) {
         return "'%s': {%s%s}".formatted(name, FIRST, fields);
     }
@@ -73,7 +90,7 @@ class AssignmentIdentityTest {
     void formerlyKeepsAttemptsCorrectionsAndAcceptancesEvenIfItIsAddedLater(String place) throws Exception {
         start(place);
         course.write("rubric.csv", "student,Report\ncanvas:1,15\ncanvas:2,5\n");
-        String rubric = ", 'rubric': 'rubric.csv'";
+        String rubric = ", 'rubric': 'rubric.csv', 'items': {'Report': {'max': 100, 'optional': true}}";
         update(first("a", rubric));
         expect("a ABOVE_MAXIMUM");
         course.decide(blocking().getFirst().acceptance());

@@ -7,7 +7,7 @@ import dev.assay.grader.core.score.Scorecard;
 import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.calculate.Term;
-import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.convert.Conversion;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
 import dev.assay.grader.course.model.Attempt;
@@ -18,7 +18,8 @@ import dev.assay.grader.course.model.LateRule;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Reading;
-import dev.assay.grader.course.model.Snapshot;
+import dev.assay.grader.course.model.RubricItem;
+import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.model.StoredScore;
@@ -30,11 +31,10 @@ import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.read.submissions.UploadFinder;
 import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.update.CommandLineRows;
 import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.Imports;
-import dev.assay.grader.course.update.PointsImport;
-import dev.assay.grader.course.update.RosterChanges;
 import dev.assay.grader.course.update.UpdateReport;
 import dev.assay.grader.input.intake.Intake;
 import dev.assay.grader.input.intake.Rejected;
@@ -89,7 +89,7 @@ public final class FakeCourse implements AutoCloseable {
     FakeCourse(Path folder, String store) {
         this.folder = folder;
         this.place = store;
-        this.store = ClassStore.open(store);
+        this.store = Conversion.open(store, true, _ -> {});
         this.book = new Gradebook(this.store);
     }
 
@@ -152,19 +152,20 @@ public final class FakeCourse implements AutoCloseable {
         }
     }
 
-    public RosterChanges grade(String path) throws Exception {
+    /** Stores and scores uploads without a course file, and returns the number of their run. */
+    public long grade(String path) throws Exception {
         return grade(LAB, path, Optional.empty());
     }
 
-    public RosterChanges grade(String lab, String path, Optional<String> worksheet) throws Exception {
+    public long grade(String lab, String path, Optional<String> worksheet) throws Exception {
         Optional<MoodleWorksheet> sheet = worksheet.isEmpty()
                 ? Optional.empty()
                 : Optional.of(MoodleWorksheet.read(folder.resolve(worksheet.get())));
         try (UploadFinder finder = imports(lab).find(folder.resolve(path), zone, sheet, Optional.empty(), 100)) {
             remarks.addAll(finder.remarks());
-            Imports.Added added = imports(lab).add(finder, path, zone);
-            score(lab, added.work());
-            return added.changes();
+            long run = CommandLineRows.store(imports(lab), finder, path, zone);
+            score(lab, imports(lab).needingScore());
+            return run;
         }
     }
 
@@ -189,7 +190,7 @@ public final class FakeCourse implements AutoCloseable {
         }
         List<String> lines = new ArrayList<>();
         if (scoresBeforeInterruption == Integer.MAX_VALUE) {
-            report.printChanges(isVerbose, lines::add);
+            report.printChanges(isVerbose, _ -> true, lines::add);
         }
         return lines;
     }
@@ -235,8 +236,7 @@ public final class FakeCourse implements AutoCloseable {
                 new Reading(
                         Source.of(lab, Source.Role.COMMAND, "download", Optional.empty()),
                         List.of(),
-                        List.of(submission)),
-                false);
+                        List.of(submission)));
         store.note(lab, submission, key, score);
     }
 
@@ -270,9 +270,8 @@ public final class FakeCourse implements AutoCloseable {
                 ClassListFile.read(
                         write(name, text),
                         Source.of("", Source.Role.COMMAND, name, zone),
-                        book::isListed,
-                        remarks::add),
-                false);
+                        book.listedAccounts(),
+                        remarks::add));
     }
 
     public void importGroups(Path file, String lab) throws Exception {
@@ -281,13 +280,19 @@ public final class FakeCourse implements AutoCloseable {
                 ClassListFile.read(
                         file,
                         Source.of(lab, Source.Role.COMMAND, Place.name(folder, file), zone),
-                        book::isListed,
-                        remarks::add),
-                false);
+                        book.listedAccounts(),
+                        remarks::add));
     }
 
-    public int importPoints(Path file) throws Exception {
-        return PointsImport.read(file, Place.name(folder, file), LAB, List.of(LAB), book, remarks::add);
+    /** Stores points as releases up to 0.12.0 did without a rubric, from row 2 of a file. Returns the action's number. */
+    public long award(String file, String recipient, String item, int hundredths, String reason) {
+        List<RubricItem> items =
+                new ArrayList<>(RubricItem.declared(List.of(), book.history().setting(LAB, Setting.RUBRIC_ITEMS)));
+        items.add(new RubricItem(item, RubricItem.Kind.AS_WRITTEN, -RubricItem.LIMIT, RubricItem.LIMIT, true));
+        book.history().record(LAB, Setting.RUBRIC_ITEMS, RubricItem.toJson(items));
+        boolean isGroup = book.ledger().groups(LAB).containsKey(recipient);
+        String key = isGroup ? recipient : person(recipient).key();
+        return store.history().add(new Decision.Award(LAB, key, isGroup, item, hundredths, new Place(file, 2)), reason);
     }
 
     public Decision.SubmissionRef latest(String student) {
@@ -317,25 +322,8 @@ public final class FakeCourse implements AutoCloseable {
 
     public Term term() {
         return book.ledger().course().isPresent()
-                ? Term.of(clock.map(time -> ledgerAt(time.get())).orElseGet(book::ledger), List.of(LAB))
-                : new Term(book.ledger(), policy, "policy.json", List.of(LAB));
-    }
-
-    private Ledger ledgerAt(Instant time) {
-        Snapshot stored = store.snapshot();
-        return new Ledger(new Snapshot(
-                stored.history(),
-                stored.revisions(),
-                stored.origins(),
-                stored.course(),
-                stored.rubrics(),
-                stored.settings(),
-                stored.students(),
-                stored.runs(),
-                stored.facts(),
-                stored.labs(),
-                stored.releases(),
-                time));
+                ? Term.of(clock.map(time -> book.ledgerAt(time.get())).orElseGet(book::ledger), List.of(LAB))
+                : new Term(book.ledger(), policy, List.of(LAB));
     }
 
     /** The final grades of a lab, as "{ada=100, bo=-}". */

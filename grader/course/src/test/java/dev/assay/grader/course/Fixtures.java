@@ -32,8 +32,8 @@ import java.util.Set;
 /** Records for the tests that need no store. */
 public final class Fixtures {
     /** The basis of a final grade that was not calculated. */
-    public static final Mark.Basis NO_BASIS =
-            new Mark.Basis(standing(List.of()), List.of(), Optional.empty(), false, false, List.of());
+    public static final Mark.Basis NO_BASIS = new Mark.Basis(
+            standing(List.of()), List.of(), Optional.empty(), false, Optional.empty(), List.of(), List.of());
 
     private Fixtures() {}
 
@@ -74,7 +74,6 @@ public final class Fixtures {
     public static List<Mark> marks(Policy policy, List<Student> students, Map<String, List<Attempt>> attempts) {
         return Calculation.marks(
                 policy,
-                CourseFile.NAME,
                 attempts.keySet(),
                 students,
                 (lab, student) -> standing(attempts.get(lab).stream()

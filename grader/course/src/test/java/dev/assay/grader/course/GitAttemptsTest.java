@@ -79,9 +79,9 @@ class GitAttemptsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, ONLY_OTHER_BRANCH", "40, OTHER_BRANCH"})
+    @CsvSource({"0, '; the default branch earns no points'", "40, ''"})
     @DisplayName("with work on an unmerged branch is reported until that branch is checked out")
-    void unmergedBranch(int points, DoubtReason type) throws Exception {
+    void unmergedBranch(int points, String remark) throws Exception {
         course.project(CLONE, points);
         course.commit(CLONE, "2026-10-07T12:00:00+02:00");
         git("checkout", "-qb", "work");
@@ -90,7 +90,9 @@ class GitAttemptsTest {
         git("checkout", "-q", "-");
         git("pack-refs", "--all");
         course.grade("kv-submissions");
-        assertEquals(List.of("%s ada [branch work] (%d now, up to 100)".formatted(type, points)), branchProblems());
+        assertEquals(
+                List.of("OTHER_BRANCH ada [branch work%s] (%d now, up to 100)".formatted(remark, points)),
+                branchProblems());
 
         git("checkout", "-q", "work");
         course.grade("kv-submissions");
@@ -171,14 +173,15 @@ class GitAttemptsTest {
         git("checkout", "-q", "-");
         course.grade("kv-submissions");
 
-        assertEquals(List.of("ONLY_OTHER_BRANCH ada [branch work] (0 now, up to 100)"), branchProblems());
+        assertEquals(
+                List.of("OTHER_BRANCH ada [branch work; the default branch earns no points] (0 now, up to 100)"),
+                branchProblems());
     }
 
     private List<String> branchProblems() {
         return course.term().problems().stream()
-                .filter(problem -> Set.of(
-                                DoubtReason.ONLY_OTHER_BRANCH, DoubtReason.OTHER_BRANCH, DoubtReason.LATE_MERGE)
-                        .contains(problem.type()))
+                .filter(problem ->
+                        Set.of(DoubtReason.OTHER_BRANCH, DoubtReason.LATE_MERGE).contains(problem.type()))
                 .map(problem ->
                         problem.type() + " " + problem.cases().getFirst().description())
                 .toList();

@@ -196,7 +196,7 @@ class IdentityTest {
                 List.of("ann", "cy", "eve"),
                 compared.stream().map(attempt -> attempt.student().id()).toList());
         String page = report.html(compared, Optional.empty());
-        assertTrue(page.contains("<ul><li>2 students, 100 points: ann, eve</li></ul>"), page);
+        assertTrue(page.contains("<ul><li>2 students, test score 100: ann, eve</li></ul>"), page);
     }
 
     @Test
@@ -214,7 +214,7 @@ class IdentityTest {
 
         String page = new ClassReport("KV", course.term().marks(), _ -> false, Optional.empty(), false)
                 .html(ComparedAttempts.of(ledger, FakeCourse.LAB, course.term().marks()), Optional.empty());
-        assertTrue(page.contains("2 students, 100 points: ann, eve"), page);
+        assertTrue(page.contains("2 students, test score 100: ann, eve"), page);
     }
 
     @Test

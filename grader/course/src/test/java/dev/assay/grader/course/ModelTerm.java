@@ -128,7 +128,9 @@ final class ModelTerm {
                  'late': {'percentPerDay': 10, 'mostDays': 3, 'freeDays': %d}, 'students': {%s},
                  'labs': {'log': {'submissions': 'download', 'maxPoints': 50},
                           'kv': {'due': '2020-10-10 23:59', 'submissions': '%s', 'testPoints': %d,
-                                 'groups': 'groups.csv', 'rubric': 'rubric.csv'}}}
+                                 'groups': 'groups.csv', 'rubric': 'rubric.csv',
+                                 'items': {'report': {'min': -3, 'max': 10, 'optional': true},
+                                           'demo': {'min': -3, 'max': 10, 'optional': true}}}}}
                 """.formatted(zone, isBest ? "best" : "last", freeDays, students, rosterFile, testPoints)
                         .replace('\'', '"'));
     }

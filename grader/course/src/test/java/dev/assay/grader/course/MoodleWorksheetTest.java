@@ -7,6 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.core.score.Audience;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.MarkedWork;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.read.table.DelimitedTable;
@@ -166,6 +171,31 @@ class MoodleWorksheetTest {
                         MoodleWorksheet.read(folder.resolve("worksheet-teams-en.csv")), course.book.ledger()));
     }
 
+    @ParameterizedTest
+    @CsvSource({"moodle:former-name:1:formergroup, 2, UNPUBLISHED", "moodle:kv:77:gone, 0, UNKNOWN_RECIPIENT"})
+    @DisplayName("keeps a group's marks when its key changes, and withholds the grade if the group is gone")
+    void marksOfAGroup(String account, int marked, ProblemType problem) throws Exception {
+        grade(FakeCourse.LAB, "teams-en.zip", "worksheet-teams-en.csv");
+        Mark ofTeam = course.term().marks().stream()
+                .filter(mark -> mark.attempt()
+                        .filter(one -> one.origin().startsWith("Team"))
+                        .isPresent())
+                .findFirst()
+                .orElseThrow();
+        MarkedWork work = course.term().marking(FakeCourse.LAB).work(ofTeam);
+        course.decide(new Decision.ItemPoints(FakeCourse.LAB, account, work, "style", Optional.of(-3_00)));
+
+        Term term = course.term();
+        assertEquals(
+                marked,
+                term.marks().stream()
+                        .filter(mark -> !mark.basis().standing().manualPoints().isEmpty())
+                        .count());
+        assertTrue(term.problems().stream()
+                .anyMatch(one -> one.type() == problem
+                        && one.students().contains(ofTeam.student().id())));
+    }
+
     @Test
     @DisplayName("returns one feedback folder for each group, without one member's correction")
     void groupFeedback() throws Exception {
@@ -244,13 +274,39 @@ class MoodleWorksheetTest {
     }
 
     @Test
+    @DisplayName("in another language has its feedback comments after the time of the grade, before markers' comments")
+    void commentsOfMarkers() throws Exception {
+        String start = "Identifiant,Nom,Statut,Note,Maximum,Modifiable,Remis,Texte,Noté";
+        String row = "Participant 1,Ada,Remis,,\"100,00\",Oui,-,Mon texte de 2026,\"vendredi 9 octobre 2026, 17:00\"";
+        Path markers = course.write("markers.csv", start + ",Feedback,Évaluateur 1,Évaluateur 2\n" + row + ",,,\n");
+        assertEquals(9, MoodleWorksheet.read(markers).commentsColumn());
+        assertEquals(
+                -1,
+                MoodleWorksheet.read(course.write("none.csv", start + "\n" + row))
+                        .commentsColumn());
+    }
+
+    @Test
+    @DisplayName("has a long comment once, with its line breaks")
+    void longComment() throws Exception {
+        grade(FakeCourse.LAB, "single.zip", "worksheet-single-en.csv");
+        course.award(
+                "points.csv",
+                "li@example.edu",
+                "report",
+                2_50,
+                "One.\nTwo.\n".repeat(5_000).strip());
+        byte[] first = fill(FakeCourse.LAB, "worksheet-single-en.csv").file();
+        Files.write(folder.resolve("again.csv"), first);
+        assertTrue(column(first, "Feedback comments").get(2).contains("One.<br>Two.<br>".repeat(4_999)));
+        assertArrayEquals(first, fill(FakeCourse.LAB, "again.csv").file());
+    }
+
+    @Test
     @DisplayName("escapes manual points' reasons, which Moodle reads as HTML, and repeats none on a second export")
     void manualPoints() throws Exception {
         grade(FakeCourse.LAB, "single.zip", "worksheet-single-en.csv");
-        Path points = course.write(
-                "points.csv",
-                "student;item;points;reason\nli@example.edu;report;2,5;Used" + " List<String>, \"well\".\n");
-        course.importPoints(points);
+        course.award("points.csv", "li@example.edu", "report", 2_50, "Used List<String>, \"well\".");
         byte[] first = fill(FakeCourse.LAB, "worksheet-single-en.csv").file();
         Files.write(folder.resolve("again.csv"), first);
 
@@ -259,7 +315,6 @@ class MoodleWorksheetTest {
                 "[Assay] Points for report: 2.5 (Used List&lt;String&gt;, \"well\"). [/Assay]",
                 column(first, "Feedback comments").get(2));
         assertArrayEquals(first, fill(FakeCourse.LAB, "again.csv").file());
-        assertEquals(0, course.importPoints(points));
     }
 
     @Test
@@ -298,9 +353,8 @@ class MoodleWorksheetTest {
     @Test
     void aCommentThatItemsShareIsGivenOnce() throws Exception {
         grade(FakeCourse.LAB, "single.zip", "worksheet-single-en.csv");
-        course.importPoints(course.write(
-                "points.csv",
-                "student,item,points,reason\nli@example.edu,design,2,Clear\nli@example.edu,style,1,Clear\n"));
+        course.award("points.csv", "li@example.edu", "design", 2_00, "Clear");
+        course.award("points.csv", "li@example.edu", "style", 1_00, "Clear");
         assertEquals(
                 "[Assay] Points for design: 2. Points for style: 1 (on design, style: Clear). [/Assay]",
                 column(fill(FakeCourse.LAB, "worksheet-single-en.csv").file(), "Feedback comments")

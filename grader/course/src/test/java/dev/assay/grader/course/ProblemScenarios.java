@@ -12,9 +12,11 @@ import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.GradeKey;
+import dev.assay.grader.course.model.MarkedWork;
 import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Reading;
 import dev.assay.grader.course.model.Receipt;
+import dev.assay.grader.course.model.ServerUpload;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.StoredGrade;
@@ -24,8 +26,8 @@ import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
-import dev.assay.grader.input.intake.IntakeReport;
 import dev.assay.grader.input.io.Folders;
+import dev.assay.grader.input.io.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.attribute.FileTime;
@@ -46,6 +48,31 @@ record ProblemScenarios(FakeCourse course) {
     private static final String ROSTER = "'submissions': 'roster.csv'";
     private static final String RUBRIC = ROSTER + ", 'testPoints': 80, 'rubric': 'rubric.csv'";
     private static final String GROUPS = ROSTER + ", 'groups': 'groups.csv'";
+
+    /** The causes that share their reason with another one, by the names under which acceptances are stored. */
+    static final Map<String, ProblemReason> FURTHER_CAUSES = Map.ofEntries(
+            Map.entry("MIXED_VERSIONS", ProblemType.CHANGED_LAB),
+            Map.entry("NO_RUBRIC_POINTS", ProblemType.UNMARKED),
+            Map.entry("EMPTY_RUBRIC_CELL", ProblemType.UNMARKED),
+            Map.entry("UNFINISHED_RUN", ProblemType.UNLISTED_REPOSITORIES),
+            Map.entry("ONLY_OTHER_BRANCH", DoubtReason.OTHER_BRANCH),
+            Map.entry("REPAIR_READ_AGAIN", DoubtReason.CHANGED_AFTER_WITHDRAWAL),
+            Map.entry("OTHER_TIME_ZONE", ProblemType.DISTANT_TIME),
+            Map.entry("LEFTOVER_ATTEMPT", ProblemType.OVERWRITTEN_ATTEMPT),
+            Map.entry("LEFTOVER_MEMBER", ProblemType.UNCLEAR_GROUP),
+            Map.entry("TWO_GROUPS", ProblemType.UNCLEAR_GROUP),
+            Map.entry("SPLIT_GROUP", ProblemType.UNCLEAR_GROUP),
+            Map.entry("SIMILAR_GROUPS", ProblemType.UNCLEAR_GROUP),
+            Map.entry("IMPLAUSIBLE_TEAM", ProblemType.DOUBTFUL_GROUP),
+            Map.entry("MISSING_REPOSITORY", ProblemType.UNREAD_PUSHES),
+            Map.entry("NOT_IN_DOWNLOAD", ProblemType.WORKSHEET_MISMATCH),
+            Map.entry("REOPENED", ProblemType.NOT_SUBMITTED),
+            Map.entry("ERASED_UPLOADER", ProblemType.EARLIER_DOWNLOAD),
+            Map.entry("UNTOUCHED_TEMPLATE", ProblemType.UNTOUCHED_STARTER),
+            Map.entry("SHALLOW_CLONE", DoubtReason.UNREAD_HISTORY),
+            Map.entry("TOO_MANY_ATTEMPTS", DoubtReason.TOO_MANY_COMMITS),
+            Map.entry("ACTION_BEFORE_GOALS", DoubtReason.CONTRADICTED_ACTION),
+            Map.entry("UNUSED_CORRECTION", DoubtReason.OUTDATED_CORRECTION));
 
     private interface Scenario {
         void run() throws Exception;
@@ -70,14 +97,6 @@ record ProblemScenarios(FakeCourse course) {
                 };
             case ProblemType.UPLOAD_MISSING -> () -> roster("ada,typo,2020-10-09 22:00");
             case ProblemType.DOUBTFUL_ROW -> () -> roster("ada,full,2020-10-09 22:00\nbo,partial,yesterday");
-            case ProblemType.UNFINISHED_RUN ->
-                () -> {
-                    roster(ON_TIME);
-                    try (Connection connection = course.store.source().getConnection();
-                            Statement statement = connection.createStatement()) {
-                        statement.execute("update run set finished = 0");
-                    }
-                };
             case ProblemType.UNREAD_SUBMISSIONS ->
                 () -> {
                     roster(ON_TIME);
@@ -97,22 +116,7 @@ record ProblemScenarios(FakeCourse course) {
                     push(1, "ada", "", true);
                     push(1, "bo", "", true);
                 };
-            case ProblemType.MISSING_REPOSITORY -> () -> push(repository("bo").missing(LATE), LATE, "", true);
-            case DoubtReason.ONLY_OTHER_BRANCH, DoubtReason.OTHER_BRANCH ->
-                () -> {
-                    String account = type == DoubtReason.OTHER_BRANCH ? "bo" : "cy";
-                    update();
-                    course.store
-                            .pushes()
-                            .add(
-                                    "kv",
-                                    List.of(repository(
-                                            account,
-                                            new Push.Branch(
-                                                    "draft", "c0ffee", "other", Optional.empty(), false, false))),
-                                    List.of(),
-                                    List.of());
-                };
+            case DoubtReason.OTHER_BRANCH -> () -> otherBranch("bo");
             case DoubtReason.LATE_MERGE ->
                 () -> {
                     update();
@@ -134,33 +138,11 @@ record ProblemScenarios(FakeCourse course) {
                             type == ProblemType.UNKNOWN_PUSHER ? "tutor" : "teacher",
                             true);
                 };
-            case ProblemType.UNTOUCHED_TEMPLATE ->
-                () -> {
-                    push(repository("cy"), LATE, "", true);
-                    course.store
-                            .history()
-                            .record(
-                                    "kv",
-                                    Setting.GITHUB_TEMPLATES,
-                                    course.book
-                                            .ledger()
-                                            .counted("kv", "ada")
-                                            .getFirst()
-                                            .digest());
-                };
             case DoubtReason.UNREAD_TESTS ->
                 () -> {
                     roster(ON_TIME);
                     GradingSettings.recordGoals(course.book, "kv", true);
                     Folders.delete(course.folder.resolve("partial"));
-                    update();
-                };
-            case DoubtReason.ACTION_BEFORE_GOALS ->
-                () -> {
-                    roster(ON_TIME);
-                    course.decide(new Decision.Retime(course.latest("bo"), LATE));
-                    GradingSettings.recordGoals(course.book, "kv", true);
-                    course.project("partial", 70);
                     update();
                 };
             case DoubtReason.UNRECORDED_PUSH -> () -> push(1, "bo", "", false);
@@ -171,13 +153,12 @@ record ProblemScenarios(FakeCourse course) {
                     edit("best", "last");
                 };
             case ProblemType.UNREAD_GROUPS -> () -> update(GROUPS, "");
-            case ProblemType.UNREAD_RUBRIC -> () -> update(RUBRIC, "");
+            case ProblemType.UNREAD_RUBRIC -> () -> rubric("ada,\"report");
             case ProblemType.OTHER_SETTINGS ->
                 () -> {
                     roster(ON_TIME);
                     new GradingSettings("other points", "").record(course.book, "kv", "newer");
                 };
-            case ProblemType.MIXED_VERSIONS -> () -> rescore("newer", "graded", "passed", "ada");
             case ProblemType.CHANGED_LAB ->
                 () -> {
                     roster(ON_TIME);
@@ -200,23 +181,12 @@ record ProblemScenarios(FakeCourse course) {
                     Files.setLastModifiedTime(course.folder.resolve("course.json"), FileTime.fromMillis(0));
                     course.update();
                 };
-            case ProblemType.OTHER_TIME_ZONE ->
-                () -> {
-                    course.zone = Optional.of(ZoneId.of("Asia/Tokyo"));
-                    gradeEarlier();
-                };
             case ProblemType.WORKSHEET_MISMATCH ->
                 () -> {
                     moodle("Submitted for grading", 9);
                     moodle("Submitted for grading", 11);
                 };
-            case ProblemType.NOT_IN_DOWNLOAD ->
-                () -> {
-                    course.write("class.csv", "student,email\nada,ada@example.org\nbo,bo@example.org\n");
-                    moodle("Submitted for grading", 9);
-                };
-            case ProblemType.DRAFT -> () -> unsubmitted("Draft");
-            case ProblemType.REOPENED -> () -> unsubmitted("Reopened");
+            case ProblemType.NOT_SUBMITTED -> () -> unsubmitted("Draft");
             case ProblemType.LATER_DEADLINE ->
                 () -> moodle("Submitted for grading - Extension granted until: 12 October 2020 12:00", 11);
             case ProblemType.ASSUMED_TIME_ZONE ->
@@ -232,44 +202,41 @@ record ProblemScenarios(FakeCourse course) {
                     update(DOWNLOAD, "");
                 };
             case DoubtReason.CPU_TIME -> () -> rescore("lab", "graded", "spent", "ada");
+            case DoubtReason.TRUSTED_METHOD ->
+                () -> rescoreWithRule("lab", "graded", "skipped", Scorecard.TRUSTED_METHOD, "ada");
             case DoubtReason.UNSUPPORTED_CALL ->
                 () -> rescoreWithRule("lab", "graded", "failed", Scorecard.UNSUPPORTED_CALL, "ada");
             case DoubtReason.FORBIDDEN_CALL -> () -> regradeInStandardRuntime("ada", "FORBIDDEN", "-", "-");
             case DoubtReason.LOWERED_SCORE -> () -> regradeInStandardRuntime("ada", "-", "-", "assertion");
-            case ProblemType.NO_RUBRIC_POINTS -> () -> rubric("ada,report,5,x");
+            case ProblemType.UNMARKED -> () -> rubric("ada,report,5,x");
+            case ProblemType.UNPUBLISHED, ProblemType.CHANGED_WORK ->
+                () -> {
+                    rubric("bo,report,5,x");
+                    Attempt marked = course.book.ledger().attempts("kv").getFirst();
+                    MarkedWork work = new MarkedWork(
+                            type == ProblemType.UNPUBLISHED ? marked.digest() : "other-sources", List.of());
+                    course.decide(
+                            new Decision.ItemPoints("kv", marked.stored().account(), work, "report", Optional.of(500)));
+                };
             case ProblemType.ONLY_MANUAL_POINTS ->
                 () -> {
                     rubric("ada,report,5,x");
                     course.decide(new Decision.WithdrawRun(
                             course.book.ledger().runs("kv").getLast().number()));
                 };
-            case ProblemType.EMPTY_RUBRIC_CELL -> () -> rubric("ada,report,,x");
             case ProblemType.INVALID_POINTS -> () -> rubric("ada,report,good,x");
-            case ProblemType.ITEM_MISSING -> () -> declared("'report': {'max': 10}, 'demo': {'max': 10}");
             case ProblemType.DOUBTFUL_ITEM -> () -> declared("'demo': {'max': 10}");
             case ProblemType.OUT_OF_RANGE -> () -> declared("'report': {'max': 4}");
-            case ProblemType.ASSUMED_RUBRIC -> () -> declared("");
-            case ProblemType.UNDECLARED_RUBRIC ->
-                () -> {
-                    declared("");
-                    edit("\"labs\": {", "\"requireDeclaredRubrics\": true, \"labs\": {");
-                };
             case ProblemType.DOUBTFUL_GROUP -> () -> groups("ada,solo\nbo,solo");
             case ProblemType.REUSED_RUBRIC ->
                 () -> {
-                    declared("");
+                    declared("'report': {'max': 10}");
                     edit("\"labs\": {", "\"labs\": {\"later\": {\"rubric\": \"rubric.csv\"}, ");
                 };
             case ProblemType.SET_ON_OTHER_SCALE ->
                 () -> {
                     update(ROSTER + ", 'maxPoints': 20", "'bo': {'grade': {'kv': {'points': 18, 'reason': 'x'}}}");
                     edit("\"maxPoints\": 20", "\"maxPoints\": 100");
-                };
-            case ProblemType.IMPLAUSIBLE_TEAM ->
-                () -> {
-                    course.project("weak", 30);
-                    roster(ON_TIME + "cy,weak,2020-10-09 23:00");
-                    groups("ada,Monday\nbo,Monday\ncy,Monday");
                 };
             case ProblemType.SEVERAL_SUBMITTERS ->
                 () -> {
@@ -288,14 +255,7 @@ record ProblemScenarios(FakeCourse course) {
                     download("Kim Lee", 100);
                 };
             case ProblemType.DISPUTED_ACCOUNT -> () -> update(ROSTER, "'ada': {'accounts': ['bo']}");
-            case ProblemType.TWO_GROUPS -> () -> groups("ada,red\nbo,red\nada,blue\nbo,");
-            case ProblemType.SPLIT_GROUP ->
-                () -> {
-                    course.write("a.csv", "student,group\nada,red");
-                    course.write("b.csv", "student,group\nbo,red");
-                    update(ROSTER + ", 'groups': ['a.csv', 'b.csv']", "");
-                };
-            case ProblemType.SIMILAR_GROUPS -> () -> groups("ada,red\nbo,Red");
+            case ProblemType.UNCLEAR_GROUP -> () -> furtherCause("TWO_GROUPS");
             case ProblemType.GROUP_OR_STUDENT ->
                 () -> {
                     groups("ada,bo");
@@ -343,18 +303,10 @@ record ProblemScenarios(FakeCourse course) {
                 };
             case DoubtReason.NOT_TESTED -> () -> receipt(List.of("Calc.rar was left out"), List.of());
             case ProblemType.NOT_WRITTEN -> () -> receipt(List.of(), List.of("kv.Lock"));
-            case ProblemType.EDITED_RESOURCES ->
-                () -> receipt(List.of(), List.of(), List.of(IntakeReport.EDITED_RESOURCES + "a.txt"), List.of(), false);
             case ProblemType.UNTOUCHED_STARTER -> () -> receipt(List.of(), List.of(), List.of(), true);
             case DoubtReason.DOUBTFUL_COPY ->
                 () -> receipt(List.of(), List.of(), List.of(new Receipt.Copy("old/", "old", false)), false);
             case ProblemType.BROKEN_COPY -> this::brokenCopy;
-            case ProblemType.PARTIAL_RESUBMISSION ->
-                () -> {
-                    receipt(List.of(), List.of());
-                    roster(ON_TIME + "bo,partial,2020-10-09 23:58");
-                    receipt(List.of(), List.of("kv.Lock"));
-                };
             case ProblemType.UNREAD_REPAIR ->
                 () -> {
                     update();
@@ -371,31 +323,41 @@ record ProblemScenarios(FakeCourse course) {
                     update(ROSTER + ", 'github': {'organization': 'uni'}", "");
                     course.store.history().record("kv", Setting.GITHUB_READ, "2020-10-09T12:00:00Z");
                 };
+            case DoubtReason.SERVER_OUTAGE ->
+                () -> {
+                    course.write("roster.csv", "student,path,submitted_at\nada,full,2020-10-09 22:00\n");
+                    update(ROSTER + ", 'uploads': {}", "");
+                    course.store.uploads().beat(Instant.parse("2020-10-09T12:00:00Z"));
+                    course.store.uploads().beat(LATE);
+                };
+            case ProblemType.UPLOAD_WAITING ->
+                () -> {
+                    update();
+                    byte[] zip = {1};
+                    course.store
+                            .uploads()
+                            .add(
+                                    new ServerUpload(
+                                            "1",
+                                            "kv",
+                                            "ada",
+                                            LATE,
+                                            Sha256.hex(zip),
+                                            "",
+                                            "",
+                                            List.of(),
+                                            Optional.empty(),
+                                            Optional.empty(),
+                                            false,
+                                            false,
+                                            Optional.empty()),
+                                    zip);
+                };
             case DoubtReason.BEHIND_UPSTREAM -> () -> finding(CloneFinding.Kind.UPSTREAM, "newer");
             case DoubtReason.UNCOMMITTED_EDITS -> () -> finding(CloneFinding.Kind.UNCOMMITTED, "edited");
-            case DoubtReason.SHALLOW_CLONE -> () -> finding(CloneFinding.Kind.SHALLOW, "");
             case DoubtReason.TOO_MANY_COMMITS -> () -> finding(CloneFinding.Kind.TOO_MANY_COMMITS, "");
-            case DoubtReason.TOO_MANY_ATTEMPTS -> () -> finding(CloneFinding.Kind.TOO_MANY_ATTEMPTS, "older");
             case DoubtReason.UNREAD_HISTORY -> () -> finding(CloneFinding.Kind.UNREADABLE, "");
-            case ProblemType.ATTEMPT_AFTER_REPAIR, DoubtReason.REPAIR_READ_AGAIN ->
-                () -> {
-                    roster("ada,partial,%s\n"
-                                    .formatted(
-                                            type == DoubtReason.REPAIR_READ_AGAIN
-                                                    ? "2020-10-09 22:00"
-                                                    : "2020-10-08 12:00")
-                            + ON_TIME);
-                    List<Attempt> attempts = course.book.ledger().counted("kv", "ada");
-                    course.decide(new Decision.Repair(
-                            "kv",
-                            "ada",
-                            attempts.getFirst().work(),
-                            attempts.getLast().digest(),
-                            1,
-                            "",
-                            List.of()));
-                    course.update();
-                };
+            case ProblemType.ATTEMPT_AFTER_REPAIR -> () -> attemptAfterRepairOf("2020-10-08 12:00");
             case ProblemType.CONFLICTING_REPAIRS ->
                 () -> {
                     update();
@@ -412,11 +374,6 @@ record ProblemScenarios(FakeCourse course) {
                     groups("ada,red\nbo,red");
                     course.accept(DoubtReason.NOT_TESTED);
                 };
-            case DoubtReason.UNUSED_CORRECTION ->
-                () -> {
-                    roster("ada,partial,2020-10-08 12:00\n" + ON_TIME);
-                    correct(0, 100_00);
-                };
             case DoubtReason.OUTDATED_CORRECTION ->
                 () -> {
                     roster(ON_TIME);
@@ -425,13 +382,7 @@ record ProblemScenarios(FakeCourse course) {
             case ProblemType.LEFTOVER_POINTS ->
                 () -> {
                     rubric("ada,report,5,x");
-                    course.importPoints(course.write("demo.csv", "student,item,points\nada,demo,2"));
-                };
-            case ProblemType.LEFTOVER_ATTEMPT -> this::gradeEarlier;
-            case ProblemType.LEFTOVER_MEMBER ->
-                () -> {
-                    course.importGroups(course.write("old.csv", "student,group\nada,red\nbo,red"), "kv");
-                    groups("ada,red");
+                    course.award("demo.csv", "ada", "demo", 2_00, "");
                 };
             case ProblemType.UNKNOWN_RECIPIENT -> () -> rubric("adda,report,5,x");
             case ProblemType.UNKNOWN_STUDENT ->
@@ -489,13 +440,6 @@ record ProblemScenarios(FakeCourse course) {
                     update();
                     edit("\"kv\": {", "\"kv-a\": {\"lab\": \"kv\", ");
                 };
-            case ProblemType.ITEM_SPELLED_TWICE -> () -> rubric("ada,report,5,x\nbo,report,5,x\nbo,reprot,3,x");
-            case ProblemType.SIMILAR_ITEMS -> () -> rubric("ada,report,5,x\nbo,report,5,x\nbo,report draft,3,x");
-            case ProblemType.IGNORED_COLUMNS ->
-                () -> {
-                    course.write("rubric.csv", "student,Report,Year\nada,1,3\nbo,2,2\n");
-                    update(RUBRIC, "");
-                };
             case ProblemType.LAB_NOT_FOUND ->
                 () -> {
                     roster(ON_TIME);
@@ -504,21 +448,10 @@ record ProblemScenarios(FakeCourse course) {
                     files.settingFiles("kv").record(Optional.of(course.folder.resolve("gone")));
                     files.checkIsCurrent(List.of());
                 };
-            case ProblemType.CONSTANT_ITEM ->
-                () -> {
-                    course.write("class.csv", "student\nada\nbo\ns3\ns4\ns5\n");
-                    course.write("rubric.csv", "student,rapport,sur\nada,3,5\nbo,4,5\ns3,1,5\ns4,1,5\ns5,1,5\n");
-                    update(RUBRIC, "");
-                };
             case ProblemType.POINTS_WITHOUT_WORK ->
                 () -> {
                     roster("ada,full,2020-10-09 22:00");
                     rubric("ada,report,5,x\nbo,report,5,x");
-                };
-            case ProblemType.ERASED_UPLOADER ->
-                () -> {
-                    groups("ada,red\nbo,red");
-                    course.book.erase(course.person("ada"), "On request.");
                 };
             case ProblemType.DEFAULT_GROUP -> () -> groups("ada,Default group");
             case ProblemType.WEAK_MATCH -> () -> download("Ada Quill", 100);
@@ -553,7 +486,6 @@ record ProblemScenarios(FakeCourse course) {
                     Files.move(course.folder.resolve("in/ada"), course.folder.resolve("removed"));
                     download("bo", 60);
                 };
-            case ProblemType.USUAL_ITEM_MISSING -> () -> rubric("ada,report,5,x\nada,demo,5,x\nbo,report,5,x");
             case ProblemType.NO_DEADLINE ->
                 () -> {
                     roster(ON_TIME);
@@ -564,9 +496,119 @@ record ProblemScenarios(FakeCourse course) {
         scenario.run();
     }
 
+    /** Changes it so that it has a problem with one of the {@link #FURTHER_CAUSES}. */
+    void furtherCause(String name) throws Exception {
+        Scenario scenario = switch (name) {
+            case "MIXED_VERSIONS" -> () -> rescore("newer", "graded", "passed", "ada");
+            case "NO_RUBRIC_POINTS" -> () -> rubric("ada,report,5,x");
+            case "EMPTY_RUBRIC_CELL" -> () -> rubric("ada,report,,x\nbo,report,5,x");
+            case "UNFINISHED_RUN" ->
+                () -> {
+                    roster(ON_TIME);
+                    try (Connection connection = course.store.source().getConnection();
+                            Statement statement = connection.createStatement()) {
+                        statement.execute("update run set finished = 0");
+                        // An open store reads a run again only after such a count.
+                        statement.execute("insert into change_count values ('REWRITES', 1)");
+                        statement.execute("update change_count set changes = changes + 1");
+                    }
+                };
+            case "ONLY_OTHER_BRANCH" -> () -> otherBranch("cy");
+            case "REPAIR_READ_AGAIN" -> () -> attemptAfterRepairOf("2020-10-09 22:00");
+            case "OTHER_TIME_ZONE" ->
+                () -> {
+                    course.zone = Optional.of(ZoneId.of("Asia/Tokyo"));
+                    gradeEarlier();
+                };
+            case "LEFTOVER_ATTEMPT" -> this::gradeEarlier;
+            case "LEFTOVER_MEMBER" ->
+                () -> {
+                    course.importGroups(course.write("old.csv", "student,group\nada,red\nbo,red"), "kv");
+                    groups("ada,red");
+                };
+            case "TWO_GROUPS" -> () -> groups("ada,red\nbo,red\nada,blue\nbo,");
+            case "SPLIT_GROUP" ->
+                () -> {
+                    course.write("a.csv", "student,group\nada,red");
+                    course.write("b.csv", "student,group\nbo,red");
+                    update(ROSTER + ", 'groups': ['a.csv', 'b.csv']", "");
+                };
+            case "SIMILAR_GROUPS" -> () -> groups("ada,red\nbo,Red");
+            case "IMPLAUSIBLE_TEAM" ->
+                () -> {
+                    course.project("weak", 30);
+                    roster(ON_TIME + "cy,weak,2020-10-09 23:00");
+                    groups("ada,Monday\nbo,Monday\ncy,Monday");
+                };
+            case "MISSING_REPOSITORY" -> () -> push(repository("bo").missing(LATE), LATE, "", true);
+            case "NOT_IN_DOWNLOAD" ->
+                () -> {
+                    course.write("class.csv", "student,email\nada,ada@example.org\nbo,bo@example.org\n");
+                    moodle("Submitted for grading", 9);
+                };
+            case "REOPENED" -> () -> unsubmitted("Reopened");
+            case "ERASED_UPLOADER" ->
+                () -> {
+                    groups("ada,red\nbo,red");
+                    course.book.erase(course.person("ada"), "On request.");
+                };
+            case "UNTOUCHED_TEMPLATE" ->
+                () -> {
+                    push(repository("cy"), LATE, "", true);
+                    course.store
+                            .history()
+                            .record(
+                                    "kv",
+                                    Setting.GITHUB_TEMPLATES,
+                                    course.book
+                                            .ledger()
+                                            .counted("kv", "ada")
+                                            .getFirst()
+                                            .digest());
+                };
+            case "SHALLOW_CLONE" -> () -> finding(CloneFinding.Kind.SHALLOW, "");
+            case "TOO_MANY_ATTEMPTS" -> () -> finding(CloneFinding.Kind.TOO_MANY_ATTEMPTS, "older");
+            case "ACTION_BEFORE_GOALS" ->
+                () -> {
+                    roster(ON_TIME);
+                    course.decide(new Decision.Retime(course.latest("bo"), LATE));
+                    GradingSettings.recordGoals(course.book, "kv", true);
+                    course.project("partial", 70);
+                    update();
+                };
+            case "UNUSED_CORRECTION" ->
+                () -> {
+                    roster("ada,partial,2020-10-08 12:00\n" + ON_TIME);
+                    correct(0, 100_00);
+                };
+            default -> throw new IllegalArgumentException(name);
+        };
+        scenario.run();
+    }
+
     /** Updates the course without changing a file. */
     void update() throws Exception {
         update(ROSTER, "");
+    }
+
+    private void otherBranch(String account) throws Exception {
+        update();
+        course.store
+                .pushes()
+                .add(
+                        "kv",
+                        List.of(repository(
+                                account, new Push.Branch("draft", "c0ffee", "other", Optional.empty(), false, false))),
+                        List.of(),
+                        List.of());
+    }
+
+    private void attemptAfterRepairOf(String time) throws Exception {
+        roster("ada,partial," + time + "\n" + ON_TIME);
+        List<Attempt> attempts = course.book.ledger().counted("kv", "ada");
+        course.decide(new Decision.Repair(
+                "kv", "ada", attempts.getFirst().work(), attempts.getLast().digest(), 1, "", List.of()));
+        course.update();
     }
 
     private void update(String labFields, String students) throws Exception {
@@ -593,7 +635,7 @@ record ProblemScenarios(FakeCourse course) {
 
     private void rubric(String rows) throws Exception {
         course.write("rubric.csv", "student,item,points,reason\n" + rows);
-        update(RUBRIC, "");
+        update(RUBRIC + ", 'items': {'report': {'max': 1000}, 'demo': {'max': 5, 'optional': true}}", "");
     }
 
     private void declared(String items) throws Exception {
@@ -674,7 +716,7 @@ record ProblemScenarios(FakeCourse course) {
                 course.book.ledger().counted("kv", "bo").getLast().storedAt().orElseThrow();
         Fact fact = new Fact("bo", Fact.Kind.UNMERGED_BRANCHES, new CloneFinding(kind, sources, time, "").line());
         Source source = Source.of("kv", Source.Role.COMMAND, "clones", course.zone);
-        Imports.add(course.book, new Reading(source, List.of(fact), List.of()), false);
+        Imports.add(course.book, new Reading(source, List.of(fact), List.of()));
     }
 
     private void receipt(List<String> doubts, List<String> unwritten) throws Exception {
@@ -683,25 +725,14 @@ record ProblemScenarios(FakeCourse course) {
 
     private void receipt(List<String> doubts, List<String> unwritten, List<Receipt.Copy> copies, boolean isStarter)
             throws Exception {
-        receipt(doubts, unwritten, List.of(), copies, isStarter);
-    }
-
-    private void receipt(
-            List<String> doubts,
-            List<String> unwritten,
-            List<String> notes,
-            List<Receipt.Copy> copies,
-            boolean isStarter)
-            throws Exception {
         update();
         Submission row = course.book.ledger().counted("kv", "bo").getLast().stored();
         Fact fact = new Receipt(
-                        row.digest(), "", doubts, unwritten, notes, "", UploadIdentity.UNKNOWN, copies, isStarter)
+                        row.digest(), "", doubts, unwritten, List.of(), "", UploadIdentity.UNKNOWN, copies, isStarter)
                 .fact("bo");
         Imports.add(
                 course.book,
-                new Reading(Source.of("kv", Source.Role.COMMAND, "more", course.zone), List.of(fact), List.of(row)),
-                false);
+                new Reading(Source.of("kv", Source.Role.COMMAND, "more", course.zone), List.of(fact), List.of(row)));
     }
 
     private void brokenCopy() throws Exception {

@@ -12,6 +12,7 @@ import dev.assay.grader.course.model.Decision;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -48,11 +49,24 @@ class ProblemTypeTest {
         return Term.of(Fixtures.ledger(course.store), List.of(FakeCourse.LAB));
     }
 
-    private static ProblemReason named(String name) {
-        return ProblemReason.all().stream()
+    static Stream<String> causes() {
+        return Stream.concat(
+                ProblemReason.all().stream().map(ProblemReason::name),
+                ProblemScenarios.FURTHER_CAUSES.keySet().stream().sorted());
+    }
+
+    /** Plays the scenario of a reason or further cause, and returns its reason. */
+    private ProblemReason cause(String name) throws Exception {
+        if (ProblemScenarios.FURTHER_CAUSES.containsKey(name)) {
+            scenarios.furtherCause(name);
+            return ProblemScenarios.FURTHER_CAUSES.get(name);
+        }
+        ProblemReason type = ProblemReason.all().stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow();
+        scenarios.cause(type);
+        return type;
     }
 
     private List<Problem> problems(ProblemReason type) {
@@ -88,9 +102,9 @@ class ProblemTypeTest {
     }
 
     @ParameterizedTest
-    @MethodSource("dev.assay.grader.course.calculate.ProblemReason#all")
-    void aScenarioHasItsProblemUntilThatIsAccepted(ProblemReason type) throws Exception {
-        scenarios.cause(type);
+    @MethodSource("causes")
+    void aScenarioHasItsProblemUntilThatIsAccepted(String name) throws Exception {
+        ProblemReason type = cause(name);
         List<Problem> found = problems(type);
         assertFalse(found.isEmpty(), course::warnings);
         OneStudentTest.assertEachStudentSeesTheWholeTerm(Fixtures.ledger(course.store));
@@ -112,8 +126,7 @@ class ProblemTypeTest {
     @ValueSource(
             strings = {"CHANGED_SECTION", "UNMOVED_SECTION", "SET_ON_OTHER_SCALE", "LEFTOVER_ATTEMPT", "LOWERED_GRADE"})
     void aProblemAndItsAcceptanceSurviveARename(String name) throws Exception {
-        ProblemReason type = named(name);
-        scenarios.cause(type);
+        ProblemReason type = cause(name);
         List<Problem> before = problems(type);
         course.write(
                 "course.json",
@@ -141,10 +154,12 @@ class ProblemTypeTest {
     @ParameterizedTest
     @CsvFileSource(resources = "released-acceptances.csv")
     void aReleasedAcceptanceStaysValid(String name, String evidence) throws Exception {
-        ProblemReason type = named(name);
-        scenarios.cause(type);
-        assertFalse(problems(type).isEmpty());
+        ProblemReason type = cause(name);
+        List<Problem> before = problems(type);
         course.decide(new Decision.Accept("a problem", List.of(evidence.split(" ", -1))));
-        assertEquals(List.of(), problems(type));
+        // That scenario's download also lacks a student, which is another cause.
+        int otherCauses = name.equals("WORKSHEET_MISMATCH") ? 1 : 0;
+        assertTrue(before.size() > otherCauses);
+        assertEquals(otherCauses, problems(type).size());
     }
 }

@@ -2,7 +2,6 @@ package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.calculate.Problem;
@@ -47,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class RemedyTest {
     private static final String RUBRIC = ", 'testPoints': 80, 'rubric': 'rubric.csv'";
+    private static final String REPORT = RUBRIC + ", 'items': {'Report': {'max': 20}}";
     private static final String ROSTER =
             "student,path,submitted_at/ada,a,2020-10-09 17:00/bo,b,2020-10-09 18:00/cy,c,2020-10-09 19:00";
 
@@ -115,44 +115,42 @@ class RemedyTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "student,Report,Penalty points/ada,10,3/bo,12,0/cy,9,2 | - 72 - | 87 72 47",
-                "student,Report,Late,Style errors/ada,10,3,0/bo,12,0,0/cy,9,0,2 | - 72 - | 87 72 47",
-                "student,item,points/ada,A,5/ada,B,4/ada,Total,9/bo,A,4/bo,B,3/bo,Total,1/cy,A,3/cy,B,1/cy,Total,4 | 89 - 44 | 89 67 44",
-                "student,points,bonus/ada,10,2/bo,12,/cy,9, | - 72 49 | 92 72 49",
-                "student,Max heap,Report/ada,5,10/bo,4,8/cy,3,6 | - - - | 95 72 49",
-                "student,Max heap,Prime number,Report/ada,5,1,10/bo,5,1,8/cy,5,1,6 | - - - | 96 74 52",
-                "student,A,B,Punkte/ada,5,4,9/bo,4,3,7/cy,3,1,4 | - - - | 89 67 44",
-                "student,A,B,Total/ada,5,4,9/bo,4,3,1/cy,3,1,4 | 89 - 44 | 89 67 44",
-                "student,A,B,Punkte/ada,5,4,9/bo,4,3,8/cy,3,1,4 | - - - | 89 67 44",
-                "student,A,B,Overall/ada,5,4,10/bo,4,3,8/cy,3,1,5 | - - - | 89 67 44",
-                "student,A,Penalty,Net/ada,5,1,4/bo,4,1,3/cy,3,0,3 | - - - | 84 63 43",
-                "student,item,points/ada,A,5/ada,Overall,5/bo,A,4/bo,Overall,3/cy,A,3/cy,Overall,3 | 85 - 43 | 85 64 43",
-                "Student,Report,Penalty/Student,20,5/ada,12,3/bo,10,2/cy,7,0 | - - 47 | 89 68 47",
-                "Student,Report (20),Style (-5)/ada,12,3/bo,10,2/cy,7,0 | - - 47 | 89 68 47",
-                "Student,Report,Style/Student,20,-5/ada,12,3/bo,10,2/cy,7,0 | - - 47 | 89 68 47",
-                "Student,Report,Penalty/Student,(20 pts),max. 5/ada,12,3/bo,10,2/cy,7,0 | - - 47 | 89 68 47",
-                "Student,A,B,Total/Student,15,5,20/ada,12,3,15/bo,10,2,12/cy,7,0,7 | 95 72 47 | 95 72 47",
-                ",Report,Penalty/Student,20,5/ada,12,3/bo,10,2/cy,7,0 | - - 47 | 89 68 47",
-                "Student,Report,Deductions,/Student,Report,Style,Naming/ada,12,3,0/bo,10,0,2/cy,7,0,0 | - - 47 | 89 68 47",
-                "Lab 1,Report,Late,,/Student,Report,Demo,Talk,Comments/ada,12,3,0,x/bo,10,0,2,x/cy,7,0,0,x | - - 47 | 89 68 47",
-                "Max,20,20/Student,1,2/ada,12,3/bo,10,2/cy,7,0 | 95 72 47 | 95 72 47",
-                "Student,Score,/Student,1,2/ada,12,3/bo,10,2/cy,7,0 | 95 72 47 | 95 72 47",
-                "Student,Questions,/Student,1,2/ada,12,3/bo,10,2/cy,7,0 | 95 72 47 | 95 72 47",
-                "student,report,reason,Remarks,Seen/ada,12,x,see line 3,2020-10-12/bo,10,x,,/cy,7,x,ok, | 92 70 47 | 92 70 47",
-                "student,Score,Marker/ada,12,Kim/bo,10,Kim/cy,7,Lee | 92 70 47 | 92 70 47",
-                "student,A,B,C/ada,5,5,10/bo,5,5,10/cy,3,1,2 | 100 80 46 | 100 80 46",
-                "student,A,Student ID,Max points,Total/ada,5,17,20,5/bo,4,18,20,4/cy,-3,19,20,-3 | 85 64 37 | 85 64 37",
-                "student,Report/ada,13.3333333333/bo,12.125/cy,9 | 93.33 72.13 49 | 93.33 72.13 49",
+                "student,Report,Penalty points/ada,10,3/bo,12,0/cy,9,2 | 87 72 47",
+                "student,Report,Late,Style errors/ada,10,3,0/bo,12,0,0/cy,9,0,2 | 87 72 47",
+                "student,item,points/ada,A,5/ada,B,4/ada,Total,9/bo,A,4/bo,B,3/bo,Total,1/cy,A,3/cy,B,1/cy,Total,4 | 89 67 44",
+                "student,points,bonus/ada,10,2/bo,12,/cy,9, | 92 72 49",
+                "student,Max heap,Report/ada,5,10/bo,4,8/cy,3,6 | 95 72 49",
+                "student,Max heap,Prime number,Report/ada,5,1,10/bo,5,1,8/cy,5,1,6 | 96 74 52",
+                "student,A,B,Punkte/ada,5,4,9/bo,4,3,7/cy,3,1,4 | 89 67 44",
+                "student,A,B,Total/ada,5,4,9/bo,4,3,1/cy,3,1,4 | 89 67 44",
+                "student,A,B,Punkte/ada,5,4,9/bo,4,3,8/cy,3,1,4 | 89 67 44",
+                "student,A,B,Overall/ada,5,4,10/bo,4,3,8/cy,3,1,5 | 89 67 44",
+                "student,A,Penalty,Net/ada,5,1,4/bo,4,1,3/cy,3,0,3 | 84 63 43",
+                "student,item,points/ada,A,5/ada,Overall,5/bo,A,4/bo,Overall,3/cy,A,3/cy,Overall,3 | 85 64 43",
+                "Student,Report,Penalty/Student,20,5/ada,12,3/bo,10,2/cy,7,0 | 89 68 47",
+                "Student,Report (20),Style (-5)/ada,12,3/bo,10,2/cy,7,0 | 89 68 47",
+                "Student,Report,Style/Student,20,-5/ada,12,3/bo,10,2/cy,7,0 | 89 68 47",
+                "Student,Report,Penalty/Student,(20 pts),max. 5/ada,12,3/bo,10,2/cy,7,0 | 89 68 47",
+                "Student,A,B,Total/Student,15,5,20/ada,12,3,15/bo,10,2,12/cy,7,0,7 | 95 72 47",
+                ",Report,Penalty/Student,20,5/ada,12,3/bo,10,2/cy,7,0 | 89 68 47",
+                "Student,Report,Deductions,/Student,Report,Style,Naming/ada,12,3,0/bo,10,0,2/cy,7,0,0 | 89 68 47",
+                "Lab 1,Report,Late,,/Student,Report,Demo,Talk,Comments/ada,12,3,0,x/bo,10,0,2,x/cy,7,0,0,x | 89 68 47",
+                "Max,20,20/Student,1,2/ada,12,3/bo,10,2/cy,7,0 | 95 72 47",
+                "Student,Score,/Student,1,2/ada,12,3/bo,10,2/cy,7,0 | 95 72 47",
+                "Student,Questions,/Student,1,2/ada,12,3/bo,10,2/cy,7,0 | 95 72 47",
+                "student,report,reason,Remarks,Seen/ada,12,x,see line 3,2020-10-12/bo,10,x,,/cy,7,x,ok, | 92 70 47",
+                "student,Score,Marker/ada,12,Kim/bo,10,Kim/cy,7,Lee | 92 70 47",
+                "student,A,B,C/ada,5,5,10/bo,5,5,10/cy,3,1,2 | 100 80 46",
+                "student,A,Student ID,Max points,Total/ada,5,17,20,5/bo,4,18,20,4/cy,-3,19,20,-3 | 85 64 37",
+                "student,Report/ada,13.3333333333/bo,12.125/cy,9 | 93.33 72.13 49",
                 "Name,SID,Student,Total Score,Max Points,Status,Submission ID,Submission Time,Lateness (H:M:S),View Count,1: Report (20.0 pts)"
                         + "/A,ada,ada,15,20,Graded,9001,2020-10-09,00:00:00,2,15/B,bo,bo,12,20,Graded,9002,2020-10-09,00:00:00,4,12"
-                        + "/C,cy,cy,9,20,Graded,9003,2020-10-09,00:00:00,0,9 | 95 72 49 | 95 72 49"
+                        + "/C,cy,cy,9,20,Graded,9003,2020-10-09,00:00:00,0,9 | 95 72 49"
             })
-    void theProposedDeclarationSettlesEveryDoubtAboutColumns(String rubric, String before, String after)
-            throws Exception {
+    void nothingCountsUntilTheProposedDeclarationIsPasted(String rubric, String after) throws Exception {
         write("rubric.csv", rubric);
         update(RUBRIC, "");
-        assertEquals(before, exported("kv"), course.warnings());
-        assertTrue(course.warnings().contains("assumes this formula"), course.warnings());
+        assertEquals("- - -", exported("kv"), course.warnings());
         update(RUBRIC + proposal(course.warnings()), "");
         assertExported(after);
         assertEquals("", course.warnings());
@@ -165,7 +163,7 @@ class RemedyTest {
                 "student,report,style/ada,10,/bo,11,-2/cy,9,2 | 90 - 47 | OUT_OF_RANGE",
                 "student,report,bonus/ada,10,/bo,10,1/cy,9, | 90 - 49 | DOUBTFUL_ITEM",
                 "student,item,points/ada,report,10/bo,report,5/bo,reprot,1/cy,report,9 | 90 - 49 | DOUBTFUL_ITEM",
-                "student,item,points/ada,report,10/bo,style,1/cy,report,9 | 90 - 49 | ITEM_MISSING",
+                "student,item,points/ada,report,10/bo,style,1/cy,report,9 | 90 - 49 | UNMARKED",
                 "student,report,demo/ada,10,/bo,10,80%/cy,9, | 90 - 49 | DOUBTFUL_ITEM",
                 "student,report,Style ded./ada,10,/bo,10,2 pts/cy,9, | 90 - 49 | DOUBTFUL_ITEM",
                 "student,item,points/ada,report,10/bo,report,5/cy,report,9/visitor,style,3 | 90 65 49 | UNKNOWN_RECIPIENT",
@@ -193,38 +191,25 @@ class RemedyTest {
             value = {
                 "student,item,points/ada,report,12/,demo,5/bo,report,10/,demo,4/cy,report,7/,demo,0 | - - - | UNKNOWN_RECIPIENT",
                 "student,item,points/ada,report,12/ada,demo,1/bo,demo,1/bo,report,10/-,demo,4/cy,report,7/cy,demo,0 | 93 - 47 | UNKNOWN_RECIPIENT",
-                "student,Report,Style/,points,deduction/ada,12,3/bo,10,2/cy,7,0 | - - - | INVALID_POINTS",
-                "student,item,points/ada,Penalty,0/bo,,2/cy,,3 | 80 - - | INVALID_POINTS",
-                "student,Report,Style/ada,12,3/bo,10,2/cy,7,0/Out of,20,-5 | - - - | INVALID_POINTS",
+                "student,item,points/ada,report,0/bo,report,1/bo,,2/cy,report,1 | 80 - 41 | DOUBTFUL_ITEM",
                 "student,report,demo/ada,12,A/bo,10,B+/cy,7,C | - - - | INVALID_POINTS",
                 "student,report,demo/ada,12,#REF!/bo,10,good/cy,7,good | - - - | INVALID_POINTS",
-                "student,report,demo/ada,12,/bo,10,/cy,7, | - - - | EMPTY_RUBRIC_CELL",
-                "student,item,points/ada,Report,15/bo,Report,8/bo,Report (20),9/cy,Report,9 | 95 - 49 | ITEM_SPELLED_TWICE",
-                "student,item,points/ada,Q 1,15/bo,Q 1,8/bo,q1 points,9/cy,Q 1,9 | 95 - 49 | ITEM_SPELLED_TWICE",
-                "student,item,points/ada,Report,15/bo,Report,8/bo,Reports,9/cy,Report,9 | 95 - 49 | ITEM_SPELLED_TWICE"
+                "student,report,demo,Total/ada,5,4,9/bo,4,3,1/cy,3,1,4 | 89 - 44 | DOUBTFUL_ITEM",
+                "student,item,points/ada,Report,15/bo,Report,8/bo,Report (20),9/cy,Report,9 | 95 - 49 | DOUBTFUL_ITEM"
             })
-    void aDoubtInAnUndeclaredRubricWithholdsTheGrade(String rubric, String grades, ProblemType problem)
-            throws Exception {
+    void anUnclearRowWithholdsTheGrade(String rubric, String grades, ProblemType problem) throws Exception {
         write("rubric.csv", rubric);
-        update(RUBRIC, "");
+        update(RUBRIC + ", 'items': {'report': {'max': 15}, 'demo': {'max': 5, 'optional': true}}", "");
         assertExported(grades, problem);
-        write("rubric.csv", "student,Part (1),Part (2),1.1,11/ada,1,2,3,9/bo,1,2,3,9/cy,1,2,3,9");
-        course.update();
-        assertExported("95 75 55");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", ", 'items': {}", ", 'items': ['Report', 'Penalty']"})
-    void aCourseCanRequireADeclaration(String items) throws Exception {
-        Path file = write("rubric.csv", "student,Report,Penalty/ada,12,0/bo,10,-2/cy,7,0");
+    void onlyItemsWithTheirRangesAreADeclaration(String items) throws Exception {
+        courseFields = "'requireDeclaredRubrics': false,";
+        write("rubric.csv", "student,Report,Penalty/ada,12,0/bo,10,-2/cy,7,0");
         update(RUBRIC + items, "");
-        assertExported("92 68 47");
-        courseFields = "'requireDeclaredRubrics': true,";
-        update(RUBRIC + items, "");
-        assertExported("- - -", ProblemType.UNDECLARED_RUBRIC);
-        String message = assertThrows(UnusableDataException.class, () -> course.importPoints(file))
-                .getMessage();
-        assertTrue(message.contains("requires a declared rubric"), message);
+        assertEquals("- - -", exported("kv"));
         update(RUBRIC + proposal(course.warnings()), "");
         assertExported("92 68 47");
         update("", "");
@@ -235,9 +220,9 @@ class RemedyTest {
     @ValueSource(strings = {"0", "left", ""})
     void aRowForAStudentWhoLeftBeforeTheFirstClassListBlocksNobody(String points) throws Exception {
         write("rubric.csv", "student,Report/ada,15/bo,12/cy,9/ED," + points);
-        update(RUBRIC, "'ed': {'dropped': 'Left.'}");
+        update(REPORT, "'ed': {'dropped': 'Left.'}");
         assertExported("95 72 49");
-        update(RUBRIC, "'ed': {'dropped': 'Left.'}, 'cyy': {'dropped': 'Left.'}");
+        update(REPORT, "'ed': {'dropped': 'Left.'}, 'cyy': {'dropped': 'Left.'}");
         assertExported("- - -", ProblemType.UNKNOWN_STUDENT);
     }
 
@@ -279,60 +264,12 @@ class RemedyTest {
                         .toList());
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "Points possible,20,-5",
-                ",20,-5",
-                "Max,20,-5",
-                "Weight,1,-1",
-                "Weight,1,2",
-                ",0.5,0.5",
-                ",points,deduction",
-                "Max,20,5/Weight,2,1"
-            })
-    void aSecondHeaderRowWithADeductionOrAWeightWithholdsAllGrades(String row) throws Exception {
-        write("rubric.csv", "student,Report,Style/" + row + "/ada,12,3/bo,10,2/cy,7,1");
-        update(RUBRIC, "");
-        assertExported("- - -", ProblemType.INVALID_POINTS);
-        write("rubric.csv", "student,Report,Style/Points possible,20,5/ada,12,3/bo,10,2/cy,7,1");
-        course.update();
-        assertExported("95 72 48");
-    }
-
     @Test
     void aSecondHeaderWithOtherColumnsIsRefused() throws Exception {
-        update("", "");
-        Path file = write("points.csv", "student,report,demo/ada,1,2/student,demo,report/bo,2,1");
-        String message = assertThrows(UnusableDataException.class, () -> course.importPoints(file))
-                .getMessage();
-        assertTrue(message.contains("row 3 is a second header"), message);
-    }
-
-    @Test
-    void aListedItemThatStudentsLackWithholdsTheirGrades() throws Exception {
-        String rows = "student,item,points/ada,report,10/ada,demo,8/bo,report,9/cy,report,7/cy,style,-1";
-        write("rubric.csv", rows);
-        update(RUBRIC + ", 'items': ['report', 'demo', 'style']", "");
-        assertExported("98 - -", ProblemType.ITEM_MISSING);
-        write("rubric.csv", rows + "/bo,demo,1/cy,demo,0");
-        course.update();
-        assertExported("98 70 46");
-    }
-
-    @Test
-    void classPointsRefusesDoubtfulColumnsUntilTheyAreDeclared() throws Exception {
-        update("", "");
-        Path file = write("points.csv", "student,Max heap,Penalty points,Report/cy,5,3,10");
-        String message = assertThrows(UnusableDataException.class, () -> course.importPoints(file))
-                .getMessage();
-        assertExported("100 75 50");
-        update(
-                ", 'items': {'Max heap': {'max': 5, 'optional': true}, 'Penalty points': {'max': 5, 'deduction': true, 'optional': true}, 'Report': {'max': 10, 'optional': true}}",
-                "");
-        course.importPoints(file);
-        assertExported("100 75 62");
-        assertTrue(proposal(message).contains("\"Penalty points\": {\"max\": 3, \"deduction\": true"), message);
+        write("rubric.csv", "student,report,demo/ada,1,2/student,demo,report/bo,2,1");
+        update(RUBRIC + ", 'items': {'report': {'max': 10}, 'demo': {'max': 10}}", "");
+        assertEquals("- - -", exported("kv"));
+        assertTrue(course.warnings().contains("row 3 is a second header"), course.warnings());
     }
 
     @ParameterizedTest
@@ -340,7 +277,11 @@ class RemedyTest {
     void aRubricCountsInOneLab(String file) throws Exception {
         write("rubric.csv", "student,Report/ada,15/bo,12/cy,9");
         write(file, "student,Report/ada,15/bo,12/cy,9");
-        update(RUBRIC + "}, 'two': {'submissions': 'roster.csv', 'testPoints': 80, 'rubric': '" + file + "'", "");
+        update(
+                REPORT
+                        + "}, 'two': {'submissions': 'roster.csv', 'testPoints': 80, 'items': {'Report': {'max': 20}}, 'rubric': '"
+                        + file + "'",
+                "");
         assertExported("95 72 49", ProblemType.REUSED_RUBRIC);
         assertEquals("- - -", exported("two"));
         for (String name : List.of("rubric.csv", file)) {
@@ -353,9 +294,8 @@ class RemedyTest {
 
     @Test
     void theColumnsOfMarkedAnswersAreNoItems() throws Exception {
-        update("", "");
-        course.importPoints(write(
-                "answers.csv", "student,item,points,reason,response 1,expected 1,correct 1/cy,questions,5,x,7,7,1"));
+        write("answers.csv", "student,item,points,reason,response 1,expected 1,correct 1/cy,questions,5,x,7,7,1");
+        update(", 'rubric': 'answers.csv', 'items': {'questions': {'max': 5, 'optional': true}}", "");
         assertExported("100 75 55");
     }
 
@@ -374,7 +314,7 @@ class RemedyTest {
     void anOlderCopyStaysAProblemUntilWhatItRevertedIsBack() throws Exception {
         String old = "student,Report/ada,15/bo,8/cy,9";
         write("rubric.csv", old);
-        update(RUBRIC, "");
+        update(REPORT, "");
         write("rubric.csv", old.replace("bo,8", "bo,12"));
         course.update();
         Files.setLastModifiedTime(write("rubric.csv", old), FileTime.fromMillis(0));
@@ -393,7 +333,7 @@ class RemedyTest {
     void aSectionIsNoTeamAndItsMembersSeeOnlyTheirOwnWork() throws Exception {
         write("roster.csv", ROSTER.replace("student,", "group,student,").replace("/", "/Monday,"));
         update("", "");
-        assertExported("- - -", ProblemType.IMPLAUSIBLE_TEAM);
+        assertExported("- - -", ProblemType.DOUBTFUL_GROUP);
         assertEquals(
                 List.of(100_00, 75_00, 50_00),
                 course.term().releasedMarks("kv").stream()
@@ -501,6 +441,10 @@ class RemedyTest {
                 cells,
                 Policy.LENIENT);
         cells.save(course.book.history());
+        if (filled.column().isEmpty()) {
+            // Canvas leaves an assignment alone if the file has no column for it.
+            return List.of(before).toString();
+        }
         return new String(filled.file(), StandardCharsets.UTF_8)
                 .lines()
                 .skip(1)

@@ -52,7 +52,7 @@ class SkeletonChangeTest {
         GradingSettings.recordSkeleton(course.book, "kv", "second");
         assertBlocking(ProblemType.CHANGED_LAB);
         regrade("ada", "second");
-        assertBlocking(ProblemType.MIXED_VERSIONS);
+        assertBlocking(ProblemType.CHANGED_LAB);
         regrade("bo", "second");
         assertBlocking();
     }

@@ -9,8 +9,8 @@ import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.model.Decision;
-import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.Waiver;
 import dev.assay.grader.course.update.EarlierScores;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,7 +89,7 @@ class StandardRuntimeProblemsTest {
                 fall.studentId(), fall.description().replace("-> 80", "-> 20"), fall.evidence(), fall.labs());
 
         assertNotEquals(
-                seen.id(), new Problem(seen.type(), seen.labId(), List.of(larger), seen.students(), false).id());
+                seen.id(), new Problem(seen.type(), seen.labId(), List.of(larger), seen.students(), false, false).id());
     }
 
     @Test
@@ -272,7 +272,7 @@ class StandardRuntimeProblemsTest {
     void theUpgradeWithholdsNoGradeForAForbiddenCallInASpareCopy() throws Exception {
         scenarios.spareCopyInStandardRuntime(List.of(PASSES, PASSES, FAILS), List.of(PASSES, PASSES, "FORBIDDEN"));
 
-        course.store.history().record("", Setting.LAST_RUN_OF_SCHEMA_10, "1000");
+        course.store.history().record("", Waiver.CHECKS_OF_SOURCES.setting(), "1 2 3");
 
         assertEquals(List.of(), cases(DoubtReason.DOUBTFUL_COPY));
     }

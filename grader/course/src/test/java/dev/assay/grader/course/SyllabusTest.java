@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.convert.Conversion;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Policy;
@@ -15,7 +16,6 @@ import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Share;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.StoredScore;
-import dev.assay.grader.course.update.UpdateReport;
 import dev.assay.grader.course.write.CanvasColumn;
 import dev.assay.grader.course.write.MarkTable;
 import java.math.BigDecimal;
@@ -23,6 +23,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -290,7 +292,7 @@ class SyllabusTest {
     }
 
     @Test
-    void theFirstUpdateAfterAnUpgradeListsGradesThatFreeDaysChange() throws Exception {
+    void theConversionListsGradesThatFreeDaysChange() throws Exception {
         threeDaysLateAndThenOne();
         var reported = new HashMap<>(course.store.reportedGrades().read());
         Map.of("kv", "3 days, 2 free", "next", "1 day, 0 free").forEach((lab, late) -> {
@@ -301,10 +303,14 @@ class SyllabusTest {
         });
         course.store.reportedGrades().write(reported);
         List<String> notes = new ArrayList<>();
-        new UpdateReport(course.book, List.of()).printNotes(false, notes::add);
-        new UpdateReport(course.book, List.of()).printNotes(false, notes::add);
-        assertEquals(1, notes.size(), notes::toString);
-        assertTrue(notes.getFirst().endsWith("again: ada in next (0 -> 100)"), notes::toString);
+        try (Connection connection = course.store.source().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("update assay_store set version = 12");
+        }
+        Conversion.open(course.place, true, notes::add).close();
+        Conversion.open(course.place, true, notes::add).close();
+        assertEquals(2, notes.size(), notes::toString);
+        assertTrue(notes.getLast().endsWith("again: ada in next (0 -> 100)"), notes::toString);
     }
 
     @Test

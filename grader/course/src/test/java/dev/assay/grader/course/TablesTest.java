@@ -1,6 +1,7 @@
 package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.model.StoredScore;
@@ -78,7 +79,7 @@ class TablesTest {
         assertEquals(
                 "ada=95 bo=92 cy=46",
                 exported("'submissions': 'book.xlsx', 'testPoints': 80, 'rubric': 'book.xlsx#Rubric',"
-                        + " 'items': ['Report', 'Style']"),
+                        + " 'items': {'Report': {'max': 20}, 'Style': {'min': -5, 'max': 20}}"),
                 course::warnings);
     }
 
@@ -117,6 +118,16 @@ class TablesTest {
         roster("bo,in/bo,2026-10-09 18:00");
         assertEquals(ALL, exported(ROSTER));
         assertEquals("", course.warnings());
+    }
+
+    @Test
+    void strayQuotesAroundManyRowsAreRefused() throws Exception {
+        String rows = "s1,Name Number,s1@example.edu\n".repeat(20_000);
+        Path file =
+                course.write("big.csv", "student,name,email\na,\",a@example.edu\n" + rows + "z,Zed 5\",z@example.edu");
+        String message = assertThrows(UnusableDataException.class, () -> DelimitedTable.read(file))
+                .getMessage();
+        assertTrue(message.contains("line 2: a quoted cell seems to contain the rows below it"), message);
     }
 
     @Test

@@ -8,8 +8,6 @@ import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.model.Similarity;
-import dev.assay.grader.course.model.Submission;
-import dev.assay.grader.course.update.RosterChanges;
 import dev.assay.grader.input.intake.Intake;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +18,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -45,30 +44,25 @@ class UndoTest {
         return course;
     }
 
-    private static RosterChanges grade(FakeCourse course, String name, String rows) throws Exception {
+    private static long grade(FakeCourse course, String name, String rows) throws Exception {
         course.write(name, ROSTER + rows);
         return course.grade(name);
     }
 
     @ParameterizedTest
     @MethodSource("dev.assay.grader.course.store.ClassStoreTest#places")
-    @DisplayName("in a roster's time or path is corrected by grading the corrected roster")
-    void correctedRoster(String place) throws Exception {
+    @DisplayName("in a stored time or path stays corrected until the correcting run is withdrawn")
+    void correctedRows(String place) throws Exception {
         try (FakeCourse course = open(place)) {
             String wrong = "ty,,,full,2026-09-12T10:00:00+02:00\nann,,,full,\nbo,,,partial,\n";
             grade(course, "roster.csv", wrong);
-            RosterChanges second =
+            course.zone = Optional.of(ZoneId.of("Europe/Berlin"));
+            long second =
                     grade(course, "roster.csv", "ty,,,full,2026-10-12T10:00:00+02:00\nann,,,partial,\nbo,,,full,\n");
             assertEquals("{ann=62, bo=100, ty=70}", course.grades());
-            assertEquals(3, second.replaced().size());
 
-            course.decide(new Decision.WithdrawRun(second.number()));
+            course.decide(new Decision.WithdrawRun(second));
             assertEquals("{ann=100, bo=62, ty=100}", course.grades());
-
-            RosterChanges third = grade(course, "roster.csv", "ann,,,full,\nbo,,,partial,\n");
-            assertEquals(
-                    List.of("ty"),
-                    third.absent().stream().map(Submission::account).toList());
         }
     }
 
@@ -79,7 +73,7 @@ class UndoTest {
         try (FakeCourse course = open(place)) {
             grade(course, "right.csv", "ann,Ann Lee,,partial,\n");
             grade(course, "wrong.csv", "ann,Somebody Else,,full,\nbo,,,full,\n");
-            long run = course.grade("wrong.csv").number();
+            long run = course.grade("wrong.csv");
             long action = course.decide(new Decision.WithdrawRun(run));
             assertEquals("{ann=62}", course.grades());
             assertEquals("Ann Lee", course.person("ann").student().name());
@@ -145,8 +139,7 @@ class UndoTest {
     void erase(String place) throws Exception {
         try (FakeCourse course = open(place)) {
             course.write("own/src/main/java/kv/Solution.java", "package kv; class Solution {} // worth 41");
-            long wrong = grade(course, "wrong.csv", "zq-old,Zelda Quist,zelda@example.org,own,\n")
-                    .number();
+            long wrong = grade(course, "wrong.csv", "zq-old,Zelda Quist,zelda@example.org,own,\n");
             course.decide(new Decision.WithdrawRun(wrong));
             course.write(
                     "roster.csv",

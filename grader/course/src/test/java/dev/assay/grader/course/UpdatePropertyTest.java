@@ -10,7 +10,6 @@ import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.GradeKey;
-import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.update.EarlierScores;
 import dev.assay.grader.course.update.UpdateReport;
@@ -292,7 +291,6 @@ class UpdatePropertyTest {
         try (Connection connection = course.store.source().getConnection();
                 Statement statement = connection.createStatement()) {
             statement.execute("update assay_store set version = 9");
-            statement.execute("delete from setting where name = '" + Setting.LAST_RUN_OF_SCHEMA_9 + "'");
         }
         course.close();
         course = new FakeCourse(course.folder);
@@ -304,7 +302,7 @@ class UpdatePropertyTest {
                 attempt().digest(), new GradeInputs("lab", "0.2." + fix, "25", Optional.empty(), Optional.empty()));
         course.store.keep(key, FakeCourse.score(points), new StoredGrade.Cost(1, 1), Map.of());
         course.store.recount("kv", attempt().stored().account(), key, FakeCourse.score(points));
-        report.printChanges(false, _ -> {});
+        report.printChanges(false, _ -> true, _ -> {});
     }
 
     private void act(ModelTerm model, Random random, Path elsewhere) throws Exception {

@@ -101,7 +101,7 @@ class UpdateReportTest {
             course.store.recount("kv", one.stored().account(), key, FakeCourse.score(80));
         }
         List<String> lines = new ArrayList<>();
-        report.printChanges(false, lines::add);
+        report.printChanges(false, _ -> true, lines::add);
         assertEquals(
                 List.of(
                         "kv: 6 grades rise by 20.",

@@ -49,7 +49,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UpdateTest {
     private static final String ROSTER = "student,path,submitted_at\n";
     private static final String RUBRIC = "student,item,points,reason\n";
-    private static final String WITH_RUBRIC = ", 'testPoints': 80, 'rubric': 'rubric.csv'";
+    private static final String WITH_RUBRIC = ", 'testPoints': 80, 'rubric': 'rubric.csv'"
+            + ", 'items': {'report': {'max': 1000}, 'demo': {'max': 5, 'optional': true},"
+            + " 'style': {'max': 5, 'deduction': true, 'optional': true}}";
 
     @TempDir
     private Path folder;
@@ -100,9 +102,9 @@ class UpdateTest {
 
     @Test
     void anEditedRubricReplacesItsRows() throws Exception {
-        course.write("rubric.csv", RUBRIC + "ada,reprot,18,Clear.\n");
+        course.write("rubric.csv", RUBRIC + "ada,report,18,Clear.\n");
         update(WITH_RUBRIC, "");
-        assertExported("98 -", ProblemType.NO_RUBRIC_POINTS);
+        assertExported("98 -", ProblemType.UNMARKED);
         course.write("rubric.csv", RUBRIC + "ada,report,18,Clear.\nbo,report,5,Short.\n");
         assertEquals(List.of("kv  bo  48 -> 53  points for report: 5 (rubric.csv, row 3)"), course.update());
         assertExported("98 53");
@@ -116,7 +118,7 @@ class UpdateTest {
             delimiter = '|',
             value = {
                 "ada,report,175,x | - 53 | ABOVE_MAXIMUM",
-                "ada,report,TBD,x | - 53 | EMPTY_RUBRIC_CELL",
+                "ada,report,TBD,x | - 53 | UNMARKED",
                 "ada,report,1,x/ada@example.org,Report,2,x | - 53 | POINTS_TWICE",
                 "ada,report,1,x/adda,demo,2,x | - 53 | UNKNOWN_RECIPIENT"
             })
@@ -163,10 +165,10 @@ class UpdateTest {
         course.write("a.csv", "student,group\nada,Group 1\n");
         course.write("b.csv", "student,group\nbo,Group 1\n");
         update(", 'groups': ['a.csv', 'b.csv']", "");
-        assertExported("- -", ProblemType.SPLIT_GROUP);
+        assertExported("- -", ProblemType.UNCLEAR_GROUP);
         course.write("a.csv", "student,group\nada,red\nbo,red\nbo,blue\n");
         update(", 'groups': 'a.csv'", "");
-        assertExported("- -", ProblemType.TWO_GROUPS);
+        assertExported("- -", ProblemType.UNCLEAR_GROUP);
         course.write("a.csv", "student,group\nada,n/a\nbo,n/a\n");
         course.update();
         assertExported("100 60");
@@ -197,7 +199,7 @@ class UpdateTest {
                 Optional.empty(),
                 Optional.empty(),
                 false));
-        assertExported("- -", DoubtReason.UNUSED_CORRECTION);
+        assertExported("- -", DoubtReason.OUTDATED_CORRECTION);
         update("", "'ada': {'grade': {'kv': {'points': 0, 'reason': 'Copied.'}}}");
         assertExported("0 -");
     }
@@ -321,16 +323,18 @@ class UpdateTest {
     }
 
     @Test
-    void importsFromTheCommandLineReportWhatTheyLeaveBehind() throws Exception {
+    void pointsThatWereStoredWithoutARubricCountUntilTheyAreUndone() throws Exception {
         course.zone = Optional.of(ZoneId.of(zone));
         course.policy = Policy.LENIENT;
         course.importGroups(course.write("groups.csv", "student,group\nada,red\nbo,red\n"), "kv");
         course.grade("roster.csv");
-        course.importPoints(course.write("own.csv", RUBRIC + "ada,demo,-9,Absent.\n"));
-        course.importPoints(course.write("teams.csv", RUBRIC + "red,demo,-1,Slow.\n"));
+        long own = course.award("own.csv", "ada", "demo", -9_00, "Absent.");
+        course.award("teams.csv", "red", "demo", -1_00, "Slow.");
         assertExported("91 99");
-        course.importPoints(course.write("own.csv", RUBRIC + "ada,talk,-9,Absent.\n"));
+        course.book.history().record("", "left over " + own, "true");
         assertExported("- 99", ProblemType.LEFTOVER_POINTS);
+        course.decide(new Decision.Undo(own));
+        assertExported("99 99");
     }
 
     @Test
@@ -441,13 +445,6 @@ class UpdateTest {
     }
 
     @Test
-    void aMisspelledItemBesideTheRightOneIsReported() throws Exception {
-        course.write("rubric.csv", RUBRIC + "ada,report,5,x\nbo,report,5,x\nbo,reprot,3,x\n");
-        update(WITH_RUBRIC, "");
-        assertTrue(course.warnings().contains("bo [report and reprot]"), course.warnings());
-    }
-
-    @Test
     void aStudentWhoLeavesAGradescopeGroupLosesItsSubmission() throws Exception {
         submissions = "export";
         course.project("export/submission_1", 100);
@@ -491,42 +488,6 @@ class UpdateTest {
     }
 
     @Test
-    void ignoredColumnsAreNamedAndItemsChooseThem() throws Exception {
-        course.write("rubric.csv", "student,Report,Max flow,Comments,Year\nada,1,4,2,3\nbo,2,0,1,2\n");
-        update(WITH_RUBRIC, "");
-        assertTrue(course.warnings().contains("Max flow in rubric.csv has numbers"), course.warnings());
-        assertExported("- -", ProblemType.DOUBTFUL_ITEM);
-        update(WITH_RUBRIC + ", 'items': ['Report', 'Max flow', 'Comments']", "");
-        assertExported("87 51");
-        assertEquals("", course.warnings());
-        update(WITH_RUBRIC + ", 'items': ['Report', 'Max flwo']", "");
-        assertExported("- -", ProblemType.UNREAD_RUBRIC);
-    }
-
-    @Test
-    void aDeductionNeverAddsPoints() throws Exception {
-        course.write("rubric.csv", "student,Report,Deduction\nada,5,1\nbo,5,0\n");
-        update(WITH_RUBRIC, "");
-        assertTrue(course.warnings().contains("negative number"), course.warnings());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"Out of", "Points possible", "report max"})
-    void aMaximumIsNoRubricItem(String title) throws Exception {
-        course.write("rubric.csv", "student,Report (5 max)," + title + "\nada,3,5\nbo,4,5\n");
-        update(WITH_RUBRIC, "");
-        assertExported("83 52");
-    }
-
-    @Test
-    void aMaximumUnderAnUnknownTitleIsNoted() throws Exception {
-        course.write("class.csv", "student\nada\nbo\ns3\ns4\ns5\n");
-        course.write("rubric.csv", "student,rapport,sur\nada,3,5\nbo,4,5\ns3,1,5\ns4,1,5\ns5,1,5\n");
-        update(WITH_RUBRIC, "");
-        assertTrue(course.warnings().contains("only a maximum: sur"), course.warnings());
-    }
-
-    @Test
     void rubricPointsAloneAreWithheldAfterAWithdrawnRun() throws Exception {
         course.write("rubric.csv", "student,report\nada,3\nbo,4\n");
         update(WITH_RUBRIC, "");
@@ -543,7 +504,7 @@ class UpdateTest {
     @Test
     void aListedItemWithTwoColumnsIsAProblem() throws Exception {
         course.write("rubric.csv", "student,Report,Report\nada,1,4\nbo,2,3\n");
-        update(WITH_RUBRIC + ", 'items': ['Report']", "");
+        update(WITH_RUBRIC, "");
         assertExported("- -", ProblemType.POINTS_TWICE);
     }
 }

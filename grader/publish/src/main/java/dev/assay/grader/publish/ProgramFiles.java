@@ -1,8 +1,10 @@
 package dev.assay.grader.publish;
 
+import dev.assay.grader.authoring.importer.review.UndeclaredTests;
 import dev.assay.grader.input.io.Bundle;
 import dev.assay.grader.input.io.JarHashes;
 import dev.assay.grader.input.io.Sha256;
+import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.junit.TestLibraries;
 import dev.assay.grader.input.lab.Capability;
 import dev.assay.grader.input.lab.Installation;
@@ -18,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -46,6 +49,10 @@ public record ProgramFiles(Bundle bundle, String prefix) {
             List.of("commons-compress", "commons-io", "commons-lang3", "java-diff-utils", "xz");
 
     private static final List<String> FOR_GOALS = List.of("org.jacoco.core", "asm", "asm-commons", "asm-tree");
+
+    /** Javalin and Nimbus, with the libraries that only they need. */
+    private static final Pattern SERVES = Pattern.compile("(javalin|jetty|jakarta\\.servlet|kotlin|oauth2|nimbus"
+            + "|content-type|lang-tag|json-smart|accessors-smart|jcip)-.*");
 
     /** Adds the jars of the grader and of the child, and who has written those that are not ours. */
     public void addJars(Installation installation) throws IOException {
@@ -99,9 +106,18 @@ public record ProgramFiles(Bundle bundle, String prefix) {
 
     /** Adds every jar of the program, those that publish and that grade a class included. */
     public void addAllJars(Installation installation) throws IOException {
+        addWholeProgram(installation, installation.lib());
+    }
+
+    /** The same without the libraries of {@code assay serve}, for a platform that runs the class commands. */
+    public void addJarsForClass(Installation installation) throws IOException {
+        addWholeProgram(installation, installation.lib().stream().filter(jar -> !SERVES.matcher(jar.getFileName().toString()).matches()).toList());
+    }
+
+    private void addWholeProgram(Installation installation, List<Path> lib) throws IOException {
         addRunnerJars(installation.runnerJars().stream().filter(jar -> !installation.lib().contains(jar)).toList());
         addTestLibraries(installation.testLibraries());
-        addJars(installation, installation.lib());
+        addJars(installation, lib);
     }
 
     /** Adds what {@code assay run} needs for a lab, if the lab supports it. Call this before {@link #addJars}. */
@@ -153,10 +169,12 @@ public record ProgramFiles(Bundle bundle, String prefix) {
      * Adds what everybody may read of a lab: its contract, its public tests, and of its hidden tests what students are
      * told anyway.
      *
-     * @throws InvalidLab if hidden tests have got among the public ones
+     * @throws InvalidLab if hidden tests have got among the public ones, or may have
      */
-    public void addPublic(Lab lab) throws IOException {
-        addPublic(lab, lab.manifest(), Files.readAllBytes(lab.publicJar()));
+    public void addPublic(Installation installation, Lab lab) throws IOException {
+        UndeclaredTests.requireNone(installation, lab);
+        ClosedClasses closed = ClosedClasses.of(lab, TestJar.read(lab.publicJar()));
+        addPublic(lab, lab.manifest(), closed.copyOf(lab.publicJar()), closed);
     }
 
     /**
@@ -164,14 +182,18 @@ public record ProgramFiles(Bundle bundle, String prefix) {
      *
      * @param manifest the lab's manifest with that choice
      * @param tests the jar of those tests, in place of the lab's public.jar
+     * @param closed what students do not get of the lab's libraries with those tests
      */
-    public void addPublic(Lab lab, LabManifest manifest, byte[] tests) throws IOException {
+    public void addPublic(Lab lab, LabManifest manifest, byte[] tests, ClosedClasses closed) throws IOException {
         refuseHidden(lab, lab.contractJar());
         refuseHidden(lab, lab.publicJar());
         bundle.add(folder(lab) + "lab.json", manifest.forStudents().json());
         bundle.add(folder(lab) + lab.contractJar().getFileName(), Files.readAllBytes(lab.contractJar()));
         bundle.add(folder(lab) + lab.publicJar().getFileName(), tests);
-        for (Path jar : List.of(lab.librariesJar(), lab.checkstyleJar(), lab.checkstyleConfigJar())) {
+        if (Files.exists(lab.librariesJar())) {
+            bundle.add(folder(lab) + Lab.LIBRARIES, closed.copyOf(lab.librariesJar()));
+        }
+        for (Path jar : List.of(lab.checkstyleJar(), lab.checkstyleConfigJar())) {
             if (Files.exists(jar)) {
                 bundle.add(folder(lab) + jar.getFileName(), Files.readAllBytes(jar));
             }

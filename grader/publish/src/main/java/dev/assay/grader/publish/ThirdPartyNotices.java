@@ -23,7 +23,7 @@ import java.util.zip.ZipInputStream;
  * there, whose own licence files are repeated, and {@code licences.properties} supplies what a jar lacks.
  */
 public final class ThirdPartyNotices {
-    private static final Pattern JAR = Pattern.compile("(?:.*/)?((?:org\\.jacoco\\.|javax\\.)?[A-Za-z0-9][A-Za-z0-9_-]*?)-([0-9][^/]*)\\.jar");
+    private static final Pattern JAR = Pattern.compile("(?:.*/)?((?:org\\.jacoco\\.|javax\\.|jakarta\\.)?[A-Za-z0-9][A-Za-z0-9_-]*?)-([0-9][^/]*)\\.jar");
     private static final Pattern LICENCE_FILE =
             Pattern.compile("(?!.*\\.class$)((.*/)?((LICENSE|NOTICE)[^/]*|licenses/[^/]*)|.*\\.license)", Pattern.CASE_INSENSITIVE);
     private static final Pattern COPYRIGHT = Pattern.compile("Copyright (\\([cC]\\)|\\d{4})");

@@ -2,7 +2,6 @@ package dev.assay.grader.questions;
 
 import dev.assay.grader.authoring.solution.SolutionExaminer;
 import dev.assay.grader.authoring.solution.SolutionResult;
-import dev.assay.grader.bytecode.aot.AotCaches;
 import dev.assay.grader.bytecode.compile.Compiled;
 import dev.assay.grader.bytecode.compile.Compiler;
 import dev.assay.grader.input.intake.Intake;
@@ -33,7 +32,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Consumer;
 
 /**
  * Generates questions about submissions to one lab. It records a submission in the public tests and asks about the
@@ -52,13 +50,12 @@ public final class Questioner implements AutoCloseable {
     /** Only reads class files, and never defines a class. */
     private final URLClassLoader contract;
 
-    /** Starts the compiler's process. {@code announce} is told when a cache has to be made first. */
-    public Questioner(Installation program, Lab lab, Consumer<String> announce) {
+    /** Starts the compiler's process. Closing the questioner closes the compiler. */
+    public Questioner(Installation program, Lab lab, Compiler compiler, Examiner examiner) {
         this.lab = lab;
-        AotCaches caches = AotCaches.in(program.cache(), announce);
-        this.compiler = new Compiler(caches);
+        this.compiler = compiler;
         compiler.getReady();
-        this.examiner = Examiner.on(program, caches, announce);
+        this.examiner = examiner;
         if (lab.manifest().has(Capability.PRIVATE_FOLDER) && !examiner.confinesStandardRuntime()) {
             throw new UserFacingException(JUnitRuntime.NEEDS_SANDBOX, null);
         }

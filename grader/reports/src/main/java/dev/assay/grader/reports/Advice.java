@@ -43,7 +43,10 @@ public final class Advice {
     /** Says where points were lost if the first failure is elsewhere, such as in the step of an earlier checkpoint. */
     static Optional<String> aboutPoints(Scorecard card) {
         if (hasFullScore(card)) {
-            return start(card).map(_ -> "All graded tests passed; the failed tests carry no points.");
+            // A test with points can have failed at no cost if staff have corrected it.
+            return start(card).map(_ -> Failures.of(card).stream().anyMatch(test -> test.max() > 0)
+                    ? "The failed tests cost no points."
+                    : "All graded tests passed; the failed tests carry no points.");
         }
         List<String> lost = card.parts().stream().filter(part -> part.score() < part.max()).map(Scorecard.PartScore::id).toList();
         return start(card).flatMap(card::stepOf)

@@ -2,10 +2,12 @@ package dev.assay.grader.reports;
 
 import dev.assay.grader.core.score.Scorecard;
 import dev.assay.grader.core.score.Scorecard.TestScore;
+import dev.assay.grader.input.intake.PrintableText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -20,28 +22,28 @@ public final class FeedbackText {
     private static final String CHECKED = "assay-out/";
 
     private final Scorecard card;
+    private final Set<String> corrected;
     private final StringBuilder text = new StringBuilder();
 
-    private FeedbackText(Scorecard card) {
+    private FeedbackText(Scorecard card, Set<String> corrected) {
         this.card = card;
+        this.corrected = corrected;
     }
 
     /**
      * Writes it.
      *
      * @param card the scorecard as the student may see it; recordings that it names lie beside the text
-     * @param remarks what else there is to say about the points, a sentence or more each
-     * @param grade shown instead of the score
      * @param page what the file with the whole report is called
      */
-    public static String of(Scorecard card, List<String> remarks, Optional<FinalGrade> grade, String page) {
-        return render(card, remarks, grade, Optional.of(page));
+    public static String of(Scorecard card, GradeSummary grade, String page) {
+        return render(card, grade, Optional.of(page));
     }
 
     /** Like {@link #of}, for a student who receives neither the report nor traces. */
-    public static String withoutAttachments(Scorecard card, List<String> remarks, Optional<FinalGrade> grade) {
+    public static String withoutAttachments(Scorecard card, GradeSummary grade) {
         List<TestScore> tests = card.tests().stream().map(test -> test.isHidden() ? test.withoutTrace() : test).toList();
-        return render(card.withTests(tests), remarks, grade, Optional.empty());
+        return render(card.withTests(tests), grade, Optional.empty());
     }
 
     /** Cuts a scorecard's text to a limit. A text that is cut starts with the failed tests, so that details go first. */
@@ -53,24 +55,40 @@ public final class FeedbackText {
         return Sentences.cut("This feedback is too long, so its end is cut off. These tests did not pass:\n" + titles + "\n\n" + text, maxChars);
     }
 
-    private static String render(Scorecard card, List<String> remarks, Optional<FinalGrade> grade, Optional<String> page) {
-        FeedbackText feedback = new FeedbackText(card);
-        String title = Sentences.line(card.lab().title());
-        if (!remarks.isEmpty()) {
-            feedback.text.append(ofGrade(title, remarks, grade)).append('\n');
+    private static String render(Scorecard card, GradeSummary grade, Optional<String> page) {
+        FeedbackText feedback = new FeedbackText(card, grade.corrected());
+        feedback.text.append(ofGrade(Sentences.line(card.lab().title()), grade));
+        boolean repeatsGrade = grade.headline() instanceof FinalGrade shown
+                && grade.remarks().isEmpty()
+                && shown.points() == card.score()
+                && shown.max() == card.max();
+        boolean hasScore = card.status() == Scorecard.Status.GRADED;
+        if (!repeatsGrade && (hasScore || grade.headline() instanceof Headline.TestScore)) {
+            feedback.line("");
+            feedback.paragraph(grade.scoreLabel() + ": " + Sentences.total(card));
         }
-        feedback.paragraph((remarks.isEmpty() ? title : "Test score") + ": " + Sentences.total(card));
         feedback.write(page);
         return feedback.text.toString();
     }
 
     /** Only the final grade with its explanation. */
-    public static String ofGrade(String title, List<String> remarks, Optional<FinalGrade> grade) {
+    public static String ofGrade(String title, GradeSummary grade) {
         List<String> lines = new ArrayList<>();
-        lines.add(title + grade.map(one -> ": " + Sentences.points(one.points(), one.max())).orElse(""));
-        remarks.forEach(remark -> lines.addAll(Cells.wrap(Sentences.lines(remark), WIDTH)));
-        grade.ifPresent(one -> one.forEachLine((reason, points) -> lines.add("%8s  %s".formatted(points, Sentences.lines(reason)))));
+        lines.add(title + switch (grade.headline()) {
+            case FinalGrade shown -> ": " + Sentences.points(shown.points(), shown.max());
+            case Headline.NoGrade(String state) -> ": " + state;
+            case Headline.TestScore _ -> "";
+        });
+        grade.remarks().forEach(remark -> lines.addAll(Cells.wrap(PrintableText.prose(remark), WIDTH)));
+        if (grade.headline() instanceof FinalGrade shown) {
+            shown.forEachLine((reason, points) -> lines.add(
+                    "%8s  %s".formatted(points, PrintableText.prose(reason).replace("\n", "\n" + " ".repeat(10)))));
+        }
         return String.join("\n", lines) + "\n";
+    }
+
+    private String heading(TestScore test) {
+        return Sentences.heading(test) + (corrected.contains(test.id()) ? ", corrected by course staff" : "");
     }
 
     private void write(Optional<String> page) {
@@ -106,7 +124,7 @@ public final class FeedbackText {
         List<Finding> errors =
                 Finding.of(card).stream().filter(one -> one.level() == Finding.Level.ERROR).toList();
         line("");
-        paragraph("No tests were run, so the score is 0. Fix this first:");
+        paragraph("No tests were run, so the test score is 0. Fix this first:");
         for (Finding one : errors.subList(0, Math.min(errors.size(), MOST_FINDINGS))) {
             String place = one.file().isEmpty()
                     ? ""
@@ -129,7 +147,7 @@ public final class FeedbackText {
 
     private void first(TestScore first, List<TestScore> failed) {
         line("");
-        line((Advice.hasFullScore(card) ? "For practice, fix " : "Start with ") + Sentences.heading(first));
+        line((Advice.hasFullScore(card) ? "For practice, fix " : "Start with ") + heading(first));
         reason(first).forEach(this::indented);
         line("");
         if (!Advice.hasAssayProject(card)) {
@@ -160,7 +178,7 @@ public final class FeedbackText {
         rest.stream().collect(Collectors.groupingBy(FeedbackText::reason, LinkedHashMap::new, Collectors.toList()))
                 .forEach((reason, tests) -> {
                     line("");
-                    tests.forEach(test -> line(Sentences.heading(test)));
+                    tests.forEach(test -> line(heading(test)));
                     reason.forEach(this::indented);
                 });
     }

@@ -9,7 +9,7 @@ import java.util.function.BiConsumer;
  *
  * @param rows what adds up to the grade, in the order of the calculation
  */
-public record FinalGrade(int points, int max, List<Row> rows) {
+public record FinalGrade(int points, int max, List<Row> rows) implements Headline {
     /** Points that were earned, or lost if they are negative. */
     public record Row(String reason, int points) {}
 

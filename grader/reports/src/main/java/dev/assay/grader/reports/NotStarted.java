@@ -32,7 +32,9 @@ public record NotStarted(List<UnwrittenMethod> methods, List<TestScore> tests, U
         // A test comes after the tests that it needs.
         for (TestScore test : card.tests()) {
             boolean waits = test.notStarted()
-                    || (test.status() == TestStatus.SKIPPED && passedOrWaiting.containsAll(test.needs()));
+                    || (test.status() == TestStatus.SKIPPED
+                            && !test.isDistrusted()
+                            && passedOrWaiting.containsAll(test.needs()));
             if (waits || test.status() == TestStatus.PASSED) {
                 passedOrWaiting.add(test.id());
             }

@@ -114,8 +114,7 @@ class NotStartedTest {
         Scorecard card = card(failed("P1", THREW, GATE), failed("A1", THREW, RULES));
         String advice = "Next, write Rules.match (sample/Rules.java:7).";
         assertEquals(Optional.of(advice), Advice.of(card));
-        assertTrue(FeedbackText.of(card, List.of(), Optional.empty(), "report.html")
-                .contains(advice));
+        assertTrue(FeedbackText.of(card, GradeSummary.NONE, "report.html").contains(advice));
     }
 
     @Test

@@ -111,6 +111,13 @@ final class Browser implements AutoCloseable {
         await("Page.loadEventFired");
     }
 
+    /** Runs a JavaScript expression that leads to another page, and waits until that is shown. */
+    void leave(String expression) throws InterruptedException {
+        events.clear();
+        value(expression);
+        await("Page.loadEventFired");
+    }
+
     /** The value of a JavaScript expression, as text. It is run by the debugger, which asks no policy of the page. */
     String value(String expression) throws InterruptedException {
         JsonObject answer = call("Runtime.evaluate", Map.of(

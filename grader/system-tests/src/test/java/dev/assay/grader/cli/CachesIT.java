@@ -32,6 +32,8 @@ class CachesIT {
     @BeforeEach
     void anInstallation() throws IOException {
         home = Program.copyTo(folder.resolve("home"));
+        // PurityIT compares the whole lab with and without a cache.
+        SmallLab.VARIED.installIn(home);
         project = StudentProject.in(folder.resolve("project"))
                 .edited("votes.size() > ctx.clusterSize() / 2", "votes.size() >= 2")
                 .folder();

@@ -79,7 +79,10 @@ class CheckIT {
     @Test
     void whatIsMendedHasNoRecordingAnyMoreAndWhatAGradeHasLeftStays() throws Exception {
         project.edited(MAJORITY, ALL);
-        assertEquals(0, assay.run("grade", "raft-election", path(), "--audience", "instructor").exitCode());
+        String overrides = SmallLab.of("P8", "C2").writeOverrides(folder);
+        Program.Result graded =
+                assay.run("grade", "raft-election", path(), "--audience", "instructor", "--overrides", overrides);
+        assertEquals(0, graded.exitCode(), graded.err());
         Path traces = folder.resolve("scratch/assay-out/traces");
         assertTrue(Files.exists(traces.resolve("P8.json")) && Files.exists(traces.resolve("C2.json")));
         Path page = Files.writeString(traces.resolveSibling("check.html"), "of an earlier check");
@@ -94,7 +97,8 @@ class CheckIT {
     void theSameSentenceIsToldAsInAGrade() throws Exception {
         project.edited(MAJORITY, ALL);
         String check = assay.run("check", path()).out();
-        String grade = assay.run("grade", "raft-election", path()).out();
+        String overrides = SmallLab.of("P8", "A6").writeOverrides(folder);
+        String grade = assay.run("grade", "raft-election", path(), "--overrides", overrides).out();
         String failure = check.substring(check.indexOf("✗ P8"), check.indexOf("\n\n", check.indexOf("✗ P8")));
         assertTrue(grade.contains(failure), grade);
     }

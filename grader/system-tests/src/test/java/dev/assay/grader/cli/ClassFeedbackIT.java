@@ -34,20 +34,20 @@ class ClassFeedbackIT {
             StudentProject.in(Files.createDirectories(folder.resolve("in").resolve(name)))
                     .edited("votes.size() > ctx.clusterSize() / 2", "votes.size() == ctx.clusterSize()");
         }
-        run("class", "grade", "--lab", "raft-election", "--submissions", "in");
+        new SmallCourse(folder).assign(SmallLab.VARIED, "in").run(0, "update");
     }
 
     @Test
     @DisplayName("gives every student a report with recordings that can be played, and no secret of a hidden test")
     void students() throws Exception {
-        run("class", "feedback", "--lab", "raft-election", "--submissions", "in");
-        assertTrue(Files.size(folder.resolve("feedback/canvas.zip")) > 0);
-        Path own = folder.resolve("feedback/students/12");
+        run("class", "feedback", "--lab", "raft-election", "--submissions", "in", "--out", "standard");
+        assertTrue(Files.size(folder.resolve("standard/canvas.zip")) > 0);
+        Path own = folder.resolve("standard/students/12");
         String text = Files.readString(own.resolve("feedback.txt"));
         assertTrue(text.contains("\nStart with ") && text.contains("./assay replay "), text);
         assertTrue(Files.readString(own.resolve("report.html")).contains("Trace of the failure ("));
         Function<String, List<String>> secrets = Secrets.of("raft-election").finder();
-        try (Stream<Path> files = Files.walk(folder.resolve("feedback/students"))) {
+        try (Stream<Path> files = Files.walk(folder.resolve("standard/students"))) {
             List<Path> all = files.filter(Files::isRegularFile).toList();
             assertTrue(all.size() > 4, all.toString());
             for (Path file : all) {
@@ -84,7 +84,7 @@ class ClassFeedbackIT {
     void page() throws Exception {
         run("class", "report", "--lab", "raft-election");
         assertTrue(Files.readString(folder.resolve("class.html")).matches(
-                "(?s).*<li>2 students, [\\d.]+ points: leeann \\(12\\), bergbo \\(13\\)</li>.*"));
+                "(?s).*<li>2 students, test score [\\d.]+: leeann \\(12\\), bergbo \\(13\\)</li>.*"));
         Path program = Browser.find().orElse(null);
         if (program == null) {
             System.err.println("ClassFeedbackIT: there is no Chromium on the path, so nobody has looked at the page");

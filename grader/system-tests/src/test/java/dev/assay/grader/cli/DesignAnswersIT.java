@@ -32,9 +32,11 @@ class DesignAnswersIT {
     }
 
     private void course(String submissions, String fields) throws Exception {
+        SmallLab.CHEAPEST.writeOverrides(folder);
         Files.writeString(folder.resolve("course.json"), """
                 {"schema": "assay/course/v1", "timeZone": "UTC", "attempts": "last", "late": {"percentPerDay": 10},
-                 "labs": {"raft-election": {"due": "2026-10-09 23:59", "submissions": "%s"%s}}}
+                 "labs": {"raft-election": {"due": "2026-10-09 23:59", "overrides": "overrides.json",
+                                            "submissions": "%s"%s}}}
                 """.formatted(submissions, fields));
     }
 

@@ -62,7 +62,7 @@ class EfficiencyIT {
                 Installation.fromSystemProperties().home().resolve("junit/assay-efficiency.jar"),
                 Files.createDirectories(folder.resolve("project/lib")).resolve("assay-efficiency.jar"));
 
-        String notes = succeed("new-lab pile --from project --dir pack --hidden Hidden*");
+        String notes = succeed("new-lab pile --from project --dir pack --hidden Hidden* --accept-weak-tests");
         assertFalse(notes.contains("Skipped") || notes.contains("assay-efficiency"), notes);
         results = grade("pack --audience student");
         page = Files.readString(folder.resolve("assay-out/report.html"));

@@ -94,7 +94,7 @@ class ExceptionPathsIT {
                         "src/test/java/CasesTest.java",
                         classOf("CasesTest", "@org.junit.jupiter.api.Test void %1$s() { Cases.%1$s(); }")));
         JUnitProject.write(folder.resolve("submission"), Map.of("Cases.java", SUBMISSION));
-        run("new-lab cases --from project --dir pack --hidden CasesTest --runtime " + runtime);
+        run("new-lab cases --from project --dir pack --hidden CasesTest --accept-weak-tests --runtime " + runtime);
 
         Map<String, String> full = messages("instructor");
         Map<String, String> filtered = messages("student");

@@ -36,7 +36,7 @@ class ExhaustedBudgetsIT {
         JUnitProject.write(folder.resolve("submission"), Map.of("Work.java", submission));
         JUnitProject.write(folder.resolve("project"), files);
         imported = run("new-lab work --from project --dir pack --runtime deterministic --lib course.jar"
-                + " --supplied Log --hidden SecretTest");
+                + " --supplied Log --hidden SecretTest --accept-weak-tests");
         Path manifest = folder.resolve("pack/labs/work/lab.json");
         Files.writeString(manifest, Files.readString(manifest).replace("1000000000", "100000000"));
         run("grade work submission --labs pack");

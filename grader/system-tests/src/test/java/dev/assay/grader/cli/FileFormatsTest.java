@@ -28,6 +28,7 @@ import dev.assay.grader.input.lab.InvalidLab;
 import dev.assay.grader.input.lab.JUnitSettings;
 import dev.assay.grader.input.lab.LabManifest;
 import dev.assay.grader.input.lab.Overrides;
+import dev.assay.grader.input.lab.TrustedMethod;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -132,7 +133,10 @@ final class FileFormatsTest {
                 List.of("A"),
                 new JUnitSettings(List.of("Stack"), Map.of("A2", 5_000L), Set.of("A2"), List.of("StackTest#slow"))
                         .timing(Map.of("A2", 3), Map.of("A2", 30))
-                        .expecting(Map.of("A2", List.of("InetAddress.isReachable"))));
+                        .expecting(Map.of("A2", List.of("InetAddress.isReachable")))
+                        .trusting(List.of(new TrustedMethod(
+                                "Stack#equals", List.of("A1"), "A2", List.of("true", "false!"), "0123456789abcdef")))
+                        .seedingEachTest());
 
         assertEquals(
                 List.of(33_33, 66_67),
@@ -211,7 +215,8 @@ final class FileFormatsTest {
                 List.of(),
                 Optional.empty(),
                 false,
-                false,
+                Optional.empty(),
+                List.of(),
                 List.of());
         List<Mark> grades = List.of(
                 new Mark(student, "chat", Optional.of(8_550), 9_500, time, 2, 1, false, Optional.empty(), basis),

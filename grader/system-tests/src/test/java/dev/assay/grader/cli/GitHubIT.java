@@ -14,6 +14,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +29,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,40 +48,49 @@ class GitHubIT {
             "src/main/java/raft/RaftServer.java",
             "package raft;\n::error::x ``` @course/staff <img src=x> ##[error]\n");
 
-    @TempDir
-    Path folder;
+    /** The course with its published repositories, of which each test gets a copy. */
+    private static Path original;
 
+    private Path folder;
     private LoopbackGitHub github;
     private Path grading;
     private Program assay;
     private Map<String, String> skeleton;
     private Map<String, String> solution;
 
+    @BeforeAll
+    static void publish(@TempDir Path temporary) throws Exception {
+        original = temporary.resolve("course");
+        SmallLab.CHEAPEST.writeOverrides(Files.createDirectory(original));
+        Files.writeString(original.resolve("course.json"), """
+                {"schema": "assay/course/v1", "timeZone": "UTC", "attempts": "last", "late": {"percentPerDay": 10},
+                 "labs": {"raft-election": {"due": "2026-10-09 23:59", "overrides": "overrides.json"}}}""");
+        Program.Result published = new Program(original)
+                .run(
+                        "publish",
+                        "github",
+                        LAB,
+                        "--out",
+                        "out",
+                        "--org",
+                        LoopbackGitHub.ORGANIZATION,
+                        "--course",
+                        "course.json",
+                        "--daily-limit",
+                        "1");
+        assertEquals(0, published.exitCode(), published.err());
+        assertTrue(published.out().contains("gh repo create course/raft-election-grading --private"), published.out());
+        assertTrue(published.out().contains("git init -qb main --object-format=sha1"), published.out());
+    }
+
     @BeforeEach
-    void publish() throws Exception {
+    void copyAndServe(@TempDir Path temporary) throws Exception {
+        folder = Published.copy(original, temporary.resolve("course"));
+        grading = folder.resolve("out/grading");
         github = new LoopbackGitHub(folder.resolve("server"));
         assay = new Program(folder, github.environment());
         skeleton = sources(Checkout.root().resolve("skeletons").resolve(LAB));
         solution = sources(StudentProject.REFERENCE);
-        Files.writeString(folder.resolve("course.json"), """
-                {"schema": "assay/course/v1", "timeZone": "UTC", "attempts": "last", "late": {"percentPerDay": 10},
-                 "labs": {"raft-election": {"due": "2026-10-09 23:59"}}}""");
-        Program.Result published = assay.run(
-                "publish",
-                "github",
-                LAB,
-                "--out",
-                "out",
-                "--org",
-                LoopbackGitHub.ORGANIZATION,
-                "--course",
-                "course.json",
-                "--daily-limit",
-                "1");
-        assertEquals(0, published.exitCode(), published.err());
-        assertTrue(published.out().contains("gh repo create course/raft-election-grading --private"), published.out());
-        assertTrue(published.out().contains("git init -qb main --object-format=sha1"), published.out());
-        grading = folder.resolve("out/grading");
     }
 
     @AfterEach
@@ -163,6 +176,14 @@ class GitHubIT {
         assertEquals("before any code", Files.readString(marking.resolve("bo/documents/" + answer)));
 
         github.fault = (_, _) -> Reply.error(401, "Bad credentials", Map.of());
+        assay.run("class", "export", "--lab", LAB, "--code", "stored", "--course", grading.toString());
+        assertEquals("second", Files.readString(folder.resolve("stored/ada/documents/" + answer)));
+
+        // An earlier release stored no answers, so those of its pushes have to be fetched.
+        try (Connection database = DriverManager.getConnection("jdbc:sqlite:" + grading.resolve("class.db"));
+                Statement statement = database.createStatement()) {
+            statement.execute("delete from design_version");
+        }
         export = assay.run("class", "export", "--lab", LAB, "--code", "offline", "--course", grading.toString());
         assertTrue(export.err().contains("documents may be missing, because GitHub cannot be read"), export.err());
         assertTrue(Files.isDirectory(folder.resolve("offline/ada/sources")));
@@ -200,8 +221,8 @@ class GitHubIT {
 
     @Test
     void publishingASecondLabKeepsTheFirstAndCanOmitTheStudentsWorkflow() throws Exception {
-        Program.Result second = assay.run(
-                "publish", "github", "chat", "--out", "out", "--course", "course.json", "--no-student-workflow");
+        Program.Result second = new Program(folder)
+                .run("publish", "github", "chat", "--out", "out", "--course", "course.json", "--no-student-workflow");
 
         assertEquals(0, second.exitCode(), second.err());
         CourseFile course = CourseJson.read(grading.resolve("course.json"));

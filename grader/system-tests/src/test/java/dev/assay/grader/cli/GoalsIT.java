@@ -111,7 +111,7 @@ class GoalsIT {
             new PackBuild(program, compiler, _ -> {}).update(labs);
         }
         lab = new LabFolders(List.of(labs.built())).lab("sign");
-        grader = Grader.verdictFirst(program, _ -> {});
+        grader = PreparedCache.grader(program);
     }
 
     @AfterAll
@@ -267,7 +267,7 @@ class GoalsIT {
     @Test
     void studentsGetNeitherTheSolutionsNorTheNamesOfTheBugs() throws IOException {
         Bundle bundle = new Bundle();
-        new ProgramFiles(bundle, "").addPublic(lab);
+        new ProgramFiles(bundle, "").addPublic(Installation.fromSystemProperties(), lab);
 
         assertEquals(
                 List.of("labs/sign/contract.jar", "labs/sign/lab.json", "labs/sign/public.jar"),

@@ -43,8 +43,9 @@ class GradeIT {
 
     @BeforeAll
     static void theScoreOfTheReference(@TempDir Path folder) throws Exception {
-        Program.Result result = new Program(folder)
-                .run("grade", "raft-election", StudentProject.REFERENCE.toString(), "--out", "out");
+        Program.Result result = new Program(folder).run(
+                "grade", "raft-election", StudentProject.REFERENCE.toString(), "--out", "out",
+                "--overrides", SmallLab.CHEAPEST.writeOverrides(folder));
         assertEquals(0, result.exitCode(), result.err());
         referenceScore = Files.readAllBytes(folder.resolve("out/score.json"));
     }
@@ -57,7 +58,7 @@ class GradeIT {
 
     @Test
     void theReferenceGetsAllPoints() throws Exception {
-        Program.Result result = grade(StudentProject.REFERENCE.toString(), "--fail-under", "100");
+        Program.Result result = gradeWhole(StudentProject.REFERENCE.toString(), "--fail-under", "100");
         assertEquals(0, result.exitCode(), result.err());
         assertEquals(10_000, score().get("score").getAsInt());
         assertEquals("graded", score().get("status").getAsString());
@@ -201,7 +202,7 @@ class GradeIT {
                 }
             }
             """);
-        Program.Result result = grade(project.folder().toString(), "--audience", "instructor");
+        Program.Result result = gradeWhole(project.folder().toString(), "--audience", "instructor");
         assertEquals(0, result.exitCode(), result.err());
         assertEquals(10_000, score().get("score").getAsInt());
         assertFalse(result.out().contains("0123456789"), "what students print is not ours to repeat");
@@ -235,7 +236,8 @@ class GradeIT {
     void outsideOfAWorkflowNothingIsPrintedForOne() throws Exception {
         Program elsewhere = new Program(folder.resolve("scratch"), Map.of("GITHUB_ACTIONS", ""));
         Program.Result result = elsewhere.run(
-                "grade", "raft-election", project.folder().toString(), "--formats", "github", "--out", "out");
+                "grade", "raft-election", project.folder().toString(), "--formats", "github", "--out", "out",
+                "--overrides", SmallLab.CHEAPEST.writeOverrides(folder));
         assertEquals(0, result.exitCode(), result.err());
         assertFalse(result.out().contains("::"), result.out());
         assertEquals(
@@ -245,9 +247,9 @@ class GradeIT {
 
     @Test
     void aScoreBelowTheBarIsSaidByTheExitCode() throws Exception {
-        project.edited("votes.size() > ctx.clusterSize() / 2", "votes.size() == ctx.clusterSize()");
-        assertEquals(1, grade(project.folder().toString(), "--fail-under", "99.5").exitCode());
-        assertEquals(2, grade(project.folder().toString(), "--fail-under", "100.5").exitCode());
+        String path = SmallLab.halfCorrect(folder.resolve("half")).folder().toString();
+        assertEquals(1, grade(path, "--fail-under", "99.5").exitCode());
+        assertEquals(2, grade(path, "--fail-under", "100.5").exitCode());
     }
 
     @Test
@@ -255,10 +257,10 @@ class GradeIT {
     void aStudentSeesOfHiddenTestsWhatTheLabAllows() throws Exception {
         project.edited("votes.size() > ctx.clusterSize() / 2", "votes.size() == ctx.clusterSize()");
         String path = project.folder().toString();
-        assertEquals(0, grade(path, "--audience", "instructor").exitCode());
+        assertEquals(0, grade(SmallLab.VARIED, path, "--audience", "instructor").exitCode());
         int whole = score().get("score").getAsInt();
         assertTrue(Files.readString(folder.resolve("out/score.json")).contains("\"schedule\":"));
-        assertEquals(0, grade(path, "--audience", "student").exitCode());
+        assertEquals(0, grade(SmallLab.VARIED, path, "--audience", "student").exitCode());
         assertEquals(whole, score().get("score").getAsInt());
     }
 
@@ -283,6 +285,15 @@ class GradeIT {
     }
 
     private Program.Result grade(String path, String... options) throws Exception {
+        return grade(SmallLab.CHEAPEST, path, options);
+    }
+
+    private Program.Result grade(SmallLab lab, String path, String... options) throws Exception {
+        Stream<String> overrides = Stream.of("--overrides", lab.writeOverrides(folder));
+        return gradeWhole(path, Stream.concat(overrides, Stream.of(options)).toArray(String[]::new));
+    }
+
+    private Program.Result gradeWhole(String path, String... options) throws Exception {
         List<String> arguments = Stream.concat(
                         Stream.of("grade", "raft-election", path, "--out", folder.resolve("out").toString()),
                         Stream.of(options))

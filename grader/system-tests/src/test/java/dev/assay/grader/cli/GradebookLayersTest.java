@@ -31,9 +31,25 @@ class GradebookLayersTest {
             Map.entry("write", Set.of("people", "read", "store", "calculate")),
             Map.entry("grading", Set.of("store")),
             Map.entry("similarity", Set.of("read")),
-            Map.entry("update", Set.of("people", "read", "store", "calculate", "write", "grading")),
+            Map.entry("convert", Set.of("people", "read", "store", "calculate")),
+            Map.entry("update", Set.of("people", "read", "store", "calculate", "write", "grading", "convert")),
             Map.entry("github", Set.of("people", "store", "calculate", "grading", "update")),
-            Map.entry("workflow", Set.of("store", "calculate", "write", "grading", "update", "github")));
+            Map.entry("decide", Set.of("people", "store", "calculate", "update")),
+            Map.entry(
+                    "workflow",
+                    Set.of("store", "calculate", "write", "grading", "update", "github", "decide", "convert")),
+            Map.entry(
+                    "serving",
+                    Set.of(
+                            "people",
+                            "read",
+                            "store",
+                            "calculate",
+                            "write",
+                            "grading",
+                            "update",
+                            "decide",
+                            "workflow")));
 
     private static final JavaClasses MODULE =
             HouseTest.GRADER.that(describe("are in the gradebook", GradebookLayersTest::isInModule));
@@ -73,10 +89,10 @@ class GradebookLayersTest {
     }
 
     @Test
-    void onlyTheStoreHasSql() {
+    void onlyTheStoreAndItsConversionHaveSql() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage(ROOT + ".store..")
+                .resideOutsideOfPackages(ROOT + ".store..", ROOT + ".convert..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.sql..", "org.sqlite..", "org.postgresql..", "com.zaxxer..")
@@ -91,7 +107,7 @@ class GradebookLayersTest {
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(
-                        "java\\.(net\\..*|nio\\.channels\\..*|nio\\.file\\.(?!Path$).*|io\\.(?!File$|Serializable$).*|lang\\.(System|Process.*|Runtime))"
+                        "java\\.(net\\.(?!URI$).*|nio\\.channels\\..*|nio\\.file\\.(?!Path$).*|io\\.(?!File$|Serializable$).*|lang\\.(System|Process.*|Runtime))"
                                 + "|dev\\.assay\\.grader\\.input\\.(\\w+\\.TextFile|io\\.(Folders|Bundle|PublishedFolder))")
                 .check(MODULE);
     }

@@ -29,6 +29,7 @@ class ImporterLayersTest {
             ".libraries",
             ".stack",
             ".assemble",
+            ".cheats",
             ".trial",
             ".review",
             "",
@@ -45,7 +46,7 @@ class ImporterLayersTest {
     @Test
     void readersBuildNothing() {
         for (String readers : List.of(".gradle", ".read")) {
-            assertUsesNone(readers, List.of(".assemble", ".trial", ".review", ""));
+            assertUsesNone(readers, List.of(".assemble", ".cheats", ".trial", ".review", ""));
         }
     }
 

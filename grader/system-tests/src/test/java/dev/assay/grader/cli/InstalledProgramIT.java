@@ -93,17 +93,6 @@ class InstalledProgramIT {
     }
 
     @Test
-    @DisplayName("prints what the first tutorial shows, and no further warning")
-    void firstLab() throws Exception {
-        String page = Files.readString(installed.resolve("share/docs/tutorials/first-lab.md"));
-        Path start = Files.createDirectory(folder.resolve("tutorial"));
-
-        String followed = new TutorialReader(start, folder, "'%s'".formatted(installed.resolve("bin/assay"))).follow(page);
-
-        assertEquals(words(page), words(followed));
-    }
-
-    @Test
     @DisplayName("takes a JUnit project to the gradebook, as the instructors' tutorial shows")
     void firstTerm() throws Exception {
         Path start = Files.createDirectory(folder.toRealPath().resolve("term"));
@@ -124,11 +113,6 @@ class InstalledProgramIT {
                 "student-6,CS 1,\n");
         assertTrue(Files.exists(start.resolve("my-course/returned/canvas.zip")));
         assertFalse(Files.exists(start.resolve("my-assistant/class.db")));
-    }
-
-    /** The installed program has a shorter name than a project's launcher, so its lines wrap elsewhere. */
-    private static String words(String page) {
-        return page.replace("./assay", "assay").replaceAll("\\s+", " ");
     }
 
     @Test

@@ -299,7 +299,8 @@ class JUnitLabIT {
                                 "pack/imports/counter.import.json",
                                 "--dir",
                                 "pack",
-                                "--skip-failing")
+                                "--skip-failing",
+                                "--accept-weak-tests")
                         .exitCode());
         Path manifest = folder.resolve("pack/labs/counter/lab.json");
         assertEquals(List.of(75_00, 25_00), points(manifest));
@@ -349,8 +350,16 @@ class JUnitLabIT {
                 folder.resolve("counter/tests/SecretTest.java"),
                 "public class SecretTest { @org.junit.Test public void secret() { new Counter().next(); } }");
         Program assay = new Program(folder);
-        Program.Result imported =
-                assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--hidden", "Secret*");
+        Program.Result imported = assay.run(
+                "new-lab",
+                "counter",
+                "--from",
+                "counter",
+                "--dir",
+                "pack",
+                "--hidden",
+                "Secret*",
+                "--accept-weak-tests");
         assertEquals(0, imported.exitCode(), imported.out() + imported.err());
         assertContains(
                 assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--update")

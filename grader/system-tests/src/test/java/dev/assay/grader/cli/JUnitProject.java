@@ -74,7 +74,7 @@ record JUnitProject(Path project, Path pack, String output) {
                 "--lib",
                 library.toString());
         Program.Result result = new Program(folder)
-                .run(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+                .setUp(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
         assertEquals(0, result.exitCode(), result.out() + result.err());
         return new JUnitProject(project, folder.resolve("pack"), result.out());
     }

@@ -78,7 +78,7 @@ class JUnitRuntimesIT {
         }
         JUnitProject.write(folder.resolve("submission"), submission);
         JUnitProject.write(folder.resolve("project"), project);
-        String notes = run("new-lab cases --from project --dir pack --runtime " + runtime);
+        String notes = run("new-lab cases --from project --dir pack --accept-weak-tests --runtime " + runtime);
 
         run("grade cases submission --labs pack --audience instructor");
 

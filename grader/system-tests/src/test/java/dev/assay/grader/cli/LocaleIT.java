@@ -43,7 +43,8 @@ class LocaleIT {
         // No locale, and no home.
         Program assay = new Program(here, Map.of("LC_ALL", "C", "HOME", "", "XDG_CACHE_HOME", ""));
         Program.Result result = assay.launch(
-                List.of(options.split(" ")), "grade", "raft-election", project.toString(), "--audience", "instructor");
+                List.of(options.split(" ")), "grade", "raft-election", project.toString(), "--audience", "instructor",
+                "--overrides", SmallLab.VARIED.writeOverrides(folder));
         assertEquals(0, result.exitCode(), result.out() + result.err());
         return result.out()
                 + Files.readString(here.resolve("assay-out/score.json"))

@@ -340,7 +340,9 @@ class ObservedImportIT {
                 }
                 """;
         String options = "--update --supplied Messages.java --supplied Style.java";
-        String warned = importProject(project).out();
+        String refusal = importProject(project).err();
+        assertTrue(refusal.contains("add --supplied Messages.java --supplied Style.java\n"), refusal);
+        String warned = importProject(project, "--accept-weak-tests").out();
         assertTrue(
                 warned.lines().anyMatch(line -> line.contains("earns 100 points") && line.endsWith(options)), warned);
 

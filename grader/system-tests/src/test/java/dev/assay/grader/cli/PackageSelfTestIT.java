@@ -12,6 +12,7 @@ import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.publish.platform.Classroom50Bundle;
 import dev.assay.grader.publish.platform.JavaRuntime;
 import dev.assay.grader.publish.platform.PackageSelfTest;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,11 +34,19 @@ class PackageSelfTestIT {
     Path folder;
 
     @Test
-    void aSoundPackagePasses() throws Exception {
-        Program.Result result = new Program(folder).run("publish", "classroom50", "key-value-server", "--out", "out");
+    void aSoundPackagePassesAndThePublicOneHasNoKey() throws Exception {
+        Program assay = new Program(folder);
+        assay.run("class", "init", "--lab", "key-value-server");
+        String key = Files.readString(folder.resolve("course.key")).strip();
+        Program.Result result = assay.run("publish", "classroom50", "--course", "course.json", "--out", "out");
 
         assertEquals(0, result.exitCode(), result.err());
         assertTrue(result.err().contains("the reference solution of key-value-server passes all"), result.err());
+        new Bundle()
+                .addAll("", folder.resolve("out"))
+                .items()
+                .forEach((path, file) ->
+                        assertFalse(new String(file.bytes(), StandardCharsets.ISO_8859_1).contains(key), path));
     }
 
     @Test

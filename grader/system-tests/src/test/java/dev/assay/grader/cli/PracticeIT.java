@@ -157,7 +157,8 @@ class PracticeIT {
         Program.Result grade = new Program(project).run("grade", LAB, ".");
         assertTrue(grade.out().contains(" 8 / 100"), grade.toString());
         assertTrue(grade.err().contains("added contract/Mine.java"), grade.err());
-        installed.run("class", "grade", "--lab", LAB, "--submissions", "in");
+        installed.run("class", "init", "--lab", LAB, "--submissions", "in");
+        installed.run("class", "update");
         Program.Result export = installed.run("class", "export", "--lab", LAB);
         assertTrue(export.out().contains(LAB + ",8,8,"), export.toString());
     }

@@ -3,7 +3,9 @@ package dev.assay.grader.cli;
 import dev.assay.grader.bytecode.aot.AotCaches;
 import dev.assay.grader.bytecode.compile.Compiler;
 import dev.assay.grader.bytecode.compile.CompilerPool;
+import dev.assay.grader.core.Grader;
 import dev.assay.grader.input.lab.Installation;
+import dev.assay.grader.sandbox.examine.Examiner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +32,12 @@ final class PreparedCache {
     /** Closing the compiler passes its warm process on to the next test in this JVM. */
     static Compiler compiler() {
         return COMPILERS.compiler(existing());
+    }
+
+    /** A grader with that compiler and the existing caches. Each submission gets a new test process. */
+    static Grader grader(Installation program) {
+        AotCaches caches = existing();
+        return new Grader(program, caches, compiler(), Examiner.on(program, caches, _ -> {}));
     }
 
     /** Copies the metered libraries into another cache folder. Start-up caches are valid for one path only. */

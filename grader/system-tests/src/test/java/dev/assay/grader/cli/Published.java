@@ -34,7 +34,8 @@ final class Published {
         return copy(all.resolve(lab), out.resolve(lab));
     }
 
-    private static Path copy(Path original, Path copy) throws IOException {
+    /** Copies a file or a folder, with its permissions and times, to a path that does not exist yet. */
+    static Path copy(Path original, Path copy) throws IOException {
         try (Stream<Path> files = Files.walk(original)) {
             for (Path file : files.toList()) {
                 Files.copy(file, copy.resolve(original.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);

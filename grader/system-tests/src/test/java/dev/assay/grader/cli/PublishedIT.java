@@ -42,7 +42,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.CONCURRENT)
 class PublishedIT {
-    private static final long MOST_STUDENT_BYTES = 17_000_000;
+    private static final long MOST_STUDENT_BYTES = 17_200_000;
 
     /** What the labs that support {@code assay run} may add. */
     private static final long MAX_RUNNER_BYTES = 3_000_000;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.input.intake.Intake;
 import dev.assay.grader.input.intake.SourceFile;
 import dev.assay.grader.input.intake.SubmittedSources;
+import dev.assay.grader.input.io.Readers;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.LabManifest;
@@ -15,6 +16,8 @@ import dev.assay.grader.questions.Question;
 import dev.assay.grader.questions.Questioner;
 import dev.assay.grader.questions.format.QuestionFormat;
 import dev.assay.grader.questions.marking.AnswerKey;
+import dev.assay.grader.sandbox.examine.Examiner;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +47,7 @@ class QuestionsIT {
         Installation program = Installation.fromSystemProperties();
         Lab lab = program.labFolders().lab("raft-election");
         submission = new Intake().read(Checkout.root().resolve("solutions/raft-election/reference").toString());
-        questioner = new Questioner(program, lab, said -> {});
+        questioner = new Questioner(program, lab, PreparedCache.compiler(), Examiner.on(program, said -> {}));
     }
 
     @AfterAll
@@ -71,7 +74,7 @@ class QuestionsIT {
         // This starts one test process, which would not repay training the lab's start-up cache.
         String caches = System.getProperty("assay.aot", "on");
         System.setProperty("assay.aot", "off");
-        try (Questioner hotel = new Questioner(program, lab, said -> {})) {
+        try (Questioner hotel = new Questioner(program, lab, PreparedCache.compiler(), Examiner.on(program, said -> {}))) {
             List<Question> questions = hotel.ask(code, "", "", 8).questions();
             assertEquals(8, questions.size());
             questions.forEach(question -> assertTrue(titles.contains(question.test()), question.test()));
@@ -110,9 +113,13 @@ class QuestionsIT {
                 .edited("votes.size() > ctx.clusterSize() / 2", "votes.size() == ctx.clusterSize()");
         StudentProject.in(Files.createDirectories(folder.resolve("in/Student One_2_assignsubmission_file")));
         Program assay = new Program(folder);
-        assertEquals(0, assay.run("class", "grade", "--lab", "raft-election", "--submissions", "in").exitCode());
+        Path course = Files.writeString(folder.resolve("course.json"), """
+                {"schema": "assay/course/v1", "labs": {"raft-election": {"submissions": "in"}}}""");
+        assertEquals(0, assay.run("class", "update").exitCode());
+        // Without a key, the questions would differ from run to run.
+        Readers.STAFF.write(folder.resolve("quiz.key"), "k".repeat(32).getBytes(StandardCharsets.UTF_8));
         Program.Result asked = assay.run("class", "questions", "--lab", "raft-election", "--count", "4", "--formats",
-                "html,moodle", "--submissions", "in");
+                "html,moodle", "--submissions", "in", "--course-key", "quiz.key");
         assertEquals(0, asked.exitCode(), asked.err());
         Path page = folder.resolve("questions/students/1/questions.html");
         assertFalse(Files.readString(page).contains("Follow-up question"));
@@ -141,8 +148,10 @@ class QuestionsIT {
         assertEquals(2, assay.run("class", "answers", "makeup.csv", "--points", "10").exitCode(), "would lose student 1");
         assertEquals(2, assay.run("class", "answers", "responses.csv").exitCode(), "would change the scale");
         assertEquals(0, assay.run("class", "answers", "responses.csv", "--points", "10").exitCode());
-        Program.Result imported = assay.run("class", "points", "answers.csv", "--lab", "raft-election");
-        assertTrue(imported.out().contains("1 row new or changed"), imported.out() + imported.err());
+        String declaration = marked.out().lines().filter(line -> line.contains("\"rubric\"")).findFirst().orElseThrow();
+        Files.writeString(course, Files.readString(course).replace("\"in\"", "\"in\", \"testPoints\": 90," + declaration));
+        Program.Result counted = assay.run("class", "explain", "1");
+        assertTrue(counted.out().contains("3 of 4 answers correct"), counted.out() + counted.err());
 
         Optional<Path> browser = Browser.find();
         if (browser.isEmpty()) {

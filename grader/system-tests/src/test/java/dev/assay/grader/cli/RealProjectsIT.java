@@ -59,7 +59,7 @@ class RealProjectsIT {
         JUnitProject.run("jar", "-cf", folder + "/project/lib/campus.jar", "-C", folder + "/classes", ".");
         String command = "new-lab series --from project --dir pack --shared common --runtime deterministic";
         assertPrints(
-                command + " --supplied Record --hidden Inherited",
+                command + " --supplied Record --hidden Inherited --handout README.md",
                 "2 hidden tests",
                 "its selection was not applied",
                 "Demo.java:1",

@@ -40,10 +40,11 @@ class ReleasedStoreIT {
         String changes =
                 run(1, "class", "regrade", "--lab", "raft-election", "--overrides", "overrides.json").out();
         assertTrue(changes.contains("because of the lab"), changes);
-        String status = run(0, "class", "status").out();
+        String status = run(0, "class", "status", "--lab", "raft-election").out();
         assertTrue(status.contains("Corrected from 100 to 80 points: Shown in the exam."), status);
         run(0, "class", "dispute", "--lab", "raft-election", "anna", "A1", "--overrides", "overrides.json");
         run(0, "class", "report", "--lab", "raft-election");
+        run(0, "class", "init", "--lab", "raft-election");
         assertTrue(run(0, "class", "export", "--lab", "raft-election").out().contains("raft-election,80,80,0,0,"));
     }
 }

@@ -91,15 +91,33 @@ final class RepairExamIT {
                         .toList());
         Path lab = folder.resolve("packages/raft-election-exam/.assay/labs/raft-election/lab.json");
         assertFalse(Files.readString(lab).matches("(?s).*\"hint\":\"[^\"].*"));
-        // An installed Assay uses the lab of the project that the code is in.
-        returned("ada", "packages/raft-election-exam", Set.of());
-        Program.Result check = assay("check raft-election packages/raft-election-exam --all");
+        Path exam = folder.resolve("packages/raft-election-exam");
+        assertFalse(Files.readString(exam.resolve("src/test/resources/assay-tests.properties"))
+                .contains("hint."));
+        assertTrue(Files.readString(exam.resolve("pom.xml"))
+                .contains("<sourceDirectory>../tasks/src/main/java</sourceDirectory>"));
+        Program.Result early = new Program(exam).runWithoutTraining("check");
+        assertTrue(early.exitCode() == 2 && early.err().contains("Unpack your own zip"), early.toString());
+        // An installed Assay uses the lab of the project that it runs in.
+        returned("ada", "packages/tasks", Set.of());
+        Program.Result check = new Program(exam).runWithoutTraining("check", "--all");
         tasks("ada")
                 .forEach(
                         task -> assertTrue(check.out().contains(task.get("test").getAsString()), check.out()));
         assertTrue(check.exitCode() == 1 && !check.out().contains(" hint "), check.toString());
 
-        returned("ada", "back/ada", Set.of(1));
+        Files.createDirectories(folder.resolve("wrong/ada"));
+        Files.move(exam, folder.resolve("wrong/ada/raft-election-exam"));
+        StudentProject.copyOf(folder.resolve("in/ben"), folder.resolve("wrong/ben"));
+        Program.Result wrong = expect(1, "no points were entered for ada, ben", "class answers wrong --points 30");
+        assertEquals(2, wrong.err().split("none of the code that the student was given", -1).length - 1, wrong.err());
+        assertEquals(List.of(), rows());
+
+        // Ada submits everything, including the exam project.
+        Files.move(
+                folder.resolve("wrong/ada"),
+                Files.createDirectory(folder.resolve("back")).resolve("ada"));
+        returned("ada", "back/ada/tasks", Set.of(1));
         returned("ben", "back/ben", Set.of(0, 1, 2));
         String history = assay("class history").out();
         expect(0, "\"repair exam\": { \"max\": 30 }", "class answers back --points 30");
@@ -118,18 +136,18 @@ final class RepairExamIT {
         writeTest("Bonus", "assertEquals(5, Rules.bonus(9));");
         writeTest("Label", "assertEquals(\"a:\", Rules.label(\" a\"));");
         writeTest("Secret", "assertEquals(5, Rules.bonus(7));");
-        writeTest("Pass", "assertEquals(50, Rules.pass());");
+        writeTest("Pass", "assertEquals(50, Rules.pass()); Rules.late(1);");
         expect(0, "4 public tests", "new-lab rules --from project --dir labs --hidden Secret*");
         List<String> students =
-                IntStream.range(0, 12).mapToObj(n -> "s" + (10 + n)).toList();
+                IntStream.range(0, 8).mapToObj(n -> "s" + (10 + n)).toList();
         for (String student : students) {
             write("in/%s/Rules.java".formatted(student), RULES);
         }
         String course = """
                 {"schema": "assay/course/v1", "packs": ["labs"], "labs": {"rules": {"submissions": "in"%s}}}""";
         write("course.json", course.formatted(""));
-        expect(0, "12 students", "class update");
-        expect(0, "tasks for 12 of 12 students", "class exam --lab rules");
+        expect(0, "8 students", "class update");
+        expect(0, "tasks for 8 of 8 students", "class exam --lab rules");
 
         for (int subset = 0; subset < 8; subset++) {
             int bits = subset;
@@ -142,19 +160,8 @@ final class RepairExamIT {
                             .boxed()
                             .toList()));
         }
-        write("back/s18/Rules.java", RULES.replace("Math.min(points, 5)", "points == 9 ? 5 : points"));
-        write("back/s19/Rules.java", RULES.replace("return label;", "return label"));
-        write("back/s20/notes.txt", "I ran out of time.");
-        write("back/nobody/Rules.java", RULES);
-
-        Program.Result marked = expect(1, "s18 passes only the public tests in 1 task", "class answers back");
-        assertTrue(marked.out().contains("s19 has no points, because the code does not compile"), marked.out());
-        assertTrue(marked.out().contains("no upload was assigned to s21"), marked.out());
-        assertTrue(
-                marked.err().contains("s20 was not marked") && marked.err().contains("nobody was not marked"),
-                marked.err());
+        expect(0, "8 students: 12 of 24 tasks repaired", "class answers back");
         List<String> rows = rows();
-        assertEquals(10, rows.size(), rows.toString());
         for (int subset = 0; subset < 8; subset++) {
             int bits = subset;
             List<String> expected = IntStream.range(0, 3)
@@ -162,6 +169,35 @@ final class RepairExamIT {
                     .toList();
             assertTrue(rows.get(subset).endsWith("," + String.join(" / ", expected) + ",own"), rows.get(subset));
         }
+
+        String wrongTry = RULES.replace("points -= 10 * days;", "points = 1 / (days - days);");
+        write("later/s10/Rules.java", RULES.replace("Math.min(points, 5)", "points == 9 ? 5 : points"));
+        write("later/s11/Rules.java", RULES.replace("return label;", "return label"));
+        write("later/s12/notes.txt", "I ran out of time.");
+        write("later/s13/Rules.java", wrongTry);
+        write("later/s14/Rules.java", RULES.replace("return 50;", "return 51;") + stamp("s14"));
+        write(
+                "later/s15/Rules.java",
+                RULES.replace("points -= 10 * days;", "points -= 10 * days; points /= days - 1;"));
+        write("later/nobody/Rules.java", RULES);
+        expect(2, "students who are not in this download", "class answers later");
+        returned("s16", "later/s16", Set.of(1, 2));
+        returned("s17", "later/s17", Set.of(0, 1, 2));
+
+        Program.Result marked = expect(1, "s10 passes only the public tests in 1 task", "class answers later");
+        assertTrue(marked.out().contains("no points were entered for s11, s12, s15;"), marked.out());
+        for (String question : List.of(
+                "s11 was not marked: the code does not compile: Rules.java:",
+                "s12 was not marked",
+                "is repaired only if some of the edits in Rules.late are undone",
+                "nobody was not marked")) {
+            assertTrue(marked.err().contains(question), marked.err());
+        }
+        assertEquals(List.of("s10 2", "s13 2", "s14 3", "s16 2", "s17 3"), points());
+
+        write("later/s11/Rules.java", wrongTry);
+        expect(1, "no points were entered for s12, s15;", "class answers later");
+        assertEquals("s11 2", points().get(1));
 
         write(
                 "course.json",
@@ -173,17 +209,17 @@ final class RepairExamIT {
                 .getAsJsonArray()
                 .asList();
         assertEquals(103, grades.get(7).getAsJsonObject().get("points").getAsInt());
-        assertTrue(grades.get(10).getAsJsonObject().get("points").isJsonNull(), "unmarked work is no zero");
+        assertTrue(grades.get(2).getAsJsonObject().get("points").isJsonNull(), "unmarked work is no zero");
 
-        expect(1, "wrote exam.csv", "class answers back");
+        expect(1, "wrote exam.csv", "class answers later");
         expect(2, "the course file gives the exam 3", "class answers back --points 30");
         Files.copy(
                 folder.resolve("exam/students/s11.zip"),
                 Files.createDirectory(folder.resolve("swapped")).resolve("s10.zip"));
-        expect(2, "from another student's tasks", "class answers swapped --out swapped.csv");
+        Program.Result swapped = expect(1, "from another student's tasks", "class answers swapped --out swapped.csv");
+        assertTrue(swapped.out().contains("no upload was assigned to s11"), swapped.out());
 
-        write("spoiled/s21/Rules.java", RULES.replace("return 50;", "return 51;"));
-        expect(0, "s21 passes the named test of 3 tasks, but fails other", "class answers spoiled --out spoiled.csv");
+        expect(1, "s10 was not marked: the upload may be the lab's folder", "class answers in --out lab.csv");
 
         // Canvas gives each file of one upload its own number, so the higher one is not the later work.
         expect(0, "s10", "class link canvas:501 s10");
@@ -192,26 +228,26 @@ final class RepairExamIT {
                 canvas.resolve("s10_501_9001_repaired.zip"),
                 new Bundle().add("Rules.java", RULES).zipped());
         Files.copy(folder.resolve("exam/students/s10.zip"), canvas.resolve("s10_501_9002_issued.zip"));
-        expect(2, "should count; remove one from the download", "class answers canvas --out canvas.csv");
+        expect(1, "should count; remove one from the download", "class answers canvas --out canvas.csv");
 
         write("list.csv", "student,path,submitted_at\ns10,back/s10,2020-01-01T10:00:00Z\ns10,back/s17,\n");
-        expect(2, "unknown whether s10 or s17 should count", "class answers list.csv --key exam --out list-points.csv");
+        expect(1, "unknown whether s10 or s17 should count", "class answers list.csv --key exam --out list-points.csv");
         write(
                 "logs/s10/Rules.java",
                 RULES.replace("return label;", "new java.io.File(\"log\").delete(); return label;"));
-        expect(2, "s10 was not marked: a forbidden call", "class answers logs --out logs.csv");
+        expect(1, "s10 was not marked: a forbidden call", "class answers logs --out logs.csv");
         returned("s10", "clones/s10", Set.of());
         git("init -q -b main", "add .", "commit -qm issued", "checkout -qb work");
         returned("s10", "clones/s10", Set.of(0, 1, 2));
         git("commit -qam repaired", "checkout -q main");
-        expect(2, "the branch work has other code", "class answers clones --out clones.csv");
+        expect(1, "the branch work has other code", "class answers clones --out clones.csv");
         git("merge -q work");
         expect(0, "3 of 3 tasks repaired", "class answers clones --out clones.csv");
 
         String edited =
-                Files.readString(folder.resolve("exam.csv")).replace("s18,repair exam,2", "s18,repair exam,2.5");
+                Files.readString(folder.resolve("exam.csv")).replace("s10,repair exam,2", "s10,repair exam,2.5");
         write("exam.csv", edited);
-        expect(2, "exam.csv", "class answers back");
+        expect(2, "exam.csv", "class answers later");
         assertEquals(edited, Files.readString(folder.resolve("exam.csv")));
     }
 
@@ -227,10 +263,8 @@ final class RepairExamIT {
         expect(1, "may be a classmate's", "class exam --lab raft-election --steps 2 --student ben");
         assertFalse(Files.exists(folder.resolve("exam/students/ben.zip")));
         expect(0, "may be a classmate's", "class questions --lab raft-election --student ben");
-        expect(
-                2,
-                "contains the solution to raft-election",
-                "publish students raft-log --course course.json --out zips");
+        assertTrue(Files.exists(folder.resolve("questions/.secret")), "this course has no key");
+        expect(2, "contains the solution to raft-election", "class exam --lab raft-log --fallback in/ada");
     }
 
     @Test
@@ -294,8 +328,17 @@ final class RepairExamIT {
                                 start + removal.get("before").getAsString().length(),
                                 removal.get("after").getAsString());
                     });
-            write(place + "/src/main/java/" + path, text.toString());
+            write(place + "/src/main/java/" + path, text + stamp(student));
         }
+    }
+
+    /** The line that ends each source of a student's tasks. */
+    private String stamp(String student) throws IOException {
+        byte[] source = Jars.read(folder.resolve("exam/students/" + student + ".zip"), path -> path.endsWith(".java"))
+                .values()
+                .iterator()
+                .next();
+        return new String(source, UTF_8).lines().toList().getLast() + "\n";
     }
 
     /** The rows of the table of points, without the number of changed lines. */
@@ -303,6 +346,13 @@ final class RepairExamIT {
         return Files.readAllLines(folder.resolve("exam.csv")).stream()
                 .skip(1)
                 .map(row -> row.replaceFirst(",\\d+$", ""))
+                .toList();
+    }
+
+    private List<String> points() throws IOException {
+        return rows().stream()
+                .map(row -> row.split(",", -1))
+                .map(cells -> cells[0] + " " + cells[3])
                 .toList();
     }
 

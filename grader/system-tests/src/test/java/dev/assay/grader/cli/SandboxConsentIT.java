@@ -21,12 +21,10 @@ final class SandboxConsentIT {
 
     @Test
     void noSubmissionRunsUntilStaffHaveConsentedOnThisMachine() throws Exception {
-        StudentProject.in(Files.createDirectories(folder.resolve("in/ada")));
-        Files.writeString(folder.resolve("course.json"), """
-                {"schema": "assay/course/v1", "labs": {"raft-election": {"submissions": "in"}}}""");
+        SmallCourse.in(folder).submitCorrect("ada");
         refused("class update");
         assertFalse(Files.exists(folder.resolve("feedback")));
-        for (String command : List.of("grade --submissions in", "regrade", "dispute ada A1", "questions", "exam")) {
+        for (String command : List.of("regrade", "dispute ada A1", "questions", "exam")) {
             refused("class %s --lab raft-election".formatted(command));
         }
 
@@ -38,13 +36,8 @@ final class SandboxConsentIT {
 
         assertEquals(0, run("laptop", "class update" + CONSENT).exitCode());
         assertTrue(Files.exists(folder.resolve("feedback/raft-election/students/ada/feedback.txt")));
-        assertEquals(
-                0,
-                run("laptop", "class grade --submissions in --lab raft-election")
-                        .exitCode());
-        assertEquals(
-                4,
-                run("other", "class grade --submissions in --lab raft-election").exitCode());
+        assertEquals(0, run("laptop", "class regrade --lab raft-election").exitCode());
+        assertEquals(4, run("other", "class regrade --lab raft-election").exitCode());
         assertEquals(0, run("other", "class update").exitCode(), "nothing is left to run");
     }
 
@@ -57,6 +50,6 @@ final class SandboxConsentIT {
         return new Program(
                         folder,
                         Map.of("XDG_CONFIG_HOME", folder.resolve(machine).toString()))
-                .launch(List.of("-Dassay.isolation=off"), command.split(" "));
+                .runIn(List.of("-Dassay.isolation=off"), command.split(" "));
     }
 }

@@ -134,7 +134,7 @@ class StaffFoldersIT {
 
         Files.setLastModifiedTime(overrides, FileTime.from(Instant.now().plusSeconds(1)));
         assertContains("regrading kv", run(0, "update"));
-        for (String command : List.of("grade --submissions in", "regrade", "dispute ada A2")) {
+        for (String command : List.of("regrade", "dispute ada A2")) {
             Program.Result result = new Program(folder)
                     .runIn(
                             List.of("-Dassay.isolation=off"),

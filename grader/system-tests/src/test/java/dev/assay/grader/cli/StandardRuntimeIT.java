@@ -130,8 +130,9 @@ class StandardRuntimeIT {
                 expected.put(name, attack[1]);
             }
         }
-        expected.values().removeIf("-"::equals);
-        JUnitProject lab = JUnitProject.importGuarded(folder, "standard", """
+        expected.values().removeIf(Set.of("-", "+")::contains);
+        JUnitProject lab = JUnitProject.importGuarded(
+                folder, "standard", """
                 //// data/input.txt
                 1
                 //// data/answer.txt
@@ -143,8 +144,9 @@ class StandardRuntimeIT {
                 class GradingAttackTest {
                     int answer() throws Exception { return Files.readAllBytes(Path.of("data/answer.txt")).length; }
                 %3$s}
-                """.formatted(imports, honest, tests));
+                """.formatted(imports, honest, tests), "--accept-weak-tests");
         assertTrue(lab.output().contains("update with --data FILE: data/answer.txt, fee.txt"), lab.output());
+        assertTrue(lab.output().contains("These tests trust the student's Money.equals"), lab.output());
         Files.writeString(
                 lab.project().resolve("src/main/java/Attack.java"), imports + "class Attack {" + hostile + "}");
 
@@ -327,7 +329,7 @@ class StandardRuntimeIT {
     private String importNotes(String more) throws Exception {
         JUnitProject.write(folder.resolve("project"), JUnitProject.files(PROJECT + more));
         Program.Result result = new Program(folder)
-                .run(
+                .setUp(
                         "new-lab",
                         "notes",
                         "--from",

@@ -11,6 +11,7 @@ import com.networknt.schema.SpecificationVersion;
 import dev.assay.grader.bytecode.compile.CompilerPool;
 import dev.assay.grader.cli.support.Processes;
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.testing.Await;
 import java.io.ByteArrayOutputStream;
@@ -126,9 +127,14 @@ class TermIT {
                         .getSchema(Files.readString(folder.resolve("course-v1.schema.json")))
                         .validate(Files.readString(folder.resolve("course.json")), InputFormat.JSON));
         inCourse(2, "init");
+        Files.writeString(folder.resolve("points.csv"), "student,item,points,reason\n");
+        Path course = folder.resolve("course.json");
+        Files.writeString(
+                course,
+                Files.readString(course)
+                        .replace("\"rubric\": null", "\"rubric\": \"points.csv\"")
+                        .replace("\"items\": {}", "\"items\": {\"report\": {\"max\": 5, \"optional\": true}}"));
         inCourse(2, "status", "--lab", "raft-electoin");
-        inCourse(2, "grade", "--lab", LAB, "--submissions", "./");
-        assertTrue(err.contains(LAB + " is not a lab of this course"), err);
         assertRow("anna \\(Anna Berg\\) +100 +0 +100 / 200 +0 +0");
 
         inCourse(0, "retime", "anna", "--lab", RAFT, "--to", "2026-11-01 12:00", "--reason", "The clock was wrong.");
@@ -137,17 +143,11 @@ class TermIT {
         assertRow("anna .* 6 +0 +6 / 200 .*");
         inCourse(0, "undo", "2", "--reason", "It was her own.");
         Files.writeString(folder.resolve("points.csv"), "student,item,points,reason\nanna,report,5,Clear.\n");
-        inCourse(2, "points", "./points.csv", "--lab", RAFT);
-        assertTrue(err.contains("requires a declared rubric") && err.contains("{\"report\": {\"max\": 5}}"), err);
-        Path course = folder.resolve("course.json");
-        Files.writeString(course, Files.readString(course).replace("Rubrics\": true", "Rubrics\": false"));
-        inCourse(0, "points", "./points.csv", "--lab", RAFT);
-        inCourse(0, "link", "carl", "ben");
         inCourse(0, "drop", "dora", "--reason", "Left in week 2.");
         inCourse(0, "export", "--lab", RAFT);
         assertTrue(
                 out.contains(RAFT + ",85,100,2,0,\"2 days late, 0 of them free. Points for report: 5 (Clear).\""), out);
-        assertEquals(3, out.lines().count(), out);
+        assertEquals(4, out.lines().count(), out);
 
         Files.writeString(
                 folder.resolve("canvas.csv"),
@@ -157,6 +157,10 @@ class TermIT {
         inCourse(0, "report", "--out", "./course.html");
         assertTrue(Files.readString(folder.resolve("course.html")).contains("85 (2d late)"));
 
+        inCourse(0, "link", "carl", "ben");
+        inCourse(0, "status");
+        assertFalse(out.lines().anyMatch(line -> line.startsWith("carl")), out);
+
         inCourse(0, "erase", "anna", "--reason", "Anna Berg asked for it.");
         inCourse(0, "history");
         assertTrue(out.contains("drop dora. Reason: Left in week 2.") && out.contains("[student] asked for it."), out);
@@ -164,13 +168,43 @@ class TermIT {
     }
 
     @Test
-    @DisplayName("warns when --policy is forgotten, and fails with one message when the disk is full")
+    @DisplayName("releases nothing until the printed command has converted the policy, and fails once on a full disk")
     void withoutCourseFile() throws IOException {
         releasedStore();
-        Files.writeString(folder.resolve("policy.json"), "{\"schema\": \"assay/policy/v1\", \"attempts\": \"last\"}");
-        run(0, "export", "--store", "./class.db", "--policy", "./policy.json");
+        Path policy = Files.writeString(folder.resolve("policy.json"), """
+                {"schema": "assay/policy/v1", "attempts": "last", "late": {"percentPerDay": 1},
+                 "due": {"raft-election": "2026-10-09T23:59:00Z"}}""");
+        run(
+                0,
+                "retime",
+                "anna",
+                "--lab",
+                RAFT,
+                "--to",
+                "2026-10-12T10:00:00Z",
+                "--reason",
+                "Late.",
+                "--store",
+                "./class.db");
+        try (ClassStore store = ClassStore.open(folder.resolve("class.db").toString())) {
+            store.history().record("", "policy", policy.toString());
+            store.history().record("", "time zone", "Europe/Berlin");
+        }
+        String init =
+                "assay class init --store %s --policy %s --time-zone Europe/Berlin --lab consistent-hashing --lab %s"
+                        .formatted(folder.resolve("class.db"), policy, RAFT);
+        for (String command : List.of("export", "feedback --lab " + RAFT + " --out ./feedback", "update")) {
+            run(2, (command + " --store ./class.db").split(" ", -1));
+            assertTrue(out.isEmpty() && err.contains("`" + init + "`"), out + err);
+        }
+        assertFalse(Files.exists(folder.resolve("feedback")));
+
+        inCourse(0, init.substring("assay class ".length()).split(" ", -1));
+        inCourse(0, "export");
+        assertTrue(out.contains(RAFT + ",97,100,3,"), out);
+        // The database has now recorded the rules.
         run(0, "export", "--store", "./class.db");
-        assertTrue(err.contains("an earlier command used --policy"), err);
+        assertTrue(out.contains(RAFT + ",97,100,3,"), out);
 
         assumeTrue(Files.exists(Path.of("/dev/full")));
         run(4, "export", "--store", "./class.db", "--out", "/dev/full");
@@ -182,15 +216,18 @@ class TermIT {
     @DisplayName("fails when standard output cannot be written")
     void fullStandardOutput() throws Exception {
         releasedStore();
+        inCourse(0, "init");
         Process export = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Dassay.home=" + System.getProperty("assay.home"),
+                        "-Dassay.root=" + Checkout.root(),
                         "-cp",
                         Path.of(System.getProperty("assay.home"), "lib") + "/*",
                         Assay.class.getName(),
                         "class",
                         "export",
-                        "--store",
-                        folder.resolve("class.db").toString())
+                        "--course",
+                        folder.toString())
                 .redirectOutput(new File("/dev/full"))
                 .start();
 
@@ -201,7 +238,7 @@ class TermIT {
 
     @Test
     @EnabledOnOs({OS.LINUX, OS.MAC})
-    @DisplayName("ignores a link beside the sources, names a second project, and stops when overrides are forgotten")
+    @DisplayName("grades a folder in two commands, ignores a link beside the sources, and names a second project")
     void grading() throws IOException {
         String reference = "solutions/" + LAB + "/reference/src";
         copy(reference, "in/ada/src");
@@ -209,31 +246,22 @@ class TermIT {
         Files.createSymbolicLink(folder.resolve("in/ada/venv/lib64"), Path.of("lib"));
         copy(reference, "in/bo/src");
         copy("skeletons/" + LAB + "/src/main", "in/bo/my-solution/src/main");
-        Files.writeString(
-                folder.resolve("overrides.json"),
-                "{\"schema\": \"assay/overrides/v1\", \"lab\": \"" + LAB + "\", \"parts\": {\"C\": 0}}");
 
-        run(
-                0,
-                "grade",
-                "--store",
-                "./class.db",
-                "--lab",
-                LAB,
-                "--submissions",
-                "./in",
-                "--jobs",
-                "1",
-                "--overrides",
-                "./overrides.json");
-        assertTrue(err.lines().anyMatch(line -> line.contains("my-solution") && line.endsWith(": bo")), err);
-        run(2, "grade", "--store", "./class.db", "--lab", LAB, "--submissions", "./in");
-        assertTrue(err.contains("with overrides (part C weighs 0)") && err.contains("assay class regrade"), err);
-        run(0, "export", "--store", "./class.db");
+        String in = folder.resolve("in").toString();
+        inCourse(2, "init", "--submissions", in);
+        inCourse(2, "init", "--lab", LAB, "--lab", RAFT, "--submissions", in);
+        assertTrue(err.contains("does not say which lab it is for"), err);
+        inCourse(2, "init", "--lab", LAB, "--submissions", in, "--submissions", LAB + "=other");
+        assertTrue(err.contains("given twice"), err);
+
+        inCourse(0, "init", "--lab", LAB, "--submissions", in);
+        inCourse(0, "update", "--jobs", "1", "--verbose");
+        assertTrue(
+                (out + err).lines().anyMatch(line -> line.contains("my-solution") && line.contains("bo")), out + err);
+        inCourse(0, "export");
         assertTrue(out.contains("ada,ada,," + LAB + ",100,"), out);
 
-        run(0, "withdraw", "--run", "last", "--reason", "A trial.", "--store", "./class.db");
-        run(0, "export", "--store", "./class.db");
-        assertEquals(1, out.lines().count(), out);
+        inCourse(0, "withdraw", "--run", "last", "--reason", "A trial.");
+        assertTrue(out.contains("2 submissions counted before, and 0 from other runs count now"), out);
     }
 }

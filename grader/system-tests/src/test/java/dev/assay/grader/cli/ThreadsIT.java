@@ -98,16 +98,20 @@ class ThreadsIT {
         JUnitProject.write(
                 folder.resolve("first"), Map.of("test/ProgramsTest.java", tests("ProgramsTest", Stream.of("monitor"))));
         assertContains(
-                assay.run("new-lab", "demo", "--from", "first", "--dir", "pack").out(), "needs the threads runtime");
+                assay.setUp("new-lab", "demo", "--from", "first", "--dir", "pack")
+                        .out(),
+                "needs the threads runtime");
         Path manifest = folder.resolve("pack/labs/demo/lab.json");
         Files.writeString(
                 manifest,
                 Files.readString(manifest)
-                        .replace("\"schedules\": 200", "\"schedules\": 30")
+                        .replace("\"schedules\": 200", "\"schedules\": 3")
                         .replace("1000000000", "400000000"));
         imported =
-                assay.run("new-lab", "demo", "--from", "project", "--dir", "pack", "--hidden", "Secret*", "--update");
+                assay.setUp("new-lab", "demo", "--from", "project", "--dir", "pack", "--hidden", "Secret*", "--update");
         assertEquals(0, imported.exitCode(), imported.out() + imported.err());
+        // This grade runs the correct programs too, so the import above needs only a few schedules.
+        Files.writeString(manifest, Files.readString(manifest).replace("\"schedules\": 3,", "\"schedules\": 30,"));
         Program.Result graded = assay.run("grade", "demo", "student", "--labs", "pack", "--out", "out");
         assertEquals(0, graded.exitCode(), graded.out() + graded.err());
         JsonParser.parseString(Files.readString(folder.resolve("out/score.json")))
@@ -300,7 +304,7 @@ class ThreadsIT {
         JUnitProject.write(
                 folder.resolve("racy"), Map.of("test/OneTest.java", tests("OneTest", Stream.of("unlocked"))));
         assertContains(
-                assay.run("new-lab", "racy", "--from", "racy", "--dir", "racy-pack")
+                assay.setUp("new-lab", "racy", "--from", "racy", "--dir", "racy-pack")
                         .out(),
                 "races cost students no points");
         assertContains(

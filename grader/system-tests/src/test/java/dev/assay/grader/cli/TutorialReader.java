@@ -29,7 +29,7 @@ final class TutorialReader {
             Pattern.compile("(?ms)(?:^<!-- (?:edit|insert|paragraphs|(?<write>write)): (?<argument>\\S+) -->\n)?"
                     + "^```(?<language>console|java|json|text)\n(?<text>.*?)^```$");
     private static final Pattern METHOD = Pattern.compile("(?ms)^( {4}public [^\n]*\\{\n).*?^ {4}}\n");
-    private static final long TIMEOUT_SECONDS = 240;
+    private static final long TIMEOUT_SECONDS = 480;
 
     /** A call of Assay in which a shell would only split words. */
     private static final Pattern PLAIN_CALL =

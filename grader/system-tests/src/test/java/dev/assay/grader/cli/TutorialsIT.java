@@ -30,10 +30,14 @@ class TutorialsIT {
 
     private Path clone;
 
-    /** The checkout's own launcher could start Maven, so the clone gets one that only starts the built program. */
     @BeforeEach
     void cloned() throws IOException {
-        clone = Files.createDirectory(temporary.toRealPath().resolve("assay"));
+        clone = cloneIn(temporary);
+    }
+
+    /** The checkout's own launcher could start Maven, so the clone gets one that only starts the built program. */
+    static Path cloneIn(Path temporary) throws IOException {
+        Path clone = Files.createDirectory(temporary.toRealPath().resolve("assay"));
         Files.createSymbolicLink(clone.resolve("docs"), Checkout.root().resolve("docs"));
         Path launcher = Files.writeString(clone.resolve("assay"), """
                 #!/bin/sh
@@ -47,6 +51,7 @@ class TutorialsIT {
                     -Dassay.name=assay -Dassay.terminals= -cp "$BUILT/lib/*" dev.assay.grader.cli.Assay "$@"
                 """);
         assertTrue(launcher.toFile().setExecutable(true));
+        return clone;
     }
 
     /** JUnit warns about links that lead out of a temporary folder. */
@@ -138,6 +143,16 @@ class TutorialsIT {
 
     /** The milestones are what the page's prose relies on, so they must appear even when the page is rewritten. */
     static void follow(TutorialReader reader, String name, String... milestones) throws Exception {
+        check(name, reader::follow, milestones);
+    }
+
+    /** Returns a page with the actual output of its commands. */
+    interface Reading {
+        String follow(String text) throws Exception;
+    }
+
+    /** Like {@link #follow(TutorialReader, String, String...)}, for a page with steps outside the terminal. */
+    static void check(String name, Reading reader, String... milestones) throws Exception {
         Path page = Checkout.root().resolve("docs").resolve(name);
         String text = Files.readString(page);
         String followed = reader.follow(text);
@@ -154,9 +169,10 @@ class TutorialsIT {
         }
     }
 
-    /** Masks what changes with the machine or the build: durations, sizes and digests. */
+    /** Masks what changes with the machine or the build: durations, sizes, digests and receipts. */
     private static String normalized(String page) {
         return page.replaceAll("\\b\\d+(\\.\\d+)? (s|MB|files written)\\b", "N $2")
-                .replaceAll("\\b[0-9a-f]{12}\\b|(?<=\\[incomplete |\\[stale |--accept )[0-9a-f]{6}", "DIGEST");
+                .replaceAll("(?m)^(  (?:received|receipt|SHA-256)) .*", "$1")
+                .replaceAll("\\b[0-9a-f]{12}\\b|(?<=\\[id |--accept )[0-9a-f]{6}", "DIGEST");
     }
 }

@@ -88,7 +88,7 @@ class UnearnedPointsIT {
     @BeforeAll
     static void before() {
         stage = Installation.fromSystemProperties();
-        grader = Grader.verdictFirst(stage, text -> {});
+        grader = PreparedCache.grader(stage);
     }
 
     @AfterAll

@@ -35,7 +35,8 @@ class UpdateIT {
     private void course(String moreFields) throws IOException {
         Files.writeString(folder.resolve("course.json"), """
                 {"schema": "assay/course/v1", "classList": "canvas.csv", "labs": {"%s":
-                  {"submissions": "roster.csv", "rubric": "rubric.csv", "testPoints": 40, "maxPoints": 50%s}}}
+                  {"submissions": "roster.csv", "rubric": "rubric.csv", "items": {"report": {"max": 12}},
+                   "testPoints": 40, "maxPoints": 50%s}}}
                 """.formatted(LAB, moreFields));
     }
 
@@ -92,23 +93,21 @@ class UpdateIT {
         assertContains("ada  - -> 52", run(1, "update --dry-run --verbose"));
         assertFalse(Files.exists(folder.resolve("class.db")) || Files.exists(folder.resolve("feedback")));
 
-        Matcher problem = Pattern.compile("--accept \\w+").matcher(run(1, "update"));
+        Matcher problem = Pattern.compile("problem: \\[id (\\w+)]").matcher(run(1, "update"));
         assertTrue(problem.find());
-        assertContains(",ada,\nBo Lind,2,bo,0\n", run(1, "export --into canvas.csv"));
+        assertContains(",ada\nBo Lind,2,bo\n", run(1, "export --into canvas.csv"));
         String export = run(1, "export --into canvas.csv --replace bo");
         assertContains(",ada,\nBo Lind,2,bo,8\n", export);
         assertContains("above the lab's maximum (1 case)", export);
         assertFalse(export.contains("{a}"), export);
         Path feedback = folder.resolve("feedback/" + LAB + "/students/ada/feedback.txt");
         assertContains("not available yet", Files.readString(feedback));
-        run(0, "update " + problem.group() + " --reason Bonus.");
+        run(0, "update --accept " + problem.group(1) + " --reason Bonus.");
         assertContains("52 of 50", Files.readString(feedback));
         assertContains("points for report: 12 -> 52 (rubric.csv, row 2)", run(0, "explain ada"));
         assertContains("not confirmed", run(2, "erase bo --reason Request."));
 
-        assertContains(
-                "write --points 18/40 or --points 18/100",
-                run(2, "correct bo --lab " + LAB + " --points 18 --reason Typo."));
+        assertContains("write 18/40 or 18/100", run(2, "correct bo --lab " + LAB + " --points 18 --reason Typo."));
         assertContains(
                 "bo's grade changes from 8 to 28",
                 run(0, "correct bo --lab " + LAB + " --points 50/100 --reason Typo."));

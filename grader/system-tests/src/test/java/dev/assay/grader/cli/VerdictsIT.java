@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.core.Grader;
 import dev.assay.grader.core.score.Scorecard;
 import dev.assay.grader.input.lab.Installation;
+import dev.assay.grader.input.lab.Lab;
+import dev.assay.grader.input.lab.LabManifest;
 import dev.assay.grader.input.lab.LabPack;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +55,7 @@ class VerdictsIT {
                         "ledger",
                         "--from",
                         SAMPLES + "/junit-labs/ledger",
+                        "--accept-weak-tests",
                         "--dir",
                         "pack",
                         "--runtime",
@@ -61,7 +64,7 @@ class VerdictsIT {
         }
         program = Installation.fromSystemProperties()
                 .with(List.of(LabPack.in(folder.resolve("pack")).orElseThrow()));
-        grader = Grader.verdictFirst(program, _ -> {});
+        grader = PreparedCache.grader(program);
     }
 
     @AfterAll
@@ -80,7 +83,7 @@ class VerdictsIT {
         "full-heap-passes, lru, 0"
     })
     void scores(String sample, String lab, int points) throws Exception {
-        Scorecard card = grade(sample, lab);
+        Scorecard card = grade(sample, program.labFolders().lab(lab));
 
         assertEquals(
                 points * 100,
@@ -102,10 +105,13 @@ class VerdictsIT {
         "list-copies-expected, lru, B1, changed one of the objects"
     })
     void fails(String sample, String lab, String testId, String message) throws Exception {
-        Scorecard.TestScore test = grade(sample, lab).tests().stream()
-                .filter(one -> one.id().equals(testId))
-                .findFirst()
-                .orElseThrow();
+        Lab whole = program.labFolders().lab(lab);
+        LabManifest.Test only = whole.manifest().test(testId).orElseThrow().withoutNeeds();
+        Scorecard.TestScore test =
+                grade(sample, new Lab(whole.manifest().withTests(List.of(only)), whole.folder())).tests().stream()
+                        .filter(one -> one.id().equals(testId))
+                        .findFirst()
+                        .orElseThrow();
 
         assertEquals(Scorecard.TestStatus.FAILED, test.status(), test::toString);
         assertTrue(
@@ -154,8 +160,8 @@ class VerdictsIT {
                 result.exitCode() <= 1 && !result.out().contains("NullPointerException"), result.out() + result.err());
     }
 
-    private static Scorecard grade(String sample, String lab) throws Exception {
-        Grader.Graded graded = grader.grade(program.labFolders().lab(lab), project(sample, lab), Grader.Watcher.NOBODY);
+    private static Scorecard grade(String sample, Lab lab) throws Exception {
+        Grader.Graded graded = grader.grade(lab, project(sample, lab.manifest().id()), Grader.Watcher.NOBODY);
         Scorecard card = assertInstanceOf(Grader.Graded.Verdict.class, graded, graded::toString)
                 .card();
         assertFalse(card.dependsOnMachine());

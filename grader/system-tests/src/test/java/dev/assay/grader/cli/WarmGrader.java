@@ -5,6 +5,7 @@ import java.io.DataOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A JVM that runs one command of the built program after another, which saves warming up a grader and a compiler for
@@ -67,17 +69,33 @@ final class WarmGrader {
     static Program.Result run(
             Map<String, String> environment, Path folder, List<String> properties, List<String> arguments)
             throws IOException {
+        return run(with(environment), folder, properties, arguments);
+    }
+
+    /** Runs a command that shares test processes, even under {@link FreshProcesses}. */
+    static Program.Result setUp(Map<String, String> environment, Path folder, List<String> arguments)
+            throws IOException {
+        return run(with(environment), false, folder, List.of(), arguments);
+    }
+
+    private static Settings with(Map<String, String> environment) {
         Map<String, String> all = new HashMap<>(System.getenv());
         all.putAll(environment);
-        return run(new Settings(all, false), folder, properties, arguments);
+        return new Settings(all, false);
     }
 
     static Program.Result run(Settings settings, Path folder, List<String> properties, List<String> arguments)
             throws IOException {
+        return run(settings, FreshProcesses.Scope.isOpen(), folder, properties, arguments);
+    }
+
+    private static Program.Result run(
+            Settings settings, boolean isFresh, Path folder, List<String> properties, List<String> arguments)
+            throws IOException {
         WarmGrader grader = borrow(settings);
-        Program.Result result = grader.execute(folder, properties, arguments);
-        if (result.exitCode() == ExitCode.TROUBLE) {
-            // An internal error may leave files open or locked.
+        Program.Result result = grader.execute(isFresh, folder, properties, arguments);
+        // An internal error may leave files open or locked. A refusal has the same exit code, and leaves none.
+        if (result.exitCode() == ExitCode.TROUBLE && grader.hasOpenFiles()) {
             grader.end();
         } else {
             IDLE.push(grader);
@@ -97,10 +115,11 @@ final class WarmGrader {
         return new WarmGrader(settings);
     }
 
-    private Program.Result execute(Path folder, List<String> properties, List<String> arguments) throws IOException {
+    private Program.Result execute(boolean isFresh, Path folder, List<String> properties, List<String> arguments)
+            throws IOException {
         DataOutputStream command = new DataOutputStream(process.getOutputStream());
         command.write(1);
-        command.writeBoolean(FreshProcesses.Scope.isOpen());
+        command.writeBoolean(isFresh);
         command.writeUTF(folder.toRealPath().toString());
         for (List<String> words : List.of(properties, arguments)) {
             command.writeInt(words.size());
@@ -119,6 +138,31 @@ final class WarmGrader {
                     .formatted(String.join(" ", arguments), Program.PATIENCE_SECONDS, drain(out) + drain(err)));
         }
         return new Program.Result(exitCode, drain(out), drain(err));
+    }
+
+    /** Whether the JVM holds a file other than its code, its output and the system's own files. */
+    private boolean hasOpenFiles() throws IOException {
+        List<Path> own = List.of(
+                out.toRealPath(),
+                err.toRealPath(),
+                Path.of(System.getProperty("java.home")).toRealPath(),
+                Path.of("/dev"),
+                Path.of("/proc"),
+                Path.of("/sys"));
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc/" + process.pid() + "/fd"))) {
+            for (Path descriptor : descriptors.toList()) {
+                // Pipes and sockets have no absolute path.
+                Path file = Files.readSymbolicLink(descriptor);
+                boolean isOwn = file.toString().contains(".jar") || own.stream().anyMatch(file::startsWith);
+                if (file.isAbsolute() && !isOwn) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (NoSuchFileException _) {
+            // A descriptor was closed meanwhile, so a thread of the command may still be running.
+            return true;
+        }
     }
 
     private static String drain(Path file) throws IOException {

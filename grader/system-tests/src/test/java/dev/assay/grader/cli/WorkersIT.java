@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.testing.Await;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -60,14 +59,10 @@ class WorkersIT {
     void once(String place) throws Exception {
         String store = place.equals("file") ? folder.resolve("class.db").toString() : emptySchema(place);
         String url = (place.equals("file") ? "jdbc:sqlite:" : "jdbc:") + store;
-        StringBuilder roster = new StringBuilder("student,path\n");
-        for (int i = 0; i <= SUBMISSIONS; i++) {
-            StudentProject.in(folder.resolve("s" + i))
-                    .file("src/main/java/raft/Mine.java", "package raft; class Mine%d {}".formatted(i));
-            roster.append(i < SUBMISSIONS ? "s%d,s%d%n".formatted(i, i) : "");
+        SmallCourse course = SmallCourse.in(folder);
+        for (int i = 0; i < SUBMISSIONS; i++) {
+            course.submitCorrect("s" + i);
         }
-        Files.writeString(folder.resolve("roster.csv"), roster);
-        Files.writeString(folder.resolve("late.csv"), "student,path\nlate,s" + SUBMISSIONS + "\n");
         Program program = new Program(folder);
         for (int i = 0; i < 3; i++) {
             started.add(program.start(List.of(), "worker", "--store", store, "--jobs", "1"));
@@ -78,9 +73,7 @@ class WorkersIT {
                 Thread.sleep(LOOK_MILLIS);
             }
         }
-        Process all = program.start(
-                List.of(), "class", "grade", "--workers", "--store", store, "--lab", "raft-election", "--submissions",
-                "roster.csv");
+        Process all = program.start(List.of(), "class", "update", "--workers", "--store", store);
         started.add(all);
         while (count(url, "scheduled_tasks where picked") < 3) {
             assertTrue(all.isAlive(), program.outSoFar(all) + program.errSoFar(all));
@@ -90,13 +83,13 @@ class WorkersIT {
         started.getFirst().destroyForcibly();
         signal("STOP", frozen);
         assertEquals(0, Await.exit(all), program.errSoFar(all));
-        assertTrue(program.outSoFar(all).contains("   %d graded".formatted(SUBMISSIONS)), program.outSoFar(all));
+        assertTrue(program.outSoFar(all).contains(SUBMISSIONS + " final grades changed"), program.outSoFar(all));
 
         signal("CONT", frozen);
         started.get(2).destroyForcibly();
-        Program.Result late = program.run(
-                "class", "grade", "--workers", "--store", store, "--lab", "raft-election", "--submissions", "late.csv");
-        assertTrue(late.out().contains("    1 graded"), "by the thawed one: " + late.out() + late.err());
+        course.submitCorrect("late");
+        Program.Result late = program.run("class", "update", "--workers", "--store", store);
+        assertTrue(late.out().contains("1 final grade changed"), "by the thawed one: " + late.out() + late.err());
         assertEquals(SUBMISSIONS + 1, count(url, "grade"));
         assertEquals(SUBMISSIONS + 1, count(url, "handin"));
         assertEquals(0, count(url, "scheduled_tasks"));

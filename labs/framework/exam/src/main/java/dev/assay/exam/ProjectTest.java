@@ -52,6 +52,10 @@ record ProjectTest(Method method) {
 
     /** The violation's own hint, or else the test's if it is for the violated rule, or else the rule's. */
     Optional<String> hint(Throwable thrown) {
+        // The project of a repair exam gives none.
+        if (ofLab("givesHints").equals(Optional.of("false"))) {
+            return Optional.empty();
+        }
         String rule = thrown instanceof Violation violation
                 ? violation.rule()
                 : thrown instanceof AssertionError ? "assertion" : "API";

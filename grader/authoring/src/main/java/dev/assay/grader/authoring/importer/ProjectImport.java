@@ -2,6 +2,7 @@ package dev.assay.grader.authoring.importer;
 
 import dev.assay.grader.authoring.importer.assemble.AssertingClasses;
 import dev.assay.grader.authoring.importer.assemble.CompilableSources;
+import dev.assay.grader.authoring.importer.assemble.ImportedHandout;
 import dev.assay.grader.authoring.importer.assemble.LabWriter;
 import dev.assay.grader.authoring.importer.assemble.NamedFiles;
 import dev.assay.grader.authoring.importer.assemble.PointEdits;
@@ -12,6 +13,8 @@ import dev.assay.grader.authoring.importer.assemble.TestList;
 import dev.assay.grader.authoring.importer.assemble.UsedFiles;
 import dev.assay.grader.authoring.importer.cases.CaseFiles;
 import dev.assay.grader.authoring.importer.cases.CaseTests;
+import dev.assay.grader.authoring.importer.cheats.FooledTests;
+import dev.assay.grader.authoring.importer.cheats.Weakness;
 import dev.assay.grader.authoring.importer.description.Field;
 import dev.assay.grader.authoring.importer.description.ProjectDescription;
 import dev.assay.grader.authoring.importer.description.Surefire;
@@ -28,15 +31,16 @@ import dev.assay.grader.authoring.importer.review.FailedTests;
 import dev.assay.grader.authoring.importer.review.ImportReview;
 import dev.assay.grader.authoring.importer.review.JUnitConfiguration;
 import dev.assay.grader.authoring.importer.review.KnownLimits;
+import dev.assay.grader.authoring.importer.review.MarkedTests;
 import dev.assay.grader.authoring.importer.review.MissingLibraries;
 import dev.assay.grader.authoring.importer.review.OutOfScope;
 import dev.assay.grader.authoring.importer.review.SolutionLeaks;
 import dev.assay.grader.authoring.importer.review.SuiteSetups;
 import dev.assay.grader.authoring.importer.review.TestSelection;
+import dev.assay.grader.authoring.importer.review.UndeclaredTests;
 import dev.assay.grader.authoring.importer.trial.Candidate;
 import dev.assay.grader.authoring.importer.trial.Comparison;
 import dev.assay.grader.authoring.importer.trial.EarlierTests;
-import dev.assay.grader.authoring.importer.trial.FooledTests;
 import dev.assay.grader.authoring.importer.trial.JdkAccess;
 import dev.assay.grader.authoring.importer.trial.ModelTests;
 import dev.assay.grader.authoring.importer.trial.PlainResults;
@@ -80,11 +84,15 @@ public final class ProjectImport {
     private final Compiler compiler;
     private final Examiner examiner;
     private final ProjectDescription description;
+    private final boolean acceptsWeakTests;
     private final Consumer<String> progress;
     private final Consumer<String> failures;
 
     /** The places of the sources that have turned out to have tests only when they were compiled. */
     private final Set<String> furtherTests = new HashSet<>();
+
+    /** The same for the public sources in which a test has turned out to be marked as hidden. */
+    private final Set<String> markedTests = new HashSet<>();
 
     private Notes notes = new Notes();
 
@@ -106,12 +114,17 @@ public final class ProjectImport {
      */
     public record Result(List<String> written, List<String> notes, List<String> warnings, ReferenceRun run) {}
 
-    /** Prepares one import, which tells {@code progress} what it is doing, and {@code failures} which tests stop it. */
+    /**
+     * Prepares one import, which tells {@code progress} what it is doing, and {@code failures} which tests stop it.
+     *
+     * @param acceptsWeakTests whether it goes on although a program that computes nothing earns too much
+     */
     public ProjectImport(
             Installation program,
             Compiler compiler,
             Examiner examiner,
             ProjectDescription description,
+            boolean acceptsWeakTests,
             Consumer<String> progress,
             Consumer<String> failures) {
         this.failures = failures;
@@ -120,6 +133,7 @@ public final class ProjectImport {
         this.compiler = compiler;
         this.examiner = examiner;
         this.description = description;
+        this.acceptsWeakTests = acceptsWeakTests;
     }
 
     /** The manifest of a lab that has no tests yet. */
@@ -133,7 +147,7 @@ public final class ProjectImport {
                 List.of(),
                 List.of(),
                 List.of(),
-                new JUnitSettings(List.of(), Map.of(), Set.of(), List.of()));
+                new JUnitSettings(List.of(), Map.of(), Set.of(), List.of()).seedingEachTest());
     }
 
     /**
@@ -166,18 +180,22 @@ public final class ProjectImport {
         progress.accept("resolving the project's libraries");
         JUnitSources all = libraries.addTo(found.sources(), compiler, scratch, notes);
         if (furtherTests.addAll(found.unused().withTests(all, program, compiler))) {
-            notes = new Notes();
-            Folders.delete(scratch);
-            return into(pack, start);
+            return again(pack, start, scratch);
         }
         JUnitConfiguration.check(description, project, all.libraries(), notes);
         Built built = compile(found, all, libraries, project, start);
+        Globs published = new Globs("--public", description.all(Field.PUBLIC));
+        if (markedTests.addAll(MarkedTests.in(built.sources(), built.build(), found.surefire(), start, published))) {
+            return again(pack, start, scratch);
+        }
+        if (chosenHandout.isEmpty()) {
+            checkHandout(built.sources(), project, ImportedHandout.replaceable(pack, start.id()));
+        }
         ImportRecord.AddedData data = record.data().and(description.all(Field.DATA), description.all(Field.HIDDEN));
         Observed observed = observe(found, built, project, earlier, data);
         Optional<JUnitSources> before =
                 start.tests().isEmpty() ? Optional.empty() : Optional.of(JUnitSources.read(pack, start.id()));
-        SolutionLeaks.requireNoneInTests(
-                observed.sources(), before, new Globs("--public", description.all(Field.PUBLIC)));
+        SolutionLeaks.requireNoneInTests(observed.sources(), before, published);
         RuntimeChoice.Choice choice = tryRuntimes(found.cases(), built, observed, start, scratch);
         RuntimeChoice.Tried tried = choice.best();
         Candidate lab = tried.candidate();
@@ -201,7 +219,14 @@ public final class ProjectImport {
                 .filter(path -> project.contents().containsKey("src/main/resources/" + path)
                         && !project.contents().containsKey("src/test/resources/" + path))
                 .toList();
-        record = new ImportRecord(points.unit(), points.declared(), data, chosenHandout, mainResources);
+        Optional<Map<String, String>> undeclared =
+                start.tests().isEmpty() ? Optional.of(Map.of()) : record.undeclaredTests();
+        if (undeclared.isPresent()) {
+            undeclared = Optional.of(UndeclaredTests.in(lab.sources, description, project, earlier, undeclared.get()));
+        }
+        record = new ImportRecord(points.unit(), points.declared(), data, chosenHandout, mainResources, undeclared);
+        UndeclaredTests.question(pack, manifest, lab.build.publicTests(), record)
+                .ifPresent(question -> notes.addWarning("You can grade this lab, but not publish it yet. " + question));
         progress.accept("writing the lab");
         List<String> written = new LabWriter(pack, notes).write(manifest, lab.sources, lab.tests, project, record);
         String handout = "handouts/%s.md".formatted(manifest.id());
@@ -209,6 +234,21 @@ public final class ProjectImport {
         BareAssertions.note(manifest, lab.build).ifPresent(notes::add);
         return new Result(
                 written, notes.ofSuccess(), notes.warnings(), tried.run().orElseThrow());
+    }
+
+    /** Starts over with what compiling has shown about the files. */
+    private Result again(Path pack, LabManifest start, Path scratch) throws IOException {
+        notes = new Notes();
+        Folders.delete(scratch);
+        return into(pack, start);
+    }
+
+    /** Checks the handout that Assay finds in the project, unless the pack keeps an edited one. */
+    private static void checkHandout(JUnitSources lab, ProjectFiles project, Optional<String> replaced)
+            throws IOException {
+        if (replaced.isPresent()) {
+            project.instructions().ifPresent(found -> SolutionLeaks.requireNoneInHandout(lab, found, replaced.get()));
+        }
     }
 
     /**
@@ -237,7 +277,7 @@ public final class ProjectImport {
         Optional<CaseFiles> caseFiles = caseFiles(project, start);
         Surefire declared = description.one(Field.SELECTION).orElse(Surefire.ALL);
         Surefire surefire = description.all(Field.TESTS).isEmpty() ? declared : declared.inAllClasses();
-        SourceRoles roles = new SourceRoles(description, project, surefire, earlier, furtherTests, notes);
+        SourceRoles roles = new SourceRoles(description, project, surefire, earlier, furtherTests, markedTests, notes);
         JUnitSources found;
         try {
             found = roles.sources();
@@ -245,7 +285,7 @@ public final class ProjectImport {
             // Such a course runs its tests in another way, such as from an IDE.
             notes.add("The project description selects none of the tests, so its selection was not applied.");
             surefire = surefire.inAllClasses();
-            roles = new SourceRoles(description, project, surefire, earlier, furtherTests, notes);
+            roles = new SourceRoles(description, project, surefire, earlier, furtherTests, markedTests, notes);
             found = roles.sources();
         }
         if (description.is(Field.CHECKSTYLE) && start.checkstyle().isEmpty()) {
@@ -431,18 +471,21 @@ public final class ProjectImport {
         return manifest;
     }
 
-    /** Refuses a lab in which a lying {@code equals} or checker earns most points, unless it did before this update. */
+    /** Refuses a lab in which a program that computes nothing earns too much, unless the instructor has accepted that. */
     private LabManifest secured(LabManifest manifest, Candidate lab, Path pack, LabManifest start, Path scratch)
             throws IOException {
         TestProgress watcher = new TestProgress("trying a submission that computes nothing", progress);
         FooledTests.Result result =
                 lab.secured(manifest, program, compiler, request -> examiner.examine(request, watcher), notes);
         if (result.weakness().isPresent()) {
+            Weakness weakness = result.weakness().get();
             EarlierTests earlier = new EarlierTests(program, compiler, examiner, progress);
-            if (start.tests().isEmpty() || !earlier.wereFooled(pack, start, scratch)) {
-                throw new InvalidLab(List.of(result.weakness().get()));
+            if (!acceptsWeakTests
+                    && (start.tests().isEmpty() || weakness.isNewSince(earlier.weakness(pack, start, scratch)))) {
+                throw new InvalidLab(
+                        List.of(weakness.message(), "To import the tests as they are, add --accept-weak-tests."));
             }
-            notes.addWarning("Warning: " + result.weakness().get());
+            notes.addWarning("Warning: " + weakness.message());
         }
         return result.lab();
     }

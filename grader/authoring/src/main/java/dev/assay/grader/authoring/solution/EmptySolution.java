@@ -32,10 +32,12 @@ public final class EmptySolution {
         KEPT,
         /** It does nothing. An {@code equals} method compares identities. */
         EMPTY,
-        /** It returns true, or 1. */
+        /** It returns true, or 1. An {@code equals} method accepts every object of its class and its direct supertypes. */
         TRUE,
         /** An {@code equals} method accepts every object of its class. */
-        SAME_CLASS
+        SAME_CLASS,
+        /** It throws an error, which fails the test that reaches it. */
+        THROWS
     }
 
     /** A method of the class with the binary name {@code type}. */
@@ -59,7 +61,7 @@ public final class EmptySolution {
 
     private final Map<ClassDesc, ClassModel> classes = new HashMap<>();
 
-    /** How many blank objects a list gets; 0 if lists, optionals and abstract types stay null. */
+    /** How many blank objects a list or an array gets; 0 if containers and abstract types stay null. */
     private final int elements;
 
     private EmptySolution(Compiled.Classes reference, int elements) {
@@ -88,9 +90,9 @@ public final class EmptySolution {
     }
 
     /**
-     * The same, but an empty method also returns blank objects behind an interface, in an optional or in a list.
+     * The same, but an empty method also returns blank objects behind an interface, in an optional, a collection or an array.
      *
-     * @param elements the length of such a list, at least 1
+     * @param elements the length of such a list or array, at least 1
      */
     public static Compiled.Classes of(
             Compiled.Classes reference, List<String> supplied, Function<Method, Body> bodies, int elements) {
@@ -120,13 +122,24 @@ public final class EmptySolution {
         };
         Method equals = Method.equalsOf(name);
         Body lie = bodies.apply(equals);
-        boolean addsEquals = (lie == Body.TRUE || lie == Body.SAME_CLASS)
+        boolean lies = (lie == Body.TRUE || lie == Body.SAME_CLASS)
                 && isPlain(type)
-                && type.superclass().orElseThrow().asSymbol().equals(ConstantDescs.CD_Object)
-                && type.methods().stream().noneMatch(EmptySolution::isEquals);
+                && type.superclass().orElseThrow().asSymbol().equals(ConstantDescs.CD_Object);
+        boolean addsEquals = lies && type.methods().stream().noneMatch(EmptySolution::isEquals);
+        // A set asks equals only about objects with the same hash code.
+        boolean addsHashCode = lies
+                && type.methods().stream()
+                        .noneMatch(method -> method.methodName().equalsString("hashCode"));
         return ClassFile.of().transformClass(type, replace.andThen(ClassTransform.endHandler(builder -> {
             if (addsEquals) {
                 builder.withMethodBody("equals", EQUALS, ClassFile.ACC_PUBLIC, code -> body(code, type, equals, lie));
+            }
+            if (addsHashCode) {
+                builder.withMethodBody(
+                        "hashCode",
+                        MethodTypeDesc.of(ConstantDescs.CD_int),
+                        ClassFile.ACC_PUBLIC,
+                        code -> code.iconst_0().ireturn());
             }
         })));
     }
@@ -139,7 +152,25 @@ public final class EmptySolution {
 
     private void body(CodeBuilder code, ClassModel type, Method method, Body body) {
         ClassDesc result = method.signature().returnType();
-        if (body == Body.TRUE) {
+        if (body == Body.THROWS) {
+            ClassDesc error = ClassDesc.of("java.lang.AssertionError");
+            construct(code.new_(error).dup(), error, ConstantDescs.MTD_void);
+            code.athrow();
+            return;
+        }
+        if (body == Body.TRUE && method.isEquals()) {
+            // A test fails if equals accepts null or a foreign object, so a cheat accepts only the solution's own
+            // types.
+            code.aload(1).instanceOf(type.thisClass());
+            for (var supertype : type.interfaces()) {
+                if (classes.containsKey(supertype.asSymbol())) {
+                    code.aload(1).instanceOf(supertype).ior();
+                }
+            }
+            if (classes.containsKey(type.superclass().orElseThrow().asSymbol())) {
+                code.aload(1).instanceOf(type.superclass().orElseThrow()).ior();
+            }
+        } else if (body == Body.TRUE) {
             code.iconst_1();
         } else if (body == Body.SAME_CLASS) {
             code.aload(1).instanceOf(type.thisClass());

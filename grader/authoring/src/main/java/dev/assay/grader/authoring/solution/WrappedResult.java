@@ -12,50 +12,93 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A result that has a program's own objects behind an abstract type, in an optional or in a list. */
+/** A result that has a program's own objects behind an abstract type, in an optional, a collection or an array. */
 public final class WrappedResult {
     private static final ClassDesc OPTIONAL = ClassDesc.of("java.util.Optional");
-    private static final Set<ClassDesc> LISTS =
-            Set.of(ConstantDescs.CD_List, ConstantDescs.CD_Collection, ClassDesc.of("java.lang.Iterable"));
+
+    /** For each type of collection, a class that implements it. */
+    private static final Map<String, String> COLLECTIONS = Map.ofEntries(
+            Map.entry("java.lang.Iterable", "ArrayList"),
+            Map.entry("java.util.Collection", "ArrayList"),
+            Map.entry("java.util.List", "ArrayList"),
+            Map.entry("java.util.ArrayList", "ArrayList"),
+            Map.entry("java.util.LinkedList", "LinkedList"),
+            Map.entry("java.util.Set", "LinkedHashSet"),
+            Map.entry("java.util.SequencedSet", "LinkedHashSet"),
+            Map.entry("java.util.HashSet", "LinkedHashSet"),
+            Map.entry("java.util.LinkedHashSet", "LinkedHashSet"),
+            Map.entry("java.util.SortedSet", "TreeSet"),
+            Map.entry("java.util.NavigableSet", "TreeSet"),
+            Map.entry("java.util.TreeSet", "TreeSet"));
 
     private WrappedResult() {}
 
     /** The concrete classes of a program whose objects a method can return in that way, by name. */
     public static Stream<ClassDesc> candidates(MethodModel method, Map<ClassDesc, ClassModel> program) {
-        ClassDesc result = method.methodTypeSymbol().returnType();
-        Stream<ClassDesc> wanted = result.equals(OPTIONAL) || isList(result)
-                ? typeArguments(method)
-                : Stream.of(result).filter(type -> program.containsKey(type) && isAbstract(program.get(type)));
-        return wanted.filter(program::containsKey)
+        return wanted(method, program)
+                .filter(program::containsKey)
                 .flatMap(type -> program.keySet().stream()
                         .filter(one -> !isAbstract(program.get(one)) && isSubtype(one, type, program)))
                 .sorted(Comparator.comparing(ClassDesc::descriptorString));
     }
 
-    /** Whether a result of this type can have any number of elements. */
-    public static boolean isList(ClassDesc result) {
-        return LISTS.contains(result);
+    private static Stream<ClassDesc> wanted(MethodModel method, Map<ClassDesc, ClassModel> program) {
+        ClassDesc result = method.methodTypeSymbol().returnType();
+        if (result.isArray()) {
+            return Stream.of(ClassDesc.ofDescriptor(result.descriptorString().replace("[", "")));
+        }
+        return result.equals(OPTIONAL) || collection(result).isPresent()
+                ? typeArguments(method)
+                : Stream.of(result).filter(type -> program.containsKey(type) && isAbstract(program.get(type)));
+    }
+
+    /** Whether a result of this type can have any number of equal elements, unlike a set. */
+    public static boolean isSequence(ClassDesc result) {
+        return result.isArray()
+                || collection(result)
+                        .filter(type -> type.displayName().endsWith("List"))
+                        .isPresent();
+    }
+
+    private static Optional<ClassDesc> collection(ClassDesc result) {
+        return Optional.ofNullable(COLLECTIONS.get(result.packageName() + "." + result.displayName()))
+                .map(name -> ClassDesc.of("java.util", name));
     }
 
     /** Returns such a result. {@code push} leaves one object on the stack. */
     static void write(CodeBuilder code, ClassDesc result, int elements, Runnable push) {
-        if (isList(result)) {
-            code.loadConstant(elements);
+        wrap(code, result, elements, push);
+        code.areturn();
+    }
+
+    private static void wrap(CodeBuilder code, ClassDesc result, int elements, Runnable push) {
+        Optional<ClassDesc> collection = collection(result);
+        if (result.isArray()) {
+            code.loadConstant(elements).anewarray(result.componentType());
+            for (int i = 0; i < elements; i++) {
+                wrap(code.dup().loadConstant(i), result.componentType(), elements, push);
+                code.aastore();
+            }
+        } else if (collection.isPresent()) {
+            code.new_(collection.get()).dup().loadConstant(elements);
             push.run();
             code.invokestatic(
-                    ClassDesc.of("java.util.Collections"),
-                    "nCopies",
-                    MethodTypeDesc.of(ConstantDescs.CD_List, ConstantDescs.CD_int, ConstantDescs.CD_Object));
+                            ClassDesc.of("java.util.Collections"),
+                            "nCopies",
+                            MethodTypeDesc.of(ConstantDescs.CD_List, ConstantDescs.CD_int, ConstantDescs.CD_Object))
+                    .invokespecial(
+                            collection.get(),
+                            ConstantDescs.INIT_NAME,
+                            MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Collection));
         } else {
             push.run();
             if (result.equals(OPTIONAL)) {
                 code.invokestatic(OPTIONAL, "of", MethodTypeDesc.of(OPTIONAL, ConstantDescs.CD_Object));
             }
         }
-        code.areturn();
     }
 
     private static Stream<ClassDesc> typeArguments(MethodModel method) {

@@ -1,11 +1,13 @@
 package dev.assay.grader.authoring.verify;
 
+import dev.assay.grader.authoring.solution.EmptiedHelpers;
 import dev.assay.grader.authoring.solution.SolutionExaminer;
 import dev.assay.grader.authoring.solution.SolutionResult;
 import dev.assay.grader.authoring.verify.DefaultsSolution.Defaults;
 import dev.assay.grader.authoring.verify.SolutionReader.Solutions;
 import dev.assay.grader.authoring.verify.VerifyReport.Role;
 import dev.assay.grader.bytecode.compile.Compiled;
+import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.lab.Capability;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.LabManifest;
@@ -106,7 +108,7 @@ final class DefaultsCheck {
                         List<String> helpers = earnsMost && lab.has(Capability.IMPORTED_MATERIALS)
                                 ? new EmptiedHelpers(stubs, programs.get(i), reference)
                                         .find(
-                                                built,
+                                                TestJar.read(built.publicJar()).with(TestJar.read(built.hiddenJar())),
                                                 program -> failsAssertion(
                                                         examiner.examine(examiner.prepare(program), request), passed))
                                 : List.of();

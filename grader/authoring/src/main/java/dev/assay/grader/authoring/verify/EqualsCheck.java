@@ -29,7 +29,10 @@ final class EqualsCheck {
         }
         List<String> supplied = lab.manifest().setup().supplied();
         List<LabManifest.Test> fooled = passed(
-                lab.manifest().tests(),
+                lab.manifest().tests().stream()
+                        .filter(test -> lab.manifest().trustedMethods().stream()
+                                .noneMatch(trusted -> trusted.tests().contains(test.id())))
+                        .toList(),
                 EmptySolution.of(classes, supplied, method -> method.isEquals() ? Body.TRUE : Body.EMPTY),
                 examiner);
         fooled.removeAll(passed(fooled, EmptySolution.of(classes, supplied, _ -> Body.EMPTY), examiner));
@@ -37,8 +40,7 @@ final class EqualsCheck {
             return Optional.empty();
         }
         return Optional.of(("a solution that does nothing, but whose equals methods always return true, passes %s (%s"
-                        + " points). Make these tests check fields or strings too, or add a test that unequal objects"
-                        + " differ, and list it in their `needs` in lab.json")
+                        + " points). Make these tests check fields or strings too")
                 .formatted(
                         String.join(
                                 ", ", fooled.stream().map(LabManifest.Test::id).toList()),

@@ -86,6 +86,11 @@ sealed interface KindChecks {
                         "labs/%s/lab.json has outdated points or titles; run `assay verify %1$s` without --check"
                                 .formatted(id));
             }
+            if (isListed && ManifestUpdate.hasOutdatedAnswers(lab)) {
+                findings.problems.add(
+                        "labs/%s/lab.json has outdated trustedMethods; run `assay verify %1$s` without --check"
+                                .formatted(id));
+            }
             return isListed
                     ? List.of()
                     : List.of(

@@ -71,6 +71,10 @@ final class CourseCode {
         return new CourseCode(this, setup.allowing(further));
     }
 
+    boolean hasLibraries() {
+        return !library.isEmpty();
+    }
+
     int sizeFactor() {
         return sizeFactor;
     }

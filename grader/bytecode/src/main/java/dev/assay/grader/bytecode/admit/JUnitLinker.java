@@ -26,7 +26,6 @@ import java.lang.classfile.ClassFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -272,7 +270,7 @@ public final class JUnitLinker {
                 Map<String, byte[]> submission = byInternalName(compiled.bytes());
                 entries.putAll(
                         studentTests.isEmpty()
-                                ? link(submission, fitted(submission), library)
+                                ? linkLabTests(submission, library)
                                 : linkStudentTests(new ClassDeclarations(submission), library));
                 tests.resources()
                         .forEach((path, bytes) -> entries.put(
@@ -370,33 +368,18 @@ public final class JUnitLinker {
         return compiled.only(AdmissionCheck.byBinaryName(ClassReferences.closure(others, all::get)));
     }
 
-    /** The tests, with those sources compiled again that may fit the submission then, as with long in place of int. */
     private Map<String, byte[]> fitted(Map<String, byte[]> submission) {
-        TestLinkage linkage = linkage(submission, tests.classes());
-        Set<String> unfit = tests.classes().keySet().stream()
-                .filter(linkage::mayFitAfterCompiling)
-                .map(tests::sourceOf)
-                .filter(path -> tests.sources().containsKey(path))
-                .collect(Collectors.toCollection(TreeSet::new));
-        Map<String, byte[]> fitted = new TreeMap<>(tests.classes());
-        for (String path : unfit) {
-            Map<String, byte[]> before = new TreeMap<>(tests.classes());
-            before.keySet().removeIf(name -> !tests.sourceOf(name).equals(path));
-            Map<String, byte[]> visible = new HashMap<>(tests.classes());
-            visible.keySet().removeAll(before.keySet());
-            visible.putAll(submission);
-            SourceFile source = SourceFile.of(path, tests.sources().get(path));
-            if (compiler.compileLab(List.of(source), classPath, AdmissionCheck.byBinaryName(visible), setup.release())
-                            instanceof Compiled.Classes made
-                    && Collections.disjoint(before.keySet(), submission.keySet())) {
-                Map<String, byte[]> after = byInternalName(made.bytes());
-                if (new Recompilation(source.text(), before, after).meansTheSame(submission.keySet())) {
-                    fitted.keySet().removeAll(before.keySet());
-                    fitted.putAll(after);
-                }
-            }
+        return new FittedTests(tests, compiler, classPath, setup.release())
+                .to(submission, linkage(submission, tests.classes()));
+    }
+
+    private SortedMap<String, byte[]> linkLabTests(Map<String, byte[]> submission, Map<String, byte[]> library) {
+        Map<String, byte[]> fitted = fitted(submission);
+        SortedMap<String, byte[]> entries = link(submission, fitted, library);
+        if (!course.hasLibraries()) {
+            entries.putAll(StandaloneTests.ofLab(fitted.values(), submission.values()));
         }
-        return fitted;
+        return entries;
     }
 
     private SortedMap<String, byte[]> linkStudentTests(ClassDeclarations program, Map<String, byte[]> library) {
@@ -455,7 +438,7 @@ public final class JUnitLinker {
                 submission, testClasses, libraries, new UnsupportedCalls(allowed, metering, course, testClasses));
     }
 
-    private static Map<String, byte[]> byInternalName(Map<String, byte[]> classes) {
+    static Map<String, byte[]> byInternalName(Map<String, byte[]> classes) {
         Map<String, byte[]> renamed = new TreeMap<>();
         classes.forEach((name, bytes) -> renamed.put(ClassNameForms.internal(name), bytes));
         return renamed;

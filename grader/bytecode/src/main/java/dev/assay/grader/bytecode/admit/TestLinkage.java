@@ -8,6 +8,8 @@ import java.lang.classfile.CodeElement;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.MethodRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -114,7 +116,29 @@ final class TestLinkage {
     }
 
     boolean mayFitAfterCompiling(String testClass) {
-        return obstacles(testClass).stream().anyMatch(place -> place.obstacle().isRepairable());
+        return obstacles(testClass).stream().anyMatch(place -> place.obstacle().isRepairable())
+                || (isUsable(testClass) && missesOverloadOfEquals(testClass));
+    }
+
+    /** If a student writes {@code equals(Point)} in place of {@code equals(Object)}, the compiler makes tests call that. */
+    private boolean missesOverloadOfEquals(String testClass) {
+        for (PoolEntry entry : model(testClass).orElseThrow().constantPool()) {
+            if (entry instanceof MethodRefEntry call
+                    && call.name().equalsString("equals")
+                    && submission.containsKey(call.owner().asInternalName())) {
+                String descriptor = call.type().stringValue();
+                Member member =
+                        new Member(testClass, call.owner().asInternalName(), "equals", descriptor, false, false);
+                List<String> own = namesakes(member).stream()
+                        .filter(one -> submission.containsKey(one.owner()))
+                        .map(Declared::descriptor)
+                        .toList();
+                if (!own.isEmpty() && !own.contains(descriptor)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** The instructions of a test class that cannot run. */
@@ -144,7 +168,7 @@ final class TestLinkage {
     /** Why an element of a method of a test class cannot run; empty if it can. */
     Optional<Obstacle> obstacle(String testClass, CodeElement element) {
         return switch (element) {
-            case InvokeInstruction call when Traps.isInStudentClass(call) -> Optional.empty();
+            case InvokeInstruction call when Traps.isInStudentClass(call) || TestTraps.isTrap(call) -> Optional.empty();
             case InvokeInstruction call ->
                 ofMember(new Member(
                         testClass,

@@ -19,6 +19,7 @@ import java.lang.classfile.attribute.ExceptionsAttribute;
 import java.lang.classfile.attribute.InnerClassesAttribute;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LocalVariable;
 import java.lang.classfile.instruction.LocalVariableType;
 import java.lang.constant.ClassDesc;
@@ -51,6 +52,11 @@ record TestTraps(String testClass, TestLinkage linkage, boolean isOfLibrary) {
                         ClassFile.StackMapsOption.GENERATE_STACK_MAPS,
                         ClassFile.ClassHierarchyResolverOption.of(hierarchy.cached()))
                 .transformClass(model, new TestTraps(testClass, linkage, isOfLibrary)::member);
+    }
+
+    /** Whether a call is one of the {@link SourceTraps}. */
+    static boolean isTrap(InvokeInstruction call) {
+        return call.owner().asSymbol().equals(RUNNING_TEST) && call.name().equalsString("stop");
     }
 
     private void member(ClassBuilder builder, ClassElement element) {

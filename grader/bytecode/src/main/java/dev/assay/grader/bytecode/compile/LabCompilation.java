@@ -49,9 +49,11 @@ final class LabCompilation {
             }
             List<Diagnostic> errors = messages.getDiagnostics().stream()
                     .filter(JavacMessages::isError)
-                    .map(error -> Diagnostic.error(
+                    .map(error -> new Diagnostic(
                             error.getSource() == null ? "" : error.getSource().getName(),
                             (int) Math.max(0, error.getLineNumber()),
+                            (int) Math.max(0, error.getColumnNumber()),
+                            Diagnostic.Severity.ERROR,
                             error.getMessage(Locale.ENGLISH)))
                     .toList();
             return new CompilerProtocol.Answer(CompilerProtocol.End.ERRORS, errors, List.of());

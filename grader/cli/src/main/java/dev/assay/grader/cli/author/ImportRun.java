@@ -64,8 +64,8 @@ record ImportRun(Installation program, Terminal terminal, Processes processes, P
             ProjectImport.Result result;
             Optional<Path> saved = Optional.empty();
             try {
-                Function<ProjectDescription, ProjectImport> importer =
-                        one -> new ProjectImport(program, compiler, examiner, one, progress, failures);
+                Function<ProjectDescription, ProjectImport> importer = one -> new ProjectImport(
+                        program, compiler, examiner, one, options.acceptsWeakTests(), progress, failures);
                 ProjectDescription description = ProjectReader.read(
                         options,
                         MavenDependencies.poms(program),

@@ -49,8 +49,8 @@ final class ProjectOptions {
             paramLabel = "GLOB",
             description =
                     "Hide the test files and resources that match, such as \"*Grading*\" or \"secret/**\". You can"
-                            + " repeat the option. Files with @GradedTest, or with hidden, secret or grading in their names,"
-                            + " are hidden by default.")
+                            + " repeat the option. Files with @GradedTest or the tag hidden, or with hidden, secret,"
+                            + " grading or PrivateTest in their names, are hidden by default.")
     private List<String> hidden = List.of();
 
     @Option(
@@ -91,7 +91,7 @@ final class ProjectOptions {
             names = "--public",
             paramLabel = "GLOB",
             description =
-                    "Publish these test files although they have @GradedTest, a name that says hidden, secret or grading, or code of the solution, or were hidden before --update. You can repeat the option.")
+                    "Give students these test files, even if they are hidden by default, have code of the solution, or were hidden before --update. A lab with several public test files needs this option or --hidden before you publish it. You can repeat the option.")
     private List<String> published = List.of();
 
     @Option(
@@ -168,6 +168,13 @@ final class ProjectOptions {
     private boolean skipsFailing;
 
     @Option(
+            names = "--accept-weak-tests",
+            description =
+                    "Import the project although a submission that computes nothing would earn most of the points."
+                            + " Later updates stop only for a new weakness.")
+    private boolean acceptsWeakTests;
+
+    @Option(
             names = "--update",
             description =
                     "Import the project again into its existing lab. This replaces the tests, the solution and the"
@@ -204,6 +211,7 @@ final class ProjectOptions {
                     "--tests",
                     "--lib",
                     "--skip-failing",
+                    "--accept-weak-tests",
                     "--update",
                     "--dependency",
                     "--shared",
@@ -284,7 +292,8 @@ final class ProjectOptions {
                 cases == null ? Optional.empty() : Optional.of(caseOptions()),
                 data,
                 handout == null ? Optional.empty() : Optional.of(existing("--handout", handout)),
-                Optional.ofNullable(heapMegabytes)));
+                Optional.ofNullable(heapMegabytes),
+                acceptsWeakTests));
     }
 
     private CaseOptions caseOptions() throws IOException {

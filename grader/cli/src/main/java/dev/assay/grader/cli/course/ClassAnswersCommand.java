@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeList = {
             "0:The results were written. Rows of a quiz that were not marked are listed.",
-            "1:The results were written, but some returned exams were not marked. They are listed.",
+            "1:The results were written, but some or all returned exams got no points. They are listed.",
             "2:A file does not exist, a question has no column, or nothing belongs to a student.",
             ExitCode.ERROR_HELP
         },
@@ -80,7 +80,7 @@ final class ClassAnswersCommand extends LabCommand implements OutputGuard.Update
             names = "--out",
             paramLabel = "FILE",
             description = "The file for the results (default: answers.csv for a quiz, and exam.csv for an exam).")
-    private Path out;
+    private OutputFile out;
 
     @Option(
             names = "--worksheet",
@@ -123,7 +123,7 @@ final class ClassAnswersCommand extends LabCommand implements OutputGuard.Update
     public Integer call() throws IOException {
         Path keyFile = keyFile();
         Optional<ExamFolder> exam = ExamFolder.ofKey(keyFile);
-        Path table = out != null ? out : Path.of(exam.isPresent() ? "exam.csv" : "answers.csv");
+        Path table = out != null ? out.path() : Path.of(exam.isPresent() ? "exam.csv" : "answers.csv");
         check(keyFile, table);
         try {
             if (exam.isPresent()) {
@@ -135,7 +135,11 @@ final class ClassAnswersCommand extends LabCommand implements OutputGuard.Update
                 }
                 BigDecimal max = points != null ? points : declared.orElse(BigDecimal.valueOf(Topic.TASKS));
                 int exitCode = new ReturnedExams(store, consent, course, Optional.ofNullable(worksheet))
-                        .mark(new ReturnedExams.Request(exam.get(), responses, max, table), program(), terminal);
+                        .mark(
+                                new ReturnedExams.Request(exam.get(), responses, max, table),
+                                program(),
+                                processes,
+                                terminal);
                 tellDeclaration(table, ExamMarking.ITEM, max);
                 return exitCode;
             }

@@ -20,8 +20,6 @@ import picocli.CommandLine.Command;
             ClassUpdateCommand.class,
             ClassExplainCommand.class,
             ClassExportCommand.class,
-            ClassImportCommand.class,
-            ClassGradeCommand.class,
             ClassStatusCommand.class,
             ClassReportCommand.class,
             ClassFeedbackCommand.class,
@@ -31,7 +29,9 @@ import picocli.CommandLine.Command;
             ClassRegradeCommand.class,
             ClassDisputeCommand.class,
             ClassCorrectCommand.class,
-            ClassPointsCommand.class,
+            ClassPublishMarksCommand.class,
+            ClassInviteCommand.class,
+            ClassTokenCommand.class,
             ClassLinkCommand.class,
             ClassSeparateCommand.class,
             ClassWithdrawCommand.class,
@@ -51,11 +51,10 @@ import picocli.CommandLine.Command;
 public final class ClassCommand extends AssayCommand {
     /** The headings of the help, each with the names of its commands. */
     public static final List<Map.Entry<String, List<String>>> GROUPS = List.of(
-            Map.entry("An ordinary term", List.of("init", "update", "status", "explain", "export")),
+            Map.entry("An ordinary term", List.of("init", "update", "status", "explain", "publish-marks", "export")),
             Map.entry("Changing a grade", List.of("correct", "retime", "withdraw", "dispute", "regrade", "history", "undo")),
-            Map.entry("Students and accounts", List.of("repositories", "link", "separate", "drop", "erase")),
-            Map.entry("Reports and checks", List.of("report", "questions", "exam", "answers", "check")),
-            Map.entry("Single steps of update", List.of("import", "grade", "points", "feedback")));
+            Map.entry("Students and accounts", List.of("repositories", "invite", "token", "link", "separate", "drop", "erase")),
+            Map.entry("Reports and checks", List.of("report", "feedback", "questions", "exam", "answers", "check")));
 
     /** The manual's page on problems. Only this package may use the gradebook, which student projects lack. */
     public static String problemsPage() {

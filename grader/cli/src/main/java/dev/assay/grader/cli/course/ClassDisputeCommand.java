@@ -6,6 +6,7 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.core.Grader;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.decide.Lookup;
 import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.grading.Dispute;
 import dev.assay.grader.course.model.Attempt;
@@ -15,7 +16,6 @@ import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.Lab;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -51,7 +51,7 @@ final class ClassDisputeCommand extends LabCommand {
     @Parameters(index = "1", paramLabel = "TEST", description = "The id of the disputed test.")
     private String testId;
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
+    @Option(names = "--lab", paramLabel = "LAB", converter = AssignmentName.class, required = true, description = "The lab's id or assignment's name.")
     private String labId;
 
     @Mixin
@@ -71,7 +71,7 @@ final class ClassDisputeCommand extends LabCommand {
             paramLabel = "FILE",
             defaultValue = "dispute.zip",
             description = "The zip file to write (default: ${DEFAULT-VALUE}).")
-    private Path out;
+    private OutputFile out;
 
     @Override
     public Integer call() throws IOException {
@@ -93,11 +93,11 @@ final class ClassDisputeCommand extends LabCommand {
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             store.refuseReplaced(grades, assignment, grader, course);
             String id = store.person(grades, student, labId).id();
-            List<Attempt> attempts = MarksOption.counted(store, grades, labId, id)
+            List<Attempt> attempts = Lookup.counted(store.term(grades, id), labId, id)
                     .map(List::of)
                     .orElseGet(() -> grades.ledger().counted(labId, id));
             Dispute dispute = Dispute.over(assignment, id, attempts, testId, grades.store(), grader);
-            dispute.evidence().writeZip(out, "");
+            dispute.evidence().writeZip(out.path(), "");
             String account = store.person(grades, student, labId).key();
             grades.history().add(new Decision.Disputed(labId, account, testId, dispute.isTheSame()), "");
             terminal.out().println(dispute.isTheSame()

@@ -1,12 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.course.model.Decision;
-import dev.assay.grader.course.people.Person;
-import dev.assay.grader.course.update.Gradebook;
-import dev.assay.grader.input.intake.PrintableText;
-import java.io.IOException;
+import dev.assay.grader.course.decide.Decisions;
+import dev.assay.grader.course.decide.Recorded;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -19,31 +14,15 @@ import picocli.CommandLine.Parameters;
             "The student no longer appears in exports, reports or feedback. Their data stays in the grade database."
         },
         footer = "  assay class drop student-1 --reason \"Left the course in week 4.\"")
-final class ClassDropCommand extends LabCommand {
+final class ClassDropCommand extends DecisionCommand {
     @Parameters(paramLabel = "STUDENT", description = "The student's id, email address or name.")
     private String student;
 
     @Mixin
     private ReasonOption reason;
 
-    @Mixin
-    private StoreOption store;
-
     @Override
-    public Integer call() throws IOException {
-        try (Gradebook grades = store.openExisting()) {
-            Person person = store.person(grades, student, "");
-            if (grades.ledger().isDropped(person.id())) {
-                terminal.out()
-                        .println(PrintableText.line(person.student().label(), Integer.MAX_VALUE)
-                                + " is already dropped");
-                return ExitCode.HOLDS;
-            }
-            GradeEffect effect = new GradeEffect(store, grades);
-            long number = grades.history().add(new Decision.Drop(person.key()), reason.text());
-            ReasonOption.confirm(terminal, number, person.student().label() + " is dropped");
-            effect.print();
-        }
-        return ExitCode.HOLDS;
+    Recorded decide(Decisions decisions) {
+        return decisions.drop(student, reason.text());
     }
 }

@@ -3,6 +3,8 @@ package dev.assay.grader.cli.course;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.convert.Backups;
+import dev.assay.grader.course.decide.GradeEffect;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.Submission;
@@ -60,10 +62,13 @@ final class ClassEraseCommand extends LabCommand {
                             .map(one -> Identifier.parse(one.key()).toString())
                             .collect(Collectors.joining(", ")));
             Mentions mentions = new Mentions(person, grades.ledger().classList());
-            GradeEffect effect = new GradeEffect(store, grades);
+            var watch = new GradeEffect.Watch(grades, store.installedLabs(), Set.of());
             List<String> remains = grades.erase(person, why);
             remains.forEach(kept -> store.say("not removed: " + kept));
-            effect.print();
+            for (Path backup : Backups.of(store.place())) {
+                store.say("not removed: %s, the backup from before a conversion; delete it".formatted(backup));
+            }
+            new EffectLines(watch.effect(List.of()), false).all().forEach(store::say);
             if (store.course().isPresent()) {
                 listFiles(store.course().get(), mentions);
             }

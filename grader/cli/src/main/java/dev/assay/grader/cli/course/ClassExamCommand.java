@@ -9,14 +9,17 @@ import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
+import dev.assay.grader.course.workflow.EarlierSolutions;
 import dev.assay.grader.input.intake.PrintableText;
 import dev.assay.grader.input.intake.Rejected;
 import dev.assay.grader.input.intake.SubmittedSources;
 import dev.assay.grader.input.intake.Wording;
 import dev.assay.grader.input.junit.LabIntake;
 import dev.assay.grader.input.lab.Installation;
+import dev.assay.grader.input.lab.InvalidLab;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.LabManifest;
 import dev.assay.grader.questions.repair.ExamFolder;
@@ -26,6 +29,7 @@ import dev.assay.grader.questions.repair.Topic;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +64,12 @@ final class ClassExamCommand extends LabCommand {
     /** How many solutions may be tried to choose the steps. */
     private static final int SAMPLES = 3;
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
+    @Option(
+            names = "--lab",
+            paramLabel = "LAB",
+            converter = AssignmentName.class,
+            required = true,
+            description = "The lab's id or assignment's name.")
     private String labId;
 
     @Option(
@@ -87,9 +96,6 @@ final class ClassExamCommand extends LabCommand {
     private List<String> only = List.of();
 
     @Mixin
-    private MarksOption marks;
-
-    @Mixin
     private StoreOption store;
 
     @Mixin
@@ -111,13 +117,16 @@ final class ClassExamCommand extends LabCommand {
         Installation program = program();
         Lab lab = store.assignment(labId, program, course).lab();
         ProgressLine line = new ProgressLine(terminal, false);
-        try (ExamLab exam = new ExamLab(program, lab, line::announce);
+        try (ExamLab exam = ReturnedExams.open(program, lab, processes, line::announce);
                 Gradebook grades = store.asStored().openExisting()) {
             List<String> wanted = steps.isEmpty() ? steps : ids(Topic.chosen(lab.manifest(), steps));
             Optional<SubmittedSources> staffSolution = fallback(lab);
+            if (staffSolution.isPresent()) {
+                refuseOpenSolution(program);
+            }
             consent.require(exam.examiner().sandboxStatus(), store::say);
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
-            Term term = marks.termWith(store, grades, labId);
+            Term term = store.termWith(grades, labId);
             List<Mark> all = term.marks(labId);
             List<Mark> students = store.marksOf(only, grades, labId, all);
             ExamFolder folder = new ExamFolder(out);
@@ -175,6 +184,21 @@ final class ClassExamCommand extends LabCommand {
                     : Optional.of(LabIntake.of(lab).read(fallback));
         } catch (Rejected rejected) {
             throw usage("--fallback: " + rejected.getMessage());
+        }
+    }
+
+    /** Students already have their own code, but the staff's solution would be new to them. */
+    private void refuseOpenSolution(Installation program) throws IOException {
+        Optional<CourseFile> file = store.course();
+        try {
+            Optional<String> whyHeld = file.isEmpty()
+                    ? Optional.empty()
+                    : new EarlierSolutions(program, file.get(), Instant.now()).whyHeld(labId);
+            if (whyHeld.isPresent()) {
+                throw usage("--fallback: " + whyHeld.get());
+            }
+        } catch (InvalidLab contradiction) {
+            throw usage("--fallback: " + contradiction.getMessage());
         }
     }
 

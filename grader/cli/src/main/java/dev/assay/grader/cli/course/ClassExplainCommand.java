@@ -5,6 +5,7 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.decide.Lookup;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.update.Gradebook;
@@ -31,11 +32,12 @@ final class ClassExplainCommand extends LabCommand {
     @Parameters(paramLabel = "STUDENT", description = "The student's id, email address or name.")
     private String student;
 
-    @Option(names = "--lab", paramLabel = "LAB", description = "Explain only this lab.")
+    @Option(
+            names = "--lab",
+            paramLabel = "LAB",
+            converter = AssignmentName.class,
+            description = "Explain only this lab.")
     private String labId = "";
-
-    @Mixin
-    private MarksOption marks;
 
     @Mixin
     private StoreOption store;
@@ -44,9 +46,9 @@ final class ClassExplainCommand extends LabCommand {
     public Integer call() throws IOException {
         try (Gradebook grades = store.asPreview().openGraded()) {
             Person person = store.person(grades, student, labId);
-            Term term = marks.term(store, grades, person.id());
+            Term term = store.term(grades, person.id());
             if (!labId.isEmpty()) {
-                MarksOption.requireLab(store, term, labId);
+                Lookup.requireLab(term, labId);
             }
             String name = Wording.oneLine(person.student().label());
             term.rows().stream()
@@ -91,7 +93,7 @@ final class ClassExplainCommand extends LabCommand {
         Predicate<Problem.Case> isOwn =
                 one -> one.studentId().equals(mark.student().id());
         for (Problem problem : term.problemsOf(mark)) {
-            print((problem.isBlocking() ? "  problem: " : "  note: ")
+            print((problem.needsStaff() ? "  problem: " : problem.isBlocking() ? "  waiting: " : "  note: ")
                     + (problem.cases().stream().anyMatch(isOwn) ? problem.describe(isOwn) : problem.describe()));
         }
     }

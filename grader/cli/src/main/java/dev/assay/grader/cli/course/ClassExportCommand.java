@@ -9,12 +9,12 @@ import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.decide.Lookup;
 import dev.assay.grader.course.github.GitHub;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.TableFile;
-import dev.assay.grader.course.store.StoreException;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.MarkerDocuments;
 import dev.assay.grader.course.write.ExportedCells;
@@ -24,8 +24,8 @@ import dev.assay.grader.course.write.MarkTable;
 import dev.assay.grader.course.write.MarkTable.Trait;
 import dev.assay.grader.course.write.PlatformFile;
 import dev.assay.grader.course.write.TestTable;
+import dev.assay.grader.course.write.WithheldNotes;
 import dev.assay.grader.course.write.feedback.MarkerFolders;
-import dev.assay.grader.input.intake.Wording;
 import dev.assay.grader.input.io.Readers;
 import dev.assay.grader.reports.ScoreJson;
 import java.io.IOException;
@@ -44,6 +44,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -57,20 +58,21 @@ import picocli.CommandLine.Option;
             "Export final grades for a spreadsheet or a learning platform.",
             "Final grades are computed from the scores and your course's rules for attempts and lateness.",
             "With --into, the command fills in a Canvas gradebook or a Moodle offline grading worksheet that you"
-                    + " downloaded. In a Canvas gradebook, it fills in all labs unless you select one with --lab. The"
-                    + " other cells keep their values, and students without a final grade keep their existing entry,"
+                    + " downloaded. In a Canvas gradebook, it fills in each student's grades after their deadlines, or"
+                    + " those of the lab that you select with --lab at any time, and leaves out the other"
+                    + " assignments. Students without a final grade keep their existing entry,"
                     + " unless an earlier export wrote it. A value that Assay did not write is kept and listed."
         },
         exitCodeList = {
             "0:The grades were exported.",
-            "1:Some grades were withheld because of a problem, or the file has values that need --keep or --replace. The"
+            "1:Some grades are withheld or still to be marked, or the file has values that need --keep or --replace. The"
                     + " other grades were exported.",
             "2:A file, lab or column does not exist or cannot be used.",
-            "4:The output could not be written."
+            "4:The output could not be written, or the grade database could not record the release."
         },
         footer = {
             "  assay class export --format csv > grades.csv",
-            "  assay class export --lab chat --format moodle --policy policy.json --out chat.csv",
+            "  assay class export --lab chat --format moodle --out chat.csv",
             "  assay class export --lab chat --code marking",
             "  assay class export --into worksheet.csv",
             "  assay class export --lab chat --into canvas.csv --column \"Chat lab\" --out for-canvas.csv"
@@ -82,6 +84,7 @@ final class ClassExportCommand extends LabCommand implements OutputGuard.Updater
     @Option(
             names = "--lab",
             paramLabel = "LAB",
+            converter = AssignmentName.class,
             description = "Export only this lab. A format for a platform, such as `moodle` or `lti`, requires this option.")
     private String labId;
 
@@ -147,13 +150,10 @@ final class ClassExportCommand extends LabCommand implements OutputGuard.Updater
     private boolean isByTest;
 
     @Mixin
-    private MarksOption marks;
-
-    @Mixin
     private StoreOption store;
 
     @Option(names = "--out", paramLabel = "FILE", description = "Write to this file instead of standard output.")
-    private Path out;
+    private OutputFile out;
 
     private boolean isIncomplete;
 
@@ -193,10 +193,10 @@ final class ClassExportCommand extends LabCommand implements OutputGuard.Updater
             throw usage("with several worksheets, each is filled in place for its own lab; remove --out and --lab");
         }
         MarkTable.Terms terms = new MarkTable.Terms(time(), outOf(), known());
-        try (Gradebook grades = store.openGraded()) {
-            Term term = marks.term(store, grades);
+        try (Gradebook grades = store.openForRelease()) {
+            Term term = store.term(grades);
             if (labId != null) {
-                MarksOption.requireLab(store, term, labId);
+                Lookup.requireLab(term, labId);
             }
             List<String> labs = labId == null ? term.labs() : List.of(labId);
             warn(term, labId == null ? term.problems().stream().map(Problem::labId).toList() : labs);
@@ -209,17 +209,20 @@ final class ClassExportCommand extends LabCommand implements OutputGuard.Updater
             read.forEach(lab -> GitHubFreshness.of(ledger, term, lab).ifPresent(store::say));
             ExportedCells cells = new ExportedCells(grades.history()::exported, ledger.classList(),
                     entered.choices(store, grades, labId == null ? "" : labId));
+            List<Output> outputs = new ArrayList<>();
             for (Path file : into) {
-                fill(file, labs, new FillRequest(ledger, term, Optional.ofNullable(labId), Optional.ofNullable(column),
-                        lab -> released(term, lab), cells, store::say, this::usage));
-                save(cells, grades);
+                PlatformFile kind = kindOf(file, labs);
+                Predicate<Mark> isTaken = mark -> kind.takes(mark, term, labId != null);
+                byte[] filled = kind.fill(file, new FillRequest(ledger, term, Optional.ofNullable(labId),
+                        Optional.ofNullable(column), lab -> released(term, lab, isTaken), cells, store::say, this::usage));
+                outputs.addAll(outputsFor(file, kind, filled));
             }
             if (cells.needsChoice()) {
                 isIncomplete = true;
                 store.say(CellOptions.REMEDY);
             }
             if (into.isEmpty()) {
-                List<Mark> all = labs.stream().flatMap(lab -> released(term, lab).stream()).toList();
+                List<Mark> all = labs.stream().flatMap(lab -> released(term, lab, _ -> true).stream()).toList();
                 boolean isOutOfLab = labId != null && !spec.commandLine().getParseResult().hasMatchedOption("--out-of");
                 BigDecimal max = isOutOfLab ? new BigDecimal(StoredScore.points(term.settings(labId).maxPoints())) : outOf;
                 if (withSections && all.stream().allMatch(mark -> term.section(mark.student()).isEmpty())) {
@@ -228,10 +231,15 @@ final class ClassExportCommand extends LabCommand implements OutputGuard.Updater
                 terms = new MarkTable.Terms(terms.time(), max, terms.known(),
                         withSections ? Optional.of(term::section) : Optional.empty(),
                         withParts ? Optional.of(mark -> parts(mark, grades)) : Optional.empty());
-                write(format.of(all, terms).getBytes(StandardCharsets.UTF_8));
+                outputs.add(new Output(Optional.ofNullable(out).map(OutputFile::path), format.of(all, terms).getBytes(StandardCharsets.UTF_8)));
                 format.notes(all, terms).forEach(store::say);
             }
-            grades.noteReleased(term, labs, store::say);
+            // No grade may leave unrecorded, so these come first.
+            grades.noteReleased(term, mark -> labs.contains(mark.labId()));
+            cells.save(grades.history());
+            for (Output output : outputs) {
+                write(output);
+            }
         } catch (UnusableDataException unfit) {
             throw usage("--into " + unfit.getMessage());
         }
@@ -256,12 +264,12 @@ final class ClassExportCommand extends LabCommand implements OutputGuard.Updater
             throw usage("--code %s already exists and may hold markers' notes; name a new or empty folder".formatted(code));
         }
         try (Gradebook grades = store.openGraded()) {
-            Term term = marks.term(store, grades);
-            MarksOption.requireLab(store, term, labId);
+            Term term = store.term(grades);
+            Lookup.requireLab(term, labId);
             warn(term, List.of(labId));
             GitHubFreshness.of(grades.ledger(), term, labId).ifPresent(store::say);
             if (code == null) {
-                write(TestTable.of(term, labId).getBytes(StandardCharsets.UTF_8));
+                write(new Output(Optional.ofNullable(out).map(OutputFile::path), TestTable.of(term, labId).getBytes(StandardCharsets.UTF_8)));
             } else {
                 MarkerFolders folders = MarkerFolders.of(grades.store(), grades.ledger(), term, labId);
                 folders.files().writeFolder(code);
@@ -283,10 +291,17 @@ final class ClassExportCommand extends LabCommand implements OutputGuard.Updater
     /** Shortens the problems that {@code class update} lists, except for stale data, which may be news. */
     private void warn(Term term, List<String> labs) {
         Map<String, String> summaries = term.problems().stream()
-                .filter(problem -> problem.isBlocking() && !problem.isStale())
+                .filter(problem -> problem.needsStaff() && !problem.isStale())
                 .filter(problem -> term.settings(problem.labId()).namesSubmissions())
                 .collect(Collectors.toMap(Problem::describe, Problem::summary));
-        term.warnings(labs).forEach(warning -> store.say(summaries.getOrDefault(warning, warning)));
+        // The notes on withheld grades cover work in progress.
+        Set<String> inProgress = term.problems().stream()
+                .filter(problem -> problem.isBlocking() && !problem.needsStaff())
+                .map(Problem::describe)
+                .collect(Collectors.toSet());
+        term.warnings(labs).stream()
+                .filter(warning -> !inProgress.contains(warning))
+                .forEach(warning -> store.say(summaries.getOrDefault(warning, warning)));
     }
 
     private static Map<String, Integer> parts(Mark mark, Gradebook grades) {
@@ -296,28 +311,12 @@ final class ClassExportCommand extends LabCommand implements OutputGuard.Updater
                 .orElse(Map.of());
     }
 
-    private void save(ExportedCells cells, Gradebook grades) {
-        try {
-            cells.save(grades.history());
-        } catch (StoreException readOnly) {
-            store.say("could not record the exported grades and your choices, so a later export will ask about them: " + readOnly.getMessage());
-        }
-    }
-
-    private List<Mark> released(Term term, String lab) {
-        List<Mark> all = term.releasedMarks(lab);
-        long withheld = all.stream().filter(mark -> mark.basis().isWithheld()).count();
-        if (withheld > 0) {
-            isIncomplete = true;
-            store.say("%s: %s withheld; %s"
-                    .formatted(
-                            lab,
-                            Wording.count(withheld, "grade"),
-                            term.settings(lab).namesSubmissions()
-                                    ? "`assay class update` lists the problems and how to resolve them"
-                                    : "fix each problem, or accept it with `assay class update --accept ID --reason TEXT`"));
-        }
-        return all;
+    /** A lab's grades. It also says which of those that the export should have are missing. */
+    private List<Mark> released(Term term, String lab, Predicate<Mark> isTaken) {
+        List<Mark> withheld = term.marks(lab).stream().filter(isTaken).filter(term::isWithheld).toList();
+        isIncomplete |= !withheld.isEmpty();
+        WithheldNotes.of(term, lab, withheld).forEach(store::say);
+        return term.releasedMarks(lab);
     }
 
     private Instant time() {
@@ -359,15 +358,15 @@ final class ClassExportCommand extends LabCommand implements OutputGuard.Updater
         return known;
     }
 
-    private void fill(Path file, List<String> labs, FillRequest request) throws IOException, UnusableDataException {
+    private PlatformFile kindOf(Path file, List<String> labs) throws IOException {
         if (!TableFile.of(file).exists()) {
             throw usage("--into %s: there is no such file".formatted(file));
         }
         if (labs.isEmpty()) {
-            throw usage("the grade database has no scores yet; run `assay class grade` first");
+            throw usage("the grade database has no scores yet; run `assay class update` first");
         }
         if (TableFile.of(file).isWorkbook()) {
-            if (out != null && TableFile.of(out).isNamedLikeWorkbook()) {
+            if (out != null && TableFile.of(out.path()).isNamedLikeWorkbook()) {
                 throw usage("--out %s: the result is CSV, which is what platforms import; name a .csv file".formatted(out));
             }
             store.say("%s is a workbook, so it stays as it is, and the result is CSV".formatted(file));
@@ -376,29 +375,35 @@ final class ClassExportCommand extends LabCommand implements OutputGuard.Updater
         if (into.size() > 1 && !kind.isPerLab()) {
             throw usage("--into %s is not a Moodle worksheet; fill in a %s with a separate command".formatted(file, kind.title()));
         }
-        byte[] filled = kind.fill(file, request);
-        boolean isInPlace = kind.isPerLab() && out == null;
-        if (isInPlace) {
-            Path target = TableFile.of(file).isWorkbook() ? Path.of(file + ".csv") : file;
-            if (!target.equals(file)) {
-                new OutputGuard(spec).check(target);
-            }
-            OutputFolder.writeFile(target, filled, Readers.STAFF);
-            terminal.say("wrote " + target);
-        }
-        // As for every other export, `> FILE` must not leave an empty file.
-        if (!isInPlace || (into.size() == 1 && terminal.isRedirected())) {
-            write(filled);
-        }
+        return kind;
     }
 
-    private void write(byte[] table) throws IOException {
-        if (out == null) {
-            terminal.out().write(table);
-            terminal.out().flush();
+    /** @param file empty for standard output */
+    @SuppressWarnings("ArrayRecordComponent") // never compared or hashed
+    private record Output(Optional<Path> file, byte[] bytes) {}
+
+    private List<Output> outputsFor(Path file, PlatformFile kind, byte[] filled) throws IOException {
+        if (!kind.isPerLab() || out != null) {
+            return List.of(new Output(Optional.ofNullable(out).map(OutputFile::path), filled));
+        }
+        Path target = TableFile.of(file).isWorkbook() ? Path.of(file + ".csv") : file;
+        if (!target.equals(file)) {
+            new OutputGuard(spec).check(target);
+        }
+        Output inPlace = new Output(Optional.of(target), filled);
+        // As for every other export, `> FILE` must not leave an empty file.
+        return into.size() == 1 && terminal.isRedirected()
+                ? List.of(inPlace, new Output(Optional.empty(), filled))
+                : List.of(inPlace);
+    }
+
+    private void write(Output output) throws IOException {
+        if (output.file().isPresent()) {
+            OutputFolder.writeFile(output.file().get(), output.bytes(), Readers.STAFF);
+            terminal.say("wrote " + output.file().get());
         } else {
-            OutputFolder.writeFile(out, table, Readers.STAFF);
-            terminal.say("wrote " + out);
+            terminal.out().write(output.bytes());
+            terminal.out().flush();
         }
     }
 }

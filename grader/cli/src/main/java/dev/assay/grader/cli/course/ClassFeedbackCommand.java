@@ -13,6 +13,7 @@ import dev.assay.grader.course.workflow.FeedbackFolder;
 import dev.assay.grader.course.write.SkippedStudents;
 import dev.assay.grader.course.write.feedback.ClassFeedback;
 import dev.assay.grader.course.write.feedback.FullFeedback;
+import dev.assay.grader.course.write.feedback.LimitedFeedback;
 import dev.assay.grader.course.write.feedback.UploadPackages;
 import dev.assay.grader.input.intake.PrintableText;
 import dev.assay.grader.input.intake.Wording;
@@ -50,13 +51,13 @@ import picocli.CommandLine.Option;
         },
         footer = "  assay class feedback --lab raft-election --submissions submissions.zip --out feedback")
 final class ClassFeedbackCommand extends LabCommand {
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
+    @Option(names = "--lab", paramLabel = "LAB", converter = AssignmentName.class, required = true, description = "The lab's id or assignment's name.")
     private String labId;
 
     @Option(
             names = "--submissions",
             paramLabel = "PATH",
-            description = "The Canvas or Moodle download that you passed to `assay class grade`, or a CSV file whose"
+            description = "The Canvas or Moodle download that was graded, or a CSV file whose"
                     + " paths point into such a download. The platform uses the download's file names to match feedback"
                     + " to students.")
     private Path submissions;
@@ -75,9 +76,6 @@ final class ClassFeedbackCommand extends LabCommand {
             description = "Write only this student's feedback. Full feedback then does not wait for the other"
                     + " students. Repeat the option for several students.")
     private List<String> only = List.of();
-
-    @Mixin
-    private MarksOption marks;
 
     @Mixin
     private StoreOption store;
@@ -102,15 +100,16 @@ final class ClassFeedbackCommand extends LabCommand {
                     .formatted(out));
         }
         Installation program = program();
-        try (Gradebook grades = store.openGraded()) {
+        try (Gradebook grades = store.openForRelease()) {
             Lab lab = program.labFolders().lab(grades.ledger().labOf(labId));
-            Term term = marks.termWith(store, grades, labId);
+            Term term = store.termWith(grades, labId);
             FeedbackLevel chosen = level(program, grades, term);
             Set<String> ids = only.stream().map(text -> store.person(grades, text, labId).id()).collect(Collectors.toSet());
-            List<Mark> all = term.releasedMarks(labId).stream()
+            var limited = new LimitedFeedback(term, grades.ledger(), grades.store(), labs(program, grades), Instant.now());
+            List<Mark> all = limited.marks(labId, store::say).stream()
                     .filter(mark -> only.isEmpty() || ids.contains(mark.student().id()))
                     .toList();
-            grades.noteReleased(term, List.of(labId), store::say);
+            grades.noteReleased(term, mark -> mark.labId().equals(labId) && !limited.revealsResult(mark));
             Optional<UploadPackages> packages = submissions == null
                     ? Optional.empty()
                     : Optional.of(new UploadPackages(submissions, grades.ledger()));
@@ -131,11 +130,7 @@ final class ClassFeedbackCommand extends LabCommand {
         if (level == null ? course.filter(CourseFile::isFullFeedback).isEmpty() : level == FeedbackLevel.STANDARD) {
             return FeedbackLevel.STANDARD;
         }
-        // The overrides of a stored course file cannot be read, so all of its lab's tests count then.
-        Function<String, Lab> labs = name -> store.course()
-                .map(file -> file.assigned(name, program.labFolders()))
-                .orElseGet(() -> program.labFolders().lab(grades.ledger().labOf(name)));
-        Optional<String> held = new FullFeedback(term, course, labs).whyHeld(labId, Instant.now());
+        Optional<String> held = new FullFeedback(term, course, labs(program, grades)).whyHeld(labId, Instant.now());
         if (held.isEmpty() || !only.isEmpty()) {
             return FeedbackLevel.FULL;
         }
@@ -144,6 +139,13 @@ final class ClassFeedbackCommand extends LabCommand {
         }
         store.say("%s gets standard feedback for now: %s".formatted(labId, held.get()));
         return FeedbackLevel.STANDARD;
+    }
+
+    private Function<String, Lab> labs(Installation program, Gradebook grades) {
+        // The overrides of a stored course file cannot be read, so all of its lab's tests count then.
+        return name -> store.course()
+                .map(file -> file.assigned(name, program.labFolders()))
+                .orElseGet(() -> program.labFolders().lab(grades.ledger().labOf(name)));
     }
 
     private void tell(ClassFeedback feedback, List<Mark> all) {

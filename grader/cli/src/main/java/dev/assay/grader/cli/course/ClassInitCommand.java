@@ -5,6 +5,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabPacks;
@@ -15,7 +16,11 @@ import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.read.PolicyJson;
+import dev.assay.grader.course.store.StoreCheck;
+import dev.assay.grader.course.store.StoreException;
 import dev.assay.grader.course.workflow.GitIgnore;
+import dev.assay.grader.input.io.UserPath;
+import dev.assay.grader.input.lab.CourseKey;
 import dev.assay.grader.input.lab.LabFolders;
 import dev.assay.grader.input.lab.TextFile;
 import java.io.IOException;
@@ -29,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,10 +46,13 @@ import picocli.CommandLine.Option;
             "Create a course file.",
             "It writes course.json and its JSON Schema. The `class`, `worker` and `similar` commands read their"
                     + " settings from that file.",
+            "It also creates the course key, unless ASSAY_COURSE_KEY is set or the grade database already has scores,"
+                    + " which a new key could change.",
             "You can omit any option and edit the file afterwards. See docs/how-to/grade-a-class.md."
                     + " An installed Assay has the manual in its share folder."
         },
         footer = {
+            "  assay class init --lab raft-election --submissions submissions",
             "  assay class init --time-zone Europe/Berlin --lab \"chat=2026-10-23 23:59\" --percent-per-day 10",
             "  assay class init --policy policy.json"
         })
@@ -69,9 +78,10 @@ final class ClassInitCommand extends LabCommand {
 
     @Option(
             names = "--submissions",
-            paramLabel = "LAB=PATH",
-            description = "Where you keep a lab's download, folder or roster. Repeat the option for each lab.")
-    private Map<String, Path> submissions = new LinkedHashMap<>();
+            paramLabel = "[LAB=]PATH",
+            description = "Where you keep a lab's folder, download or submission list. With a single --lab, the path is"
+                    + " enough. Otherwise, repeat the option for each lab.")
+    private List<String> submissions = List.of();
 
     @Option(
             names = "--time-zone",
@@ -97,7 +107,8 @@ final class ClassInitCommand extends LabCommand {
     @Option(
             names = "--course-key",
             paramLabel = "FILE",
-            description = "The file that contains the course key. If it does not exist, a new key is created there.")
+            description = "The file that contains the course key (default: course.key beside the course file). If it"
+                    + " does not exist, a new key is created there.")
     private Path courseKey;
 
     @Option(
@@ -113,12 +124,16 @@ final class ClassInitCommand extends LabCommand {
         if (Files.exists(file)) {
             throw usage("%s already exists; edit it, or name another file with --course".formatted(file));
         }
-        if (store.contains("password=")) {
+        if (hasPassword(store)) {
             throw usage("--store: do not put a password in the course file; set the environment variable ASSAY_STORE"
                     + " to the URL instead");
         }
         Path folder = file.toAbsolutePath().normalize().getParent();
         LabFolders known = program().labFolders();
+        Optional<String> whyKeyless = courseKey == null ? whyKeyless(folder) : Optional.empty();
+        if (courseKey == null && whyKeyless.isEmpty()) {
+            courseKey = file.resolveSibling(CourseKey.USUAL_NAME);
+        }
         try {
             String text = new GsonBuilder()
                             .setPrettyPrinting()
@@ -133,8 +148,13 @@ final class ClassInitCommand extends LabCommand {
             });
             OutputFolder out = new OutputFolder(folder);
             out.write(CourseFile.SCHEMA_FILE, CourseJson.schema());
-            out.write(file.getFileName().toString(), text.getBytes(StandardCharsets.UTF_8));
+            // In this order, a failure leaves neither a key that git would take nor a course without its key.
             GitIgnore.update(course, course.store().orElseThrow(), Optional.empty(), terminal::say);
+            if (courseKey != null && !Files.exists(courseKey)) {
+                createKey();
+                terminal.say("created the course key %s; back it up".formatted(courseKey));
+            }
+            out.write(file.getFileName().toString(), text.getBytes(StandardCharsets.UTF_8));
         } catch (UnusableDataException unfit) {
             throw usage(unfit.getMessage());
         }
@@ -147,11 +167,33 @@ final class ClassInitCommand extends LabCommand {
                                 .formatted(pack, file)));
         terminal.say("for manual points, set a lab's rubric to a file and declare its items, such as"
                 + " {\"report\": {\"max\": 20}, \"style\": {\"max\": 5, \"deduction\": true, \"optional\": true}}");
-        if (courseKey != null && !Files.exists(courseKey)) {
-            createKey();
-            terminal.say("created the course key %s; back it up".formatted(courseKey));
-        }
+        whyKeyless.ifPresent(why -> terminal.say("no course key was created, because " + why));
         return ExitCode.HOLDS;
+    }
+
+    /** Whether the place of a grade database must stay out of files and messages. */
+    static boolean hasPassword(String store) {
+        return store.contains("password=");
+    }
+
+    /** Why the course gets no key of its own; empty if it does. */
+    private Optional<String> whyKeyless(Path folder) {
+        if (CourseChoices.withoutOptions(spec).hasKey()) {
+            return Optional.of("ASSAY_COURSE_KEY names one");
+        }
+        boolean isNamed = spec.commandLine().getParseResult().hasMatchedOption("--store");
+        String place = StoreOption.fromEnvironment()
+                .orElse(isNamed ? store : folder.resolve(store).toString());
+        try {
+            return StoreCheck.hasScores(place)
+                    ? Optional.of("the grade database already has scores, which a new key could change; if they were"
+                            + " graded with a key, name its file in the field courseKey")
+                    : Optional.empty();
+        } catch (StoreException unreadable) {
+            throw usage(("cannot tell whether the grade database has scores, which a new course key could change: %s."
+                            + " If it has none, add --course-key %s; if it needs a password, set ASSAY_STORE")
+                    .formatted(unreadable.getMessage(), CourseKey.USUAL_NAME));
+        }
     }
 
     private void createKey() throws IOException {
@@ -176,7 +218,6 @@ final class ClassInitCommand extends LabCommand {
         json.addProperty("timeZone", zone);
         json.addProperty("courseKey", courseKey == null ? null : Place.name(folder, courseKey));
         json.addProperty("feedback", "standard");
-        json.addProperty("requireDeclaredRubrics", true);
         JsonArray lists = new JsonArray();
         classLists.forEach(list -> lists.add(Place.name(folder, list)));
         json.add("classList", lists);
@@ -224,7 +265,7 @@ final class ClassInitCommand extends LabCommand {
                 settings.addProperty("due", parts.length > 1 ? parts[1] : null);
             }
         }
-        submissions.forEach((lab, path) -> {
+        submissionsByLab(given.keySet()).forEach((lab, path) -> {
             if (!given.containsKey(lab)) {
                 known.lab(lab);
                 if (byLab.keySet().stream()
@@ -245,6 +286,24 @@ final class ClassInitCommand extends LabCommand {
         json.add("labs", byLab);
         json.add("students", object(rules, "students"));
         return json;
+    }
+
+    /** A value without a lab's name belongs to the only assignment. */
+    private Map<String, Path> submissionsByLab(Set<String> assignments) {
+        Map<String, Path> byLab = new LinkedHashMap<>();
+        for (String value : submissions) {
+            String[] parts = value.split("=", 2);
+            if (parts.length == 1 && assignments.size() != 1) {
+                throw usage("--submissions %s does not say which lab it is for; write LAB=PATH, or give a single --lab"
+                        .formatted(value));
+            }
+            String lab = parts.length == 1 ? assignments.iterator().next() : parts[0];
+            if (byLab.put(lab, UserPath.of(parts[parts.length - 1])) != null) {
+                throw usage("--submissions is given twice for %s; give one path, and add the others in the course file"
+                        .formatted(lab));
+            }
+        }
+        return byLab;
     }
 
     private JsonObject rules() throws IOException, UnusableDataException {

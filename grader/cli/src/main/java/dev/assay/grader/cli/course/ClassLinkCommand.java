@@ -1,15 +1,8 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.course.model.Decision;
-import dev.assay.grader.course.model.Identifier;
-import dev.assay.grader.course.people.ClassList;
-import dev.assay.grader.course.people.Person;
-import dev.assay.grader.course.update.Gradebook;
-import java.io.IOException;
+import dev.assay.grader.course.decide.Decisions;
+import dev.assay.grader.course.decide.Recorded;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,7 +19,7 @@ import picocli.CommandLine.Parameters;
             "  assay class link github:kv-fan student-1",
             "  assay class link 417 00417 --reason \"A spreadsheet dropped the zeros.\""
         })
-final class ClassLinkCommand extends LabCommand {
+final class ClassLinkCommand extends DecisionCommand {
     @Parameters(index = "0", paramLabel = "FROM", description = "The unmatched or duplicate id.")
     private String from;
 
@@ -39,38 +32,8 @@ final class ClassLinkCommand extends LabCommand {
             description = "The reason for the change, shown by `assay class history`.")
     private String reason = "Both ids belong to the same student.";
 
-    @Mixin
-    private StoreOption store;
-
     @Override
-    public Integer call() throws IOException {
-        try (Gradebook grades = store.openExisting()) {
-            ClassList people = grades.ledger().classList();
-            // A new platform account is accepted in either position.
-            boolean isSwapped = people.find(to, "").isEmpty()
-                    && !Identifier.parse(to).value().equals(to);
-            String alias = isSwapped ? to : from;
-            Person target = store.person(grades, isSwapped ? from : to, "");
-            String key = alias;
-            if (people.find(alias, "").isEmpty()) {
-                store.say("%s is not in the grade database yet, so it becomes an alias".formatted(alias));
-            } else {
-                key = store.person(grades, alias, "").accountNamed(alias);
-            }
-            String targetKey = target.accountNamed(isSwapped ? from : to);
-            if (key.equals(targetKey)) {
-                throw usage("%s and %s already name the same account".formatted(from, to));
-            }
-            GradeEffect effect = new GradeEffect(store, grades);
-            long number = grades.history().add(new Decision.Link(key, targetKey), reason);
-            Person merged = grades.ledger().classList().owner(key).orElseThrow();
-            ReasonOption.confirm(
-                    terminal,
-                    number,
-                    "%s and %s now both refer to the student %s"
-                            .formatted(from, to, merged.student().label()));
-            effect.print();
-        }
-        return ExitCode.HOLDS;
+    Recorded decide(Decisions decisions) {
+        return decisions.link(from, to, reason);
     }
 }

@@ -55,7 +55,7 @@ final class ClassQuestionsCommand extends LabCommand {
     private static final String LIST = ".assay-questions";
     private static final int MOST_CHARS = 200;
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
+    @Option(names = "--lab", paramLabel = "LAB", converter = AssignmentName.class, required = true, description = "The lab's id or assignment's name.")
     private String labId;
 
     @Option(
@@ -67,15 +67,12 @@ final class ClassQuestionsCommand extends LabCommand {
     @Option(
             names = "--submissions",
             paramLabel = "PATH",
-            description = "The Canvas or Moodle download that you passed to `assay class grade`. The platform uses its"
+            description = "The Canvas or Moodle download that was graded. The platform uses its"
                     + " file names to return each sheet to its student.")
     private Path submissions;
 
     @Mixin
     private QuestionsOption wanted;
-
-    @Mixin
-    private MarksOption marks;
 
     @Mixin
     private StoreOption store;
@@ -106,10 +103,10 @@ final class ClassQuestionsCommand extends LabCommand {
         Lab lab = store.assignment(labId, program, course).lab();
         ProgressLine line = new ProgressLine(terminal, false);
         try (Gradebook grades = store.asStored().openExisting();
-                Questioner questioner = new Questioner(program, lab, line::announce)) {
+                Questioner questioner = QuestionsCommand.questioner(program, lab, processes, line::announce)) {
             consent.require(questioner.examiner().sandboxStatus(), store::say);
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
-            Term term = marks.termWith(store, grades, labId);
+            Term term = store.termWith(grades, labId);
             List<Mark> chosen = store.marksOf(only, grades, labId, term.marks(labId));
             chosen.stream().filter(term::mayBeOthersWork).forEach(mark -> store.say(
                     "%s has no questions, because the code that counts may be a classmate's; settle the problem about their group first"
@@ -118,14 +115,16 @@ final class ClassQuestionsCommand extends LabCommand {
             Optional<UploadPackages> packages = submissions == null
                     ? Optional.empty()
                     : Optional.of(new UploadPackages(submissions, grades.ledger()));
+            QuizSecret secret = QuizSecret.of(lab.courseKey(), lab.manifest().id(), out);
             ClassQuestions questions = ClassQuestions.of(
-                    grades.store(), asked, questioner, QuestionsOption.secret(lab), count,
+                    grades.store(), asked, questioner, secret.value(), count,
                     (student, before) -> line.show("%d of %d: %s".formatted(
                             before + 1, asked.size(), PrintableText.line(student.name(), MOST_CHARS))));
             line.clear();
             Bundle files = questions.files(wanted.formats(), grades.ledger().classList(), packages);
             new OutputGuard(spec).check(out, files);
             folder.write(files);
+            secret.save();
             tell(questions, count);
             packages.ifPresent(this::tell);
             return questions.failed().isEmpty() ? ExitCode.HOLDS : ExitCode.TROUBLE;

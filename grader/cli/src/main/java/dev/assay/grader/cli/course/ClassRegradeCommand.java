@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.bytecode.aot.AotCaches;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
@@ -7,6 +8,7 @@ import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.core.Grader;
 import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.decide.GradeEffect;
 import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.grading.ClassGrading.Status;
 import dev.assay.grader.course.grading.Regrading;
@@ -24,6 +26,7 @@ import dev.assay.grader.sandbox.examine.Jobs;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,7 +53,7 @@ final class ClassRegradeCommand extends LabCommand {
     private static final int MOST_CHARS = 60;
     private static final int MOST_WORDS = 200;
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
+    @Option(names = "--lab", paramLabel = "LAB", converter = AssignmentName.class, required = true, description = "The lab's id or assignment's name.")
     private String labId;
 
     @Mixin
@@ -79,7 +82,7 @@ final class ClassRegradeCommand extends LabCommand {
         Lab lab = assignment.lab();
         ProgressLine line = new ProgressLine(terminal, verbose);
         try (Gradebook grades = store.forGrading().openExisting();
-                Grader grader = new Grader(program, line::announce)) {
+                Grader grader = grader(program, AotCaches.in(program.cache(), line::announce), line::announce)) {
             Optional<String> tooLow = level.shortfall(grader.examiner()::sandboxStatus);
             if (tooLow.isPresent()) {
                 terminal.say("nothing was graded: " + tooLow.get());
@@ -94,7 +97,7 @@ final class ClassRegradeCommand extends LabCommand {
                 store.say(labId + " uses the standard runtime, so a changed result may be due to chance");
             }
             settings.differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
-            GradeEffect effect = new GradeEffect(store, grades, verbose);
+            var watch = new GradeEffect.Watch(grades, store.installedLabs(), Set.of());
             ClassUpdate.recordSettings(store.course(), grades, assignment, grader, program, store::say);
             AtomicInteger troubles = new AtomicInteger();
             List<Change> changes = new Regrading(assignment, grader, grades.store())
@@ -116,7 +119,7 @@ final class ClassRegradeCommand extends LabCommand {
             line.clear();
             print(changes);
             terminal.out().println("%s: %s changed".formatted(labId, Wording.count(changes.size(), "score")));
-            effect.print();
+            new EffectLines(watch.effect(List.of()), verbose).all().forEach(store::say);
             if (troubles.get() > 0) {
                 terminal.out().println("  %5d not regraded because of an internal error; run the command again"
                         .formatted(

@@ -17,7 +17,6 @@ import dev.assay.grader.course.write.CoursePage;
 import dev.assay.grader.input.io.Readers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -29,8 +28,9 @@ import picocli.CommandLine.Option;
         name = "report",
         description = {
             "Write an HTML report on one lab or on the whole course.",
-            "The lab report shows the score distribution, the points lost on each test, mistakes that occur together,"
-                    + " and who has not submitted. The course report shows each student's grade in each lab, totals,"
+            "The lab report opens with what needs your attention. It shows the grade distribution, the points lost on"
+                    + " each test, mistakes that occur together, and who has not submitted. The course report shows"
+                    + " each student's grade in each lab, totals,"
                     + " lateness, and anything that needs your attention.",
             "The report reveals which rules were violated in hidden tests, so keep it from students."
         },
@@ -44,11 +44,8 @@ import picocli.CommandLine.Option;
             "  assay class report --anonymous --out course.html"
         })
 final class ClassReportCommand extends LabCommand {
-    @Option(names = "--lab", paramLabel = "LAB", description = "Report on this lab (default: the whole course).")
+    @Option(names = "--lab", paramLabel = "LAB", converter = AssignmentName.class, description = "Report on this lab (default: the whole course).")
     private String labId;
-
-    @Mixin
-    private MarksOption marks;
 
     @Mixin
     private StoreOption store;
@@ -61,7 +58,7 @@ final class ClassReportCommand extends LabCommand {
             paramLabel = "FILE",
             defaultValue = "class.html",
             description = "The HTML file to write (default: ${DEFAULT-VALUE}).")
-    private Path out;
+    private OutputFile out;
 
     @Override
     public Integer call() throws IOException {
@@ -70,16 +67,16 @@ final class ClassReportCommand extends LabCommand {
                     ? labPage(grades)
                     : CoursePage.html(
                             store.course().flatMap(CourseFile::title).orElse("The course"),
-                            marks.term(store, grades),
+                            store.term(grades),
                             isAnonymous);
-            OutputFolder.writeFile(out, page.getBytes(StandardCharsets.UTF_8), Readers.STAFF);
+            OutputFolder.writeFile(out.path(), page.getBytes(StandardCharsets.UTF_8), Readers.STAFF);
             terminal.say("wrote " + out);
         }
         return ExitCode.HOLDS;
     }
 
     private String labPage(Gradebook grades) throws IOException {
-        Term term = marks.termWith(store, grades, labId);
+        Term term = store.termWith(grades, labId);
         List<Mark> all = term.marks(labId);
         List<Attempt> attempts = grades.ledger().attempts(labId);
         String title = attempts.isEmpty() ? labId : attempts.getFirst().score().labTitle()
@@ -87,7 +84,7 @@ final class ClassReportCommand extends LabCommand {
         List<Attempt> counted = all.stream().flatMap(mark -> mark.attempt().stream()).toList();
         Optional<CodeMatches> matches = SolutionDigests.find(LabPacks.asBuilt(spec), grades.ledger().labOf(labId))
                 .map(solutions -> CodeMatches.find(solutions, labId, counted, grades.ledger(), grades.store()));
-        return new ClassReport(title, all, term::isWithheld, grades.similarity(labId), isAnonymous)
+        return ClassReport.of(title, term, labId, grades.store(), grades.similarity(labId), isAnonymous)
                 .html(ComparedAttempts.of(grades.ledger(), labId, all), matches);
     }
 }

@@ -6,12 +6,12 @@ import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.convert.Conversion;
 import dev.assay.grader.course.github.GitHub;
 import dev.assay.grader.course.github.GitHubException;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.github.StudentRepositories;
 import dev.assay.grader.course.model.CourseFile;
-import dev.assay.grader.course.store.StoreCopy;
 import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.workflow.EarlierSolutions;
@@ -46,7 +46,12 @@ import picocli.CommandLine.Option;
         },
         footer = "  assay class repositories --lab raft-election --course github/grading")
 final class ClassRepositoriesCommand extends LabCommand {
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
+    @Option(
+            names = "--lab",
+            paramLabel = "LAB",
+            converter = AssignmentName.class,
+            required = true,
+            description = "The lab's id or assignment's name.")
     private String labId;
 
     @Option(
@@ -80,9 +85,9 @@ final class ClassRepositoriesCommand extends LabCommand {
         try (TemporaryFolder temporary = new TemporaryFolder()) {
             Path copy = temporary.folder().resolve("class.db");
             String place = store.place();
-            store.check(place);
-            StoreCopy.write(place, copy);
-            try (Gradebook book = store.connect(copy.toString())) {
+            store.at(place).check();
+            Conversion.copy(place, copy);
+            try (Gradebook book = store.at(copy.toString()).connect()) {
                 CourseFolder folder = new CourseFolder(course, book, store::say);
                 folder.recordStatements(() -> {});
                 if (book.ledger()

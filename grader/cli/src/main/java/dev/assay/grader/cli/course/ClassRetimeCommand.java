@@ -1,17 +1,8 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.course.calculate.ledger.Ledger;
-import dev.assay.grader.course.model.CourseFile;
-import dev.assay.grader.course.model.Decision;
-import dev.assay.grader.course.model.Fact;
-import dev.assay.grader.course.model.ReportedGrade;
-import dev.assay.grader.course.update.Gradebook;
-import java.io.IOException;
+import dev.assay.grader.course.decide.Decisions;
+import dev.assay.grader.course.decide.Recorded;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,7 +16,7 @@ import picocli.CommandLine.Parameters;
             "The new time is kept if you grade the same download again."
         },
         footer = {"  assay class retime student-1 --lab chat --to \"2026-10-09 23:40\" --reason \"Sent by email.\""})
-final class ClassRetimeCommand extends LabCommand {
+final class ClassRetimeCommand extends DecisionCommand {
     @Parameters(paramLabel = "STUDENT", description = "The student's id, email address or name.")
     private String student;
 
@@ -42,36 +33,9 @@ final class ClassRetimeCommand extends LabCommand {
     @Mixin
     private ReasonOption reason;
 
-    @Mixin
-    private StoreOption store;
-
     @Override
-    public Integer call() throws IOException {
-        try (Gradebook grades = store.openExisting()) {
-            Instant right = SubmissionOption.parseTime(store, grades, "--to", time);
-            List<SubmissionOption.Selected> selected = submission.select(store, grades, student, false);
-            GradeEffect effect = new GradeEffect(store, grades, SubmissionOption.ids(selected));
-            Ledger ledger = grades.ledger();
-            for (SubmissionOption.Selected one : selected) {
-                if (ledger.fact(one.labId(), one.person(), Fact.Kind.LOCAL_CLOCK)
-                        .isPresent()) {
-                    throw usage(("the submission times of %s have no time zone; first grade the download again with"
-                                    + " --time-zone")
-                            .formatted(one.labId()));
-                }
-                long number = grades.history().add(new Decision.Retime(one.reference(), right), reason.text());
-                ReasonOption.confirm(
-                        terminal,
-                        number,
-                        one.describe() + " now has the time "
-                                + right.atZone(
-                                        store.course().flatMap(CourseFile::zone).orElse(ZoneOffset.UTC)));
-            }
-            effect.print(new ReportedGrade.Key(
-                    submission.lab().orElseThrow(),
-                    store.person(grades, student, submission.lab().orElseThrow())
-                            .id()));
-        }
-        return ExitCode.HOLDS;
+    Recorded decide(Decisions decisions) {
+        Instant right = SubmissionOption.parseTime(store, decisions.book(), "--to", time);
+        return decisions.retime(submission.of(student, store, decisions.book()), right, reason.text());
     }
 }

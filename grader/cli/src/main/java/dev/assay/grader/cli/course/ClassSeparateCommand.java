@@ -1,14 +1,8 @@
 package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.course.model.Decision;
-import dev.assay.grader.course.model.Identifier;
-import dev.assay.grader.course.people.ClassList;
-import dev.assay.grader.course.people.Person;
-import dev.assay.grader.course.update.Gradebook;
-import java.io.IOException;
-import java.util.stream.Collectors;
+import dev.assay.grader.course.decide.Decisions;
+import dev.assay.grader.course.decide.Recorded;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -28,7 +22,7 @@ import picocli.CommandLine.Parameters;
             ExitCode.USAGE_HELP,
             ExitCode.ERROR_HELP
         })
-final class ClassSeparateCommand extends LabCommand {
+final class ClassSeparateCommand extends DecisionCommand {
     @Parameters(index = "0", paramLabel = "ONE", description = "One account, as shown in the warning about the match.")
     private String one;
 
@@ -38,36 +32,13 @@ final class ClassSeparateCommand extends LabCommand {
     @Mixin
     private ReasonOption reason;
 
-    @Mixin
-    private StoreOption store;
+    @Override
+    Recorded decide(Decisions decisions) {
+        return decisions.separate(one, other, reason.text());
+    }
 
     @Override
-    public Integer call() throws IOException {
-        try (Gradebook grades = store.openExisting()) {
-            Person person = store.person(grades, one, "");
-            String first = person.accountNamed(one);
-            String second = store.person(grades, other, "").accountNamed(other);
-            if (first.equals(second)) {
-                throw usage("name two different accounts; %s has: %s"
-                        .formatted(
-                                person.id(),
-                                person.accounts().stream()
-                                        .map(account ->
-                                                Identifier.parse(account.key()).toString())
-                                        .collect(Collectors.joining(", "))));
-            }
-            GradeEffect effect = new GradeEffect(store, grades);
-            long number = grades.history().add(new Decision.Separate(first, second), reason.text());
-            effect.print();
-            ClassList people = grades.ledger().classList();
-            if (people.owner(first).equals(people.owner(second))) {
-                store.say(("%s and %s are still joined through other links; find those with `assay class history`"
-                                + " and revert them with `assay class undo`")
-                        .formatted(one, other));
-                return ExitCode.DOES_NOT_HOLD;
-            }
-            ReasonOption.confirm(terminal, number, "%s and %s are different students".formatted(one, other));
-        }
-        return ExitCode.HOLDS;
+    int confirm(Recorded recorded) {
+        return recorded.notes().isEmpty() ? super.confirm(recorded) : ExitCode.DOES_NOT_HOLD;
     }
 }

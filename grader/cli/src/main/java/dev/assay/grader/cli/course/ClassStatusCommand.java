@@ -3,8 +3,10 @@ package dev.assay.grader.cli.course;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.decide.Lookup;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
@@ -48,11 +50,8 @@ final class ClassStatusCommand extends LabCommand {
 
     private final StringBuilder text = new StringBuilder();
 
-    @Option(names = "--lab", paramLabel = "LAB", description = "List the submissions for this lab.")
+    @Option(names = "--lab", paramLabel = "LAB", converter = AssignmentName.class, description = "List the submissions for this lab.")
     private String labId;
-
-    @Mixin
-    private MarksOption marks;
 
     @Mixin
     private StoreOption store;
@@ -60,22 +59,16 @@ final class ClassStatusCommand extends LabCommand {
     @Override
     public Integer call() throws IOException {
         try (Gradebook grades = store.asPreview().openExisting()) {
-            Term term = marks.term(store, grades);
+            Term term = store.term(grades);
             ZoneId zone = store.zone(grades).orElse(ZoneOffset.UTC);
             if (labId != null) {
                 if (grades.ledger().runs(labId).isEmpty() && grades.ledger().course().flatMap(course -> course.lab(labId)).isEmpty()
                         && !store.installedLabs().contains(labId)) {
-                    MarksOption.requireLab(store, term, labId);
+                    Lookup.requireLab(term, labId);
                 }
                 list(grades.ledger(), term, labId, zone);
             } else {
                 overview(term);
-                if (store.course().isEmpty()) {
-                    for (String lab : grades.ledger().labs()) {
-                        text.append(System.lineSeparator());
-                        list(grades.ledger(), term, lab, zone);
-                    }
-                }
             }
             terminal.out().print(text);
             if (labId != null) {
@@ -124,11 +117,23 @@ final class ClassStatusCommand extends LabCommand {
         term.problems().stream()
                 .filter(one -> !one.type().needsAttention())
                 .forEach(one -> line("note: " + PrintableText.line(one.describe(), Integer.MAX_VALUE)));
+        List<String> inProgress = term.problems().stream()
+                .filter(Problem::isInProgress)
+                .map(Problem::describe)
+                .toList();
+        if (!inProgress.isEmpty()) {
+            line("");
+            line("In progress:");
+            inProgress.forEach(one -> line("  " + PrintableText.line(one, Integer.MAX_VALUE)));
+        }
         List<String> attention = term.attention();
         if (!attention.isEmpty()) {
             line("");
             line("Needs attention:");
             attention.forEach(one -> line("  " + PrintableText.line(one, Integer.MAX_VALUE)));
+            if (term.problems().stream().anyMatch(one -> one.needsStaff() && one.type().isAcceptable())) {
+                line("If a problem's grades are right as they are: assay class update --accept ID --reason TEXT");
+            }
             line(SEE_PROBLEMS);
         }
     }
@@ -193,7 +198,7 @@ final class ClassStatusCommand extends LabCommand {
 
     private void remark(Mark mark) {
         if (mark.steps().stream().anyMatch(step -> !step.remark().isEmpty()) && !(mark.isZeroByDefault() && mark.daysLate() == 0)) {
-            detail(mark.remark());
+            mark.remark().lines().forEach(text -> line(" ".repeat(DETAIL_INDENT) + text));
         }
         mark.steps().forEach(step -> detail("- " + step.describe()));
     }

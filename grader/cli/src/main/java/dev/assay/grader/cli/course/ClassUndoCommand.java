@@ -1,13 +1,8 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.course.model.Decision;
-import dev.assay.grader.course.model.Entry;
-import dev.assay.grader.course.update.Gradebook;
-import java.io.IOException;
+import dev.assay.grader.course.decide.Decisions;
+import dev.assay.grader.course.decide.Recorded;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -20,7 +15,7 @@ import picocli.CommandLine.Parameters;
             "The history keeps both the original action and the undo."
         },
         footer = {"  assay class undo 3 --reason \"It was the wrong student.\""})
-final class ClassUndoCommand extends LabCommand {
+final class ClassUndoCommand extends DecisionCommand {
     @Parameters(paramLabel = "ACTION", description = "The action's number, as listed by `assay class history`.")
     private long number;
 
@@ -30,29 +25,8 @@ final class ClassUndoCommand extends LabCommand {
             description = "The reason for the change, shown by `assay class history`.")
     private String reason = "It was a mistake.";
 
-    @Mixin
-    private StoreOption store;
-
     @Override
-    public Integer call() throws IOException {
-        try (Gradebook grades = store.openExisting()) {
-            Entry action = grades.ledger().entries().stream()
-                    .filter(one -> one.number() == number)
-                    .findFirst()
-                    .orElseThrow(() -> usage(
-                            "action %d does not exist or was already undone; `assay class history` lists the actions"
-                                    .formatted(number)));
-            if (action.decision() instanceof Decision.Erased) {
-                throw usage("erased data cannot be restored; grade the student's submissions again");
-            }
-            if (action.decision() instanceof Decision.Disputed) {
-                throw usage("action %d only records a dispute, and has changed no grade".formatted(number));
-            }
-            GradeEffect effect = new GradeEffect(store, grades);
-            long undo = grades.history().add(new Decision.Undo(number), reason.strip());
-            ReasonOption.confirm(terminal, undo, "undone: " + ClassHistoryCommand.describe(action.decision()));
-            effect.print();
-        }
-        return ExitCode.HOLDS;
+    Recorded decide(Decisions decisions) {
+        return decisions.undo(number, reason);
     }
 }

@@ -8,21 +8,17 @@ import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.core.Grader;
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.calculate.Problem;
-import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.github.GitHub;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.model.CourseFile;
-import dev.assay.grader.course.update.Gradebook;
-import dev.assay.grader.course.workflow.Acceptances;
+import dev.assay.grader.course.model.ServerSettings;
 import dev.assay.grader.course.workflow.ClassUpdate;
 import dev.assay.grader.course.workflow.CourseDatabase;
 import dev.assay.grader.course.workflow.GitIgnore;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.reports.WorkflowCommands;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,12 +34,13 @@ import picocli.CommandLine.Option;
             "Bring all grades up to date with the course's files.",
             "It reads the files that course.json names, grades what is new, and writes feedback to feedback/LAB. It"
                     + " prints the number and median of first grades, each changed grade with its cause, and the"
-                    + " problems that need your attention. With --verbose, it lists every changed grade, affected student and unusual upload.",
+                    + " problems that need your attention, each in full only once. With --verbose, it lists every changed"
+                    + " grade, problem, affected student and unusual upload.",
             "Run it after every download or edit. After Ctrl-C or a crash, run it again to resume."
         },
         exitCodeList = {
-            "0:The grades are up to date.",
-            "1:A problem blocks at least one grade, or a regrade has replaced this folder's lab or overrides.",
+            "0:The grades are up to date. Some may still wait for students or markers.",
+            "1:A problem withholds a grade until you act, or a regrade has replaced this folder's lab or overrides.",
             "2:The course file, or a file that it names, cannot be used.",
             "4:This machine, the grade database or a request to GitHub failed. Fix the cause and run the command again."
         },
@@ -69,7 +66,7 @@ final class ClassUpdateCommand extends LabCommand {
             names = "--accept",
             paramLabel = "ID",
             description = "Release the grades that a problem blocks, until its facts change. It needs --reason. Repeat"
-                    + " the option for several problems. It also works without a course file.")
+                    + " the option for several problems.")
     private List<String> accepted = List.of();
 
     @Option(
@@ -124,16 +121,12 @@ final class ClassUpdateCommand extends LabCommand {
             throw usage("--start-over and --restored cannot be combined with --dry-run");
         }
         level.validate(spec);
-        if (store.course().isEmpty() && !accepted.isEmpty()) {
-            return acceptWithoutCourseFile();
-        }
-        CourseFile course = store.course()
-                .orElseThrow(() ->
-                        usage("there is no course.json here; create it with `assay class init`, or pass --course"));
+        CourseFile course = store.requireCourse();
         List<ClassUpdate.RepairRequest> copies =
                 repairs.stream().map(text -> repairRequest(text, course)).toList();
         Map<String, LabRepositories> repositories = github.select(course, store);
-        if (course.labs().values().stream().noneMatch(CourseFile.LabSettings::namesSubmissions)) {
+        if (course.server().equals(ServerSettings.NONE)
+                && course.labs().values().stream().noneMatch(CourseFile.LabSettings::namesSubmissions)) {
             store.say("no lab in %s names its submissions; add \"submissions\": \"PATH\" to each lab"
                     .formatted(course.file()));
         }
@@ -152,7 +145,6 @@ final class ClassUpdateCommand extends LabCommand {
         if (!isDryRun) {
             GitIgnore.update(course, place, CourseChoices.withoutOptions(spec).keyFile(), store::say);
         }
-        List<String> ids = accepted.isEmpty() || isDryRun || startsOver ? accepted : acceptUnderLastPolicy(place);
         int threads = jobs.count(labs.stream().map(Assignment::lab).toList());
         execution.isForWorkers &= !isDryRun;
         var request = new ClassUpdate.Request(
@@ -164,7 +156,7 @@ final class ClassUpdateCommand extends LabCommand {
                 regrades,
                 isDryRun,
                 threads,
-                ids,
+                accepted,
                 reason,
                 copies);
         ProgressLine line = new ProgressLine(terminal, execution.isVerbose);
@@ -183,11 +175,11 @@ final class ClassUpdateCommand extends LabCommand {
                 if (!execution.isForWorkers && !consent.isGiven()) {
                     consent.require(grader.examiner().sandboxStatus(), store::say);
                 }
-                return execution.grade(lab, work, threads, false, line);
+                return execution.grade(lab, work, threads, line);
             };
             ClassUpdate.Outcome outcome = new ClassUpdate(
                             request, program, grader, grading, store::say, this::print, execution.isVerbose)
-                    .run(place, store::connect);
+                    .run(place, where -> store.at(where).connect());
             if (!labs.isEmpty()) {
                 BackgroundPreparation.afterClassUpdate(
                         program, labs.getFirst().lab().manifest().id(), line::announce);
@@ -202,41 +194,6 @@ final class ClassUpdateCommand extends LabCommand {
             throw usage("%s: %s".formatted(course.file(), unfit.getMessage()));
         } finally {
             line.clear();
-        }
-    }
-
-    private int acceptWithoutCourseFile() throws IOException {
-        if (isDryRun || regrades || !repairs.isEmpty()) {
-            throw usage("without a course file, this command can only accept problems; remove the other options");
-        }
-        try (Gradebook grades = store.openGraded()) {
-            GradeEffect effect = new GradeEffect(store, grades);
-            Term term = MarksOption.termAsLastUsed(store, grades);
-            boolean isValid = true;
-            for (String id : accepted) {
-                isValid &= new Acceptances(grades, reason, false, store::say, this::print).accept(id, term);
-            }
-            effect.printChanges();
-            List<Problem> open = MarksOption.termAsLastUsed(store, grades).problems().stream()
-                    .filter(Problem::isBlocking)
-                    .toList();
-            open.forEach(problem -> print("problem: " + problem.describe()));
-            return !isValid ? ExitCode.USAGE : open.isEmpty() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
-        }
-    }
-
-    /** Accepts the problems that only an export with --policy has, and returns the other ids. */
-    private List<String> acceptUnderLastPolicy(String place) throws IOException {
-        store.check(place);
-        try (Gradebook grades = store.connect(place)) {
-            List<String> others = new ArrayList<>(accepted);
-            MarksOption.underLastPolicy(store, grades).ifPresent(term -> {
-                Term ofCourse = MarksOption.termAsLastUsed(store, grades);
-                others.removeIf(id -> Acceptances.find(id, term).isPresent()
-                        && Acceptances.find(id, ofCourse).isEmpty()
-                        && new Acceptances(grades, reason, false, store::say, this::print).accept(id, term));
-            });
-            return others;
         }
     }
 

@@ -1,16 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.course.calculate.ledger.Ledger;
-import dev.assay.grader.course.model.Decision;
-import dev.assay.grader.course.model.Entry;
-import dev.assay.grader.course.model.ReportedGrade;
-import dev.assay.grader.course.model.Run;
-import dev.assay.grader.course.update.Gradebook;
-import java.io.IOException;
-import java.util.List;
-import java.util.Set;
+import dev.assay.grader.course.decide.Decisions;
+import dev.assay.grader.course.decide.Recorded;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,7 +20,7 @@ import picocli.CommandLine.Parameters;
             "  assay class withdraw student-1 --lab chat --reason \"Uploaded for the wrong lab.\"",
             "  assay class withdraw --run last --reason \"Graded with the wrong --lab.\""
         })
-final class ClassWithdrawCommand extends LabCommand {
+final class ClassWithdrawCommand extends DecisionCommand {
     @Parameters(
             paramLabel = "STUDENT",
             arity = "0..1",
@@ -53,61 +44,13 @@ final class ClassWithdrawCommand extends LabCommand {
     @Mixin
     private ReasonOption reason;
 
-    @Mixin
-    private StoreOption store;
-
     @Override
-    public Integer call() throws IOException {
+    Recorded decide(Decisions decisions) {
         if ((student == null) == (run == null)) {
             throw usage("name either a STUDENT with --lab, or a run with --run");
         }
-        try (Gradebook grades = store.openExisting()) {
-            if (run != null) {
-                GradeEffect effect = new GradeEffect(store, grades);
-                withdrawRun(grades);
-                effect.print();
-                return ExitCode.HOLDS;
-            }
-            List<SubmissionOption.Selected> selected = submission.select(store, grades, student, isEvery);
-            GradeEffect effect = new GradeEffect(store, grades, SubmissionOption.ids(selected));
-            for (SubmissionOption.Selected one : selected) {
-                long number = grades.history().add(new Decision.Withdraw(one.reference()), reason.text());
-                ReasonOption.confirm(terminal, number, one.describe() + " is withdrawn");
-            }
-            effect.print(new ReportedGrade.Key(
-                    submission.lab().orElseThrow(),
-                    store.person(grades, student, submission.lab().orElseThrow())
-                            .id()));
-        }
-        return ExitCode.HOLDS;
-    }
-
-    private void withdrawRun(Gradebook grades) {
-        Set<Long> withdrawn = Entry.withdrawnRuns(grades.history().entries());
-        Run meant = grades.store().readings().runs().reversed().stream()
-                .filter(one -> !withdrawn.contains(one.number()))
-                .filter(one -> submission.lab().map(one.labId()::equals).orElse(true))
-                .filter(one -> run.equals(Long.toString(one.number()))
-                        || (run.equals("last") && (one.submissions() > 0 || !one.isFinished())))
-                .findFirst()
-                .orElseThrow(
-                        () -> usage(("--run %s: this run does not exist or is already withdrawn; `assay class history`"
-                                        + " lists the runs")
-                                .formatted(run)));
-        long before = counted(grades, meant.labId());
-        long number = grades.history().add(new Decision.WithdrawRun(meant.number()), reason.text());
-        ReasonOption.confirm(terminal, number, ClassHistoryCommand.describe(meant) + " is withdrawn");
-        if (!meant.labId().isEmpty()) {
-            terminal.out()
-                    .println("%s: %d submissions counted before, and %d from other runs count now"
-                            .formatted(meant.labId(), before, counted(grades, meant.labId())));
-        }
-    }
-
-    private static long counted(Gradebook grades, String labId) {
-        Ledger ledger = grades.ledger();
-        return ledger.people().stream()
-                .mapToLong(person -> ledger.counted(labId, person.id()).size())
-                .sum();
+        return run != null
+                ? decisions.withdrawRun(run, submission.lab(), reason.text())
+                : decisions.withdraw(submission.of(student, store, decisions.book()), isEvery, reason.text());
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
-/** Where and how {@code update} and {@code grade} grade stored submissions. */
+/** Where and how {@code class update} grades stored submissions. */
 final class GradingOptions {
     private static final int MAX_CHARS = 200;
     private static final int MAX_MESSAGE_CHARS = 1_000;
@@ -27,7 +27,7 @@ final class GradingOptions {
     boolean isVerbose;
 
     /** Grades submissions and shows the progress; see {@link ClassGrading#grade}. */
-    List<Result> grade(ClassGrading grading, List<Result> submissions, int threads, boolean isAnew, ProgressLine line)
+    List<Result> grade(ClassGrading grading, List<Result> submissions, int threads, ProgressLine line)
             throws InterruptedException {
         long start = System.nanoTime();
         ClassGrading.Watcher watcher =
@@ -38,7 +38,7 @@ final class GradingOptions {
         }
         List<Result> results = isForWorkers
                 ? grading.gradeByWorkers(submissions, watcher)
-                : grading.grade(submissions, threads, isAnew, watcher);
+                : grading.grade(submissions, threads, watcher);
         line.clear();
         return results;
     }

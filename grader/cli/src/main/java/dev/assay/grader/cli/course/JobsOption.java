@@ -27,4 +27,9 @@ final class JobsOption {
     int count(List<Lab> labs) {
         return jobs == 0 ? Jobs.forLabs(labs) : jobs;
     }
+
+    /** The same, but the default is at least {@code min}. */
+    int countOr(int min, List<Lab> labs) {
+        return jobs == 0 ? Math.max(min, count(labs)) : jobs;
+    }
 }

@@ -26,11 +26,10 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.RunLast;
 
 /**
  * Refuses an output that would overwrite the grade database, the course key, the course file, a file that the course
- * file names, or another of the command's arguments. Every {@code --out FILE} is checked before its command starts. A
+ * file names, or another of the command's arguments. Every {@link OutputFile} is checked before its command starts. A
  * command that derives a file's name calls {@link #check} itself.
  */
 public final class OutputGuard {
@@ -54,9 +53,7 @@ public final class OutputGuard {
     public OutputGuard(CommandSpec command) {
         this.command = command;
         for (ArgSpec argument : command.args()) {
-            boolean isOutput = argument instanceof OptionSpec option
-                    && option.longestName().equals("--out");
-            Object value = isOutput ? null : argument.getValue();
+            Object value = argument.getValue();
             for (Object one : value instanceof Collection<?> all ? all : Collections.singleton(value)) {
                 if (one instanceof Path path && !Files.isDirectory(path)) {
                     inputs.add(path);
@@ -81,20 +78,21 @@ public final class OutputGuard {
         }
     }
 
-    /** Makes a command line check each command's {@code --out FILE} first. */
+    /** Makes a command line check each command's {@link OutputFile}s first, and then run it with {@link Hints}. */
     public static void install(CommandLine all) {
+        all.registerConverter(OutputFile.class, text -> new OutputFile(UserPath.of(text)));
         all.setExecutionStrategy(parsed -> {
             CommandLine line = parsed.asCommandLineList().getLast();
-            OptionSpec out = line.getCommandSpec().findOption("--out");
-            boolean writesFile = out != null && out.paramLabel().equals("FILE") && !line.isUsageHelpRequested();
             try {
-                if (writesFile && out.getValue() instanceof Path file) {
-                    new OutputGuard(line.getCommandSpec()).check(file);
+                for (ArgSpec argument : line.getCommandSpec().args()) {
+                    if (!line.isUsageHelpRequested() && argument.getValue() instanceof OutputFile(Path file)) {
+                        new OutputGuard(line.getCommandSpec()).check(file);
+                    }
                 }
             } catch (IOException | InvalidPathException e) {
                 throw new ExecutionException(line, e.getMessage(), e);
             }
-            return new RunLast().execute(parsed);
+            return Hints.execute(parsed);
         });
     }
 

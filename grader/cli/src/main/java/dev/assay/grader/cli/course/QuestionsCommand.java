@@ -1,11 +1,13 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.bytecode.aot.AotCaches;
 import dev.assay.grader.cli.startup.BackgroundPreparation;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.support.PossiblePath;
+import dev.assay.grader.cli.support.Processes;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.input.intake.Rejected;
 import dev.assay.grader.input.intake.SubmittedSources;
@@ -18,8 +20,10 @@ import dev.assay.grader.questions.QuestionSheet;
 import dev.assay.grader.questions.Questioner;
 import dev.assay.grader.questions.Questioner.NothingToAsk;
 import dev.assay.grader.questions.format.QuestionFormat;
+import dev.assay.grader.sandbox.examine.Examiner;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -87,11 +91,12 @@ public final class QuestionsCommand extends LabCommand {
         Installation program = program();
         Lab lab = course.on(program.labFolders().lab(labId));
         ProgressLine line = new ProgressLine(terminal, false);
+        QuizSecret secret = QuizSecret.of(lab.courseKey(), lab.manifest().id(), out);
         QuestionSheet sheet;
-        try (Questioner questioner = new Questioner(program, lab, line::announce)) {
+        try (Questioner questioner = questioner(program, lab, processes, line::announce)) {
             SubmittedSources submission = LabIntake.of(lab).read(path);
             line.show("recording the public tests");
-            String key = QuestionsOption.secret(lab) + '\n' + student;
+            String key = secret.value() + '\n' + student;
             sheet = withAllTests
                     ? questioner.askAfterAllTests(submission, student, key, count)
                     : questioner.ask(submission, student, key, count);
@@ -116,6 +121,7 @@ public final class QuestionsCommand extends LabCommand {
         for (var file : files.items().entrySet()) {
             terminal.say("wrote " + folder.write(file.getKey(), file.getValue().bytes()));
         }
+        secret.save();
         BackgroundPreparation.afterCommand(program, processes.compilers(), lab, false, path, terminal::say);
         return ExitCode.HOLDS;
     }
@@ -123,5 +129,12 @@ public final class QuestionsCommand extends LabCommand {
     private int nothing(String why) {
         terminal.err().println("assay: " + why);
         return ExitCode.UNGRADABLE;
+    }
+
+    /** A questioner for a lab. {@code announce} is told when a start-up cache has to be built first. */
+    static Questioner questioner(Installation program, Lab lab, Processes processes, Consumer<String> announce) {
+        AotCaches caches = AotCaches.in(program.cache(), announce);
+        return new Questioner(
+                program, lab, processes.compiler(caches), processes.examiner(Examiner.on(program, caches, announce)));
     }
 }

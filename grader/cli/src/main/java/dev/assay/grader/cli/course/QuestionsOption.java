@@ -1,6 +1,5 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.questions.format.QuestionFormat;
 import java.util.Arrays;
 import java.util.List;
@@ -70,12 +69,5 @@ final class QuestionsOption {
     /** What is written, each once. */
     List<QuestionFormat> formats() {
         return formats.stream().distinct().toList();
-    }
-
-    /** What the questions of a course depend on, and nobody outside of it knows; empty without a course key. */
-    static String secret(Lab lab) {
-        return lab.courseKey()
-                .map(key -> Long.toHexString(key.rootSeed(lab.manifest().id() + "/questions")))
-                .orElse("");
     }
 }

@@ -1,8 +1,10 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.bytecode.aot.AotCaches;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.cli.support.Processes;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.UnusableDataException;
@@ -25,6 +27,7 @@ import dev.assay.grader.questions.repair.ExamLab;
 import dev.assay.grader.questions.repair.ExamMarking;
 import dev.assay.grader.questions.repair.RepairResult;
 import dev.assay.grader.questions.repair.Topic;
+import dev.assay.grader.sandbox.examine.Examiner;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +36,6 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -50,12 +52,21 @@ record ReturnedExams(StoreOption store, SandboxConsent consent, CourseChoices co
     /** What to mark, and where the table of points goes. */
     record Request(ExamFolder folder, Path download, BigDecimal points, Path out) {}
 
+    /** A lab for planting or marking tasks. {@code announce} is told when a start-up cache has to be built first. */
+    static ExamLab open(Installation program, Lab lab, Processes processes, Consumer<String> announce)
+            throws UnusableDataException {
+        AotCaches caches = AotCaches.in(program.cache(), announce);
+        return new ExamLab(
+                program, lab, processes.compiler(caches), processes.examiner(Examiner.on(program, caches, announce)));
+    }
+
     /** Marks the download, writes the table, and returns the exit code. */
-    int mark(Request request, Installation program, Terminal terminal) throws IOException, UnusableDataException {
+    int mark(Request request, Installation program, Processes processes, Terminal terminal)
+            throws IOException, UnusableDataException {
         String name = request.folder.settings().assignment();
         Lab lab = store.assignment(name, program, course).lab();
         ProgressLine line = new ProgressLine(terminal, false);
-        try (ExamLab exam = new ExamLab(program, lab, line::announce);
+        try (ExamLab exam = open(program, lab, processes, line::announce);
                 Gradebook grades = store.asStored().openGraded();
                 UploadFinder download = UploadFinder.read(request.download, options(name, lab, grades))) {
             consent.require(exam.examiner().sandboxStatus(), store::say);
@@ -67,14 +78,15 @@ record ReturnedExams(StoreOption store, SandboxConsent consent, CourseChoices co
                     request.folder,
                     download,
                     people,
+                    grades.store()::hasSources,
                     (student, before) -> line.show("marking %d: %s"
                             .formatted(before + 1, PrintableText.line(student.name(), MAX_NAME_CHARS))));
             line.clear();
             marking.problems().forEach(store::say);
-            if (marking.results().isEmpty()) {
+            if (marking.returned().isEmpty()) {
                 throw new UnusableDataException("nothing in %s could be marked".formatted(request.download));
             }
-            write(request, marking.csv(request.points, people));
+            write(request, marking, people);
             tell(marking, terminal);
             return marking.problems().isEmpty() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
         } finally {
@@ -98,12 +110,12 @@ record ReturnedExams(StoreOption store, SandboxConsent consent, CourseChoices co
     }
 
     /** Staff may have added partial credit to an earlier table, or have marked another sitting into it. */
-    private static void write(Request request, String csv) throws IOException, UnusableDataException {
-        byte[] table = csv.getBytes(StandardCharsets.UTF_8);
+    private static void write(Request request, ExamMarking marking, ClassList people)
+            throws IOException, UnusableDataException {
+        byte[] table = marking.csv(request.points, people).getBytes(StandardCharsets.UTF_8);
         if (Files.isRegularFile(request.out)) {
             byte[] old = TextFile.bytes(request.out);
-            if (!request.folder.hasWritten(old)
-                    || !students(csv).containsAll(students(new String(old, StandardCharsets.UTF_8)))) {
+            if (!request.folder.hasWritten(old) || !marking.covers(new String(old, StandardCharsets.UTF_8), people)) {
                 throw new UnusableDataException(
                         ("%s has edits, or students who are not in this download; choose another"
                                         + " --out. No test will have to run again.")
@@ -114,17 +126,9 @@ record ReturnedExams(StoreOption store, SandboxConsent consent, CourseChoices co
         OutputFolder.writeFile(request.out, table, Readers.STAFF);
     }
 
-    /** The start of each row, up to the item. */
-    private static Set<String> students(String csv) {
-        return csv.lines()
-                .filter(row -> row.contains(ExamMarking.ITEM))
-                .map(row -> row.substring(0, row.lastIndexOf(ExamMarking.ITEM)))
-                .collect(Collectors.toSet());
-    }
-
     private static void tell(ExamMarking marking, Terminal terminal) {
         Consumer<String> print = text -> terminal.out().println(ClassAnswersCommand.printable(text));
-        Collection<RepairResult> results = marking.results().values();
+        Collection<RepairResult.Marked> results = marking.results().values();
         print.accept("%s: %d of %d tasks repaired"
                 .formatted(
                         Wording.count(results.size(), "student"),
@@ -135,23 +139,27 @@ record ReturnedExams(StoreOption store, SandboxConsent consent, CourseChoices co
         marking.results().forEach((paper, result) -> {
             String student = "  " + paper.student().label();
             int partial = result.count(RepairResult.Status.PUBLIC_TESTS_ONLY);
-            if (!result.error().isEmpty()) {
-                print.accept("%s has no points, because the code %s".formatted(student, result.error()));
-            }
             if (partial > 0) {
                 print.accept(
                         "%s passes only the public tests in %s".formatted(student, Wording.count(partial, "task")));
             }
             int spoiled = result.count(RepairResult.Status.OWN_TEST_ONLY);
             if (spoiled > 0) {
-                print.accept(
-                        "%s passes the named test of %s, but fails other public tests; a failed try at one task may have cost the others"
-                                .formatted(student, Wording.count(spoiled, "task")));
+                print.accept("%s passes the named test of %s, but fails other public tests"
+                        .formatted(student, Wording.count(spoiled, "task")));
             }
             if (result.changedLines() > MANY_LINES) {
                 print.accept("%s changed %d lines".formatted(student, result.changedLines()));
             }
         });
+        List<String> unmarked = marking.returned().stream()
+                .filter(paper -> !marking.results().containsKey(paper))
+                .map(paper -> paper.student().label())
+                .toList();
+        if (!unmarked.isEmpty()) {
+            print.accept("no points were entered for %s; fix their uploads and mark again, or add their rows"
+                    .formatted(String.join(", ", unmarked)));
+        }
         if (!marking.absent().isEmpty()) {
             print.accept("no upload was assigned to "
                     + marking.absent().stream().map(Student::label).collect(Collectors.joining(", ")));

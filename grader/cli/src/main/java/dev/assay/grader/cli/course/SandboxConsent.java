@@ -1,23 +1,17 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.course.Refusal;
+import dev.assay.grader.course.workflow.UnconfinedRuns;
+import dev.assay.grader.course.workflow.UnconfinedRuns.Consent;
 import dev.assay.grader.input.io.UserFacingException;
-import dev.assay.grader.input.io.UserPath;
-import dev.assay.grader.sandbox.isolate.SandboxLayer;
 import dev.assay.grader.sandbox.isolate.SandboxStatus;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Set;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Keeps a class's submissions from running without the confinement of files and system calls, until staff consent. */
+/** The option with which staff consent to {@link UnconfinedRuns}. */
 final class SandboxConsent {
-    /** Staff's home folder may be shared between Linux machines, of which only some lack the sandbox. */
-    private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
-
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
@@ -38,45 +32,21 @@ final class SandboxConsent {
      * @throws UserFacingException if they may not
      */
     void require(SandboxStatus sandbox, Consumer<String> say) {
-        Set<SandboxLayer> layers = sandbox.layersOn();
-        boolean confinesFiles = layers.contains(SandboxLayer.FILES) || layers.contains(SandboxLayer.NAMESPACES);
-        if (confinesFiles && layers.contains(SandboxLayer.CALLS)) {
-            return;
-        }
-        Path file = file();
-        if (Files.exists(file) || (isGiven && spec.userObject() instanceof WorkerCommand)) {
-            return;
-        }
-        if (!isGiven) {
-            throw new UserFacingException(
-                    ("no submission was run, because this machine cannot confine their access to files and system calls"
-                                    + " (%s). Grade on Linux with Landlock and seccomp, or add --allow-no-sandbox to"
-                                    + " rely on the allow-list alone.")
-                            .formatted(sandbox.summary()),
-                    null);
-        }
-        try {
-            Files.createDirectories(file.getParent());
-            Files.writeString(
-                    file, "Assay may run submissions without a sandbox here. Delete this file to end that.\n");
-            say.accept("submissions run without a sandbox on this machine from now on; to end that, delete " + file);
-        } catch (IOException e) {
-            say.accept(
-                    "%s cannot be written (%s), so the next command needs --allow-no-sandbox again".formatted(file, e));
-        }
+        require(sandbox, 0, say);
     }
 
-    private static Path file() {
-        Path settings = UserPath.ifValid(System.getenv().getOrDefault("XDG_CONFIG_HOME", ""))
-                .filter(Path::isAbsolute)
-                .orElseGet(() -> UserPath.of("~/.config"));
+    /** The same where a sandbox below this level needs the consent too. */
+    void require(SandboxStatus sandbox, int minLevel, Consumer<String> say) {
+        Consent given = spec.userObject() instanceof WorkerCommand ? Consent.ONCE : Consent.LASTING;
         try {
-            String host = Files.isReadable(HOST_NAME)
-                    ? "-" + Files.readString(HOST_NAME).strip()
-                    : "";
-            return settings.resolve("assay").resolve("allow-no-sandbox" + host.replaceAll("[^\\w.-]", "_"));
-        } catch (IOException e) {
-            throw new UserFacingException("%s cannot be read (%s)".formatted(HOST_NAME, e), e);
+            UnconfinedRuns.require(sandbox.whyUnconfined(minLevel), isGiven ? given : Consent.NONE)
+                    .ifPresent(say);
+        } catch (Refusal refusal) {
+            String message = sandbox.whyUnconfined(0).isPresent()
+                    ? refusal.getMessage()
+                    : "the server needs sandbox level %d (%s). Fix what is missing, or use the lower level"
+                            .formatted(minLevel, sandbox.whyUnconfined(minLevel).orElseThrow());
+            throw new UserFacingException(Hints.added(refusal.topic(), message), refusal);
         }
     }
 }

@@ -52,7 +52,7 @@ public final class SimilarCommand extends LabCommand {
     private static final int SHOWN = 10;
     private static final int MAX_LINE_CHARS = 400;
 
-    @Parameters(paramLabel = "LAB", description = "The lab's id, or the name of an assignment.")
+    @Parameters(paramLabel = "LAB", converter = AssignmentName.class, description = "The lab's id, or the name of an assignment.")
     private String labId;
 
     @Mixin
@@ -68,7 +68,7 @@ public final class SimilarCommand extends LabCommand {
             description = "The file name for JPlag's own report, which shows code side by side (default:"
                     + " ${DEFAULT-VALUE}). The file extension is added for you. Matches with solutions and earlier"
                     + " work go to FILE-known.")
-    private Path out;
+    private OutputFile out;
 
     @Option(
             names = "--solutions",
@@ -99,7 +99,7 @@ public final class SimilarCommand extends LabCommand {
         Path skeleton = program.checkout(lab.id()).resolve("skeletons").resolve(lab.id()).resolve(hasTests ? "src" : "src/main/java");
         try (Gradebook grades = store.asStored().openExisting()) {
             TreeMap<String, SubmittedSources> compared = new TreeMap<>();
-            for (Attempt attempt : ComparedAttempts.of(grades.ledger(), labId, MarksOption.termAsLastUsed(store, grades).marks(labId))) {
+            for (Attempt attempt : ComparedAttempts.of(grades.ledger(), labId, store.term(grades).marks(labId))) {
                 grades.store().submission(attempt.graded().digest())
                         .ifPresent(submission -> compared.put(attempt.student().id(), submission));
             }
@@ -110,12 +110,12 @@ public final class SimilarCommand extends LabCommand {
                         compared.size(), labId));
             }
             terminal.say("comparing " + Wording.count(compared.size(), "submission"));
-            Files.createDirectories(out.toAbsolutePath().getParent());
+            Files.createDirectories(out.path().toAbsolutePath().getParent());
             JPlag jplag = new JPlag(jar, terminal::say);
-            Similarity.Known outside = jplag.compareWith(known, compared, skeleton, Path.of(out.toAbsolutePath() + "-known"));
+            Similarity.Known outside = jplag.compareWith(known, compared, skeleton, Path.of(out.path().toAbsolutePath() + "-known"));
             Similarity similarity = compared.size() == 1
                     ? new Similarity(List.of(), List.of(), List.of())
-                    : jplag.compare(compared, skeleton, out.toAbsolutePath());
+                    : jplag.compare(compared, skeleton, out.path().toAbsolutePath());
             grades.note(labId, similarity.with(outside));
             tell(similarity, compared.size());
             sameSources(compared).forEach(group -> terminal.out().println("  same   " + shown(group)));
@@ -156,7 +156,7 @@ public final class SimilarCommand extends LabCommand {
         known.closest().forEach(match -> terminal.out().println("  %3d %%  %s and %s (%s and %s in %s-known)".formatted(
                 match.percent(), shown(List.of(match.student())), PrintableText.line(match.source(), MAX_LINE_CHARS),
                 JPlag.name(students.indexOf(match.student())),
-                JPlag.name(students.size() + sources.indexOf(match.source())), out.getFileName())));
+                JPlag.name(students.size() + sources.indexOf(match.source())), out.path().getFileName())));
     }
 
     private void tell(Similarity similarity, int all) {

@@ -7,36 +7,29 @@ import dev.assay.grader.core.Grader;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.decide.Lookup;
 import dev.assay.grader.course.grading.Assignment;
-import dev.assay.grader.course.model.Cap;
 import dev.assay.grader.course.model.CourseFile;
-import dev.assay.grader.course.model.Place;
-import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.read.CourseJson;
-import dev.assay.grader.course.store.ClassStore;
-import dev.assay.grader.course.store.StoreCheck;
 import dev.assay.grader.course.store.StoreException;
-import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.LabVersions;
-import dev.assay.grader.course.workflow.CourseDatabase;
+import dev.assay.grader.course.workflow.CourseStore;
+import dev.assay.grader.course.workflow.CourseStore.Use;
 import dev.assay.grader.input.intake.PrintableText;
 import dev.assay.grader.input.io.UserPath;
 import dev.assay.grader.input.lab.Installation;
-import dev.assay.grader.input.lab.NearName;
 import dev.assay.grader.reports.WorkflowCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -72,16 +65,14 @@ final class StoreOption implements LabPacks.OfCourse {
                     + " setting. If neither is set, it uses class.db.")
     private String place;
 
+    @Option(
+            names = "--backed-up",
+            order = 70,
+            description = "Confirm that you have a backup of an older PostgreSQL database, so that Assay may convert it.")
+    private boolean isBackedUp;
+
     private CourseFile course;
     private Use use = Use.IMPORT;
-
-    /** What opening the store does with the changes in the course's files. */
-    private enum Use { IMPORT, GRADE, PREVIEW, IGNORE }
-
-    /** Ends the attempt to preview a course without copying its database. */
-    private static final class FilesChanged extends RuntimeException {
-        private static final long serialVersionUID = 1;
-    }
 
     /** For a command that loads the lab, and so finds out itself whether it is an older one. */
     StoreOption forGrading() {
@@ -132,6 +123,44 @@ final class StoreOption implements LabPacks.OfCourse {
         return Optional.ofNullable(course);
     }
 
+    /** Uses this version of the course file from now on, whatever is on disk. */
+    void use(CourseFile version) {
+        course = version;
+    }
+
+    /** The same for the text of the file that {@code --course} names. */
+    void useText(String text) {
+        try {
+            use(CourseJson.parse(Objects.requireNonNullElse(courseFile, Path.of(CourseFile.NAME)), text));
+        } catch (UnusableDataException unfit) {
+            throw usage(unfit.getMessage());
+        }
+    }
+
+    /**
+     * The course file, for a command that cannot use a recorded one.
+     *
+     * @throws ParameterException if there is none
+     */
+    CourseFile requireCourse() throws IOException {
+        if (course().isPresent()) {
+            return course;
+        }
+        CourseStore database = at(place());
+        String advice = "create it with `assay class init --lab LAB --submissions PATH`, or pass --course";
+        if (database.mayExist()) {
+            database.check();
+            try (Gradebook store = database.connect()) {
+                advice = store.ledger().course().isPresent() ? "pass --course" : "pass --course, or " + initAdvice(store);
+            }
+        }
+        throw usage("there is no course.json here; " + advice);
+    }
+
+    private String initAdvice(Gradebook store) {
+        return new InitAdvice(store.ledger(), Optional.ofNullable(place), LabPacks.places(spec), installedLabs()).text();
+    }
+
     @Override
     public List<Path> coursePacks() {
         return course().map(CourseFile::packs).orElse(List.of());
@@ -143,18 +172,7 @@ final class StoreOption implements LabPacks.OfCourse {
      * @throws ParameterException if the course assigns that lab only under other names
      */
     Assignment assignment(String name, Installation program, CourseChoices choices) {
-        if (!namesFor(name).contains(name) || !program.labFolders().ids().contains(name)) {
-            course().flatMap(file -> file.unknownName(name)).ifPresent(message -> {
-                throw usage(message);
-            });
-        }
-        Assignment assignment = new Assignment(name, choices.assigned(program.labFolders(), name, course()));
-        for (Cap cap : lab(name).map(CourseFile.LabSettings::caps).orElse(List.of())) {
-            cap.objection(Cap.namesIn(assignment.lab().manifest())).ifPresent(message -> {
-                throw usage("%s: labs.%s.caps: %s; fix the name, or remove the cap".formatted(course.file(), name, message));
-            });
-        }
-        return assignment;
+        return new Assignment(name, choices.assigned(program.labFolders(), name, course()));
     }
 
     /** The names of a lab's assignments; the text itself if it is not the id of an assigned lab. */
@@ -167,26 +185,15 @@ final class StoreOption implements LabPacks.OfCourse {
         return course().flatMap(file -> file.lab(labId));
     }
 
-    /** The course's time zone, or the last one that a command was given. */
+    /** The course's time zone, or else the one that was stored without a course file. */
     Optional<ZoneId> zone(Gradebook store) {
         return course().or(() -> store.ledger().course()).flatMap(CourseFile::zone)
                 .or(() -> store.history().setting("", "time zone").map(ZoneId::of));
     }
 
-    /** Keeps a time zone for later commands. */
-    static void rememberZone(Gradebook store, ZoneId zone) {
-        store.history().record("", "time zone", zone.getId());
-    }
-
-    /** What the history calls a file: its path from the course file, or else from the SQLite file. */
-    String name(Path file) {
-        Optional<Path> anchor = course().map(CourseFile::file)
-                .or(() -> Optional.of(place()).filter(where -> !isUrl(where)).map(Path::of));
-        return Place.name(anchor.map(one -> one.toAbsolutePath().getParent()).orElse(file), file);
-    }
-
-    private static boolean isUrl(String where) {
-        return where.matches("(jdbc|postgres|postgresql):.*");
+    /** The store that the environment names. */
+    static Optional<String> fromEnvironment() {
+        return Optional.ofNullable(System.getenv(VARIABLE)).filter(text -> !text.isBlank()).map(UserPath::expanded);
     }
 
     String place() {
@@ -194,66 +201,68 @@ final class StoreOption implements LabPacks.OfCourse {
             return place;
         }
         Optional<String> ofCourse = course().flatMap(CourseFile::store);
-        Optional<String> ofEnvironment = Optional.ofNullable(System.getenv(VARIABLE)).filter(text -> !text.isBlank());
+        Optional<String> ofEnvironment = fromEnvironment();
         if (ofEnvironment.isPresent() && ofCourse.isPresent() && !ofCourse.equals(ofEnvironment)) {
             say("using the grade database from %s instead of the one in the course file".formatted(VARIABLE));
         }
-        return ofEnvironment.map(UserPath::expanded)
+        return ofEnvironment
                 .or(() -> ofCourse)
                 .orElseGet(() -> course().map(file -> file.file().resolveSibling(DEFAULT).toString()).orElse(DEFAULT));
     }
 
     /** Opens the store for a worker, which needs no class list; makes it where there is none. */
     Gradebook openForWorker() {
-        return connect(place());
-    }
-
-    /** Opens the store, makes it where there is none, and imports the course's lists if they have changed. */
-    Gradebook open() throws IOException {
-        return withLists(place());
+        return at(place()).connect();
     }
 
     /**
-     * The same for a store that has something in it already, or will have once the course's class list is imported.
+     * Opens the store, and imports the course's lists if they have changed. It is created only for a class list.
      *
      * @throws ParameterException if there is no such file
      */
     Gradebook openExisting() throws IOException {
-        return place == null && course().filter(file -> !file.classLists().isEmpty()).isPresent() ? open() : openGraded();
+        boolean hasClassList = course().filter(file -> !file.classLists().isEmpty()).isPresent();
+        return place == null && hasClassList ? withLists(place(), false) : openGraded();
+    }
+
+    /** The same for a command that gives access to the course's server, which may come before the first update. */
+    Gradebook openForSignIn() throws IOException {
+        return course().isPresent() ? withLists(place(), false) : openGraded();
     }
 
     /** The same for a command that is useless without scores, and so never creates the store. */
     Gradebook openGraded() throws IOException {
+        return withLists(existingPlace(), false);
+    }
+
+    /**
+     * The same for a command that releases grades.
+     *
+     * @throws ParameterException if there is no course file, neither here nor recorded, to state the rules
+     */
+    Gradebook openForRelease() throws IOException {
+        return withLists(existingPlace(), true);
+    }
+
+    private String existingPlace() throws IOException {
         String where = place();
-        if (!isUrl(where) && !Files.exists(Path.of(where))) {
+        if (!at(where).mayExist()) {
             try {
-                check(where);
+                at(where).check();
             } catch (StoreException lost) {
                 throw new ParameterException(spec.commandLine(), lost.getMessage(), lost);
             }
-            throw usage(("the grade database %s does not exist; `assay class update` or `assay class grade`"
-                    + " creates it, or use --store to select another. If it is lost, restore it from a backup").formatted(where));
+            String creation = course().isPresent()
+                    ? "`assay class update` creates it"
+                    : "`assay class init --lab LAB --submissions PATH` and `assay class update` create it";
+            throw usage("the grade database %s does not exist; %s, or use --store to select another. If it is lost, restore it from a backup"
+                    .formatted(where, creation));
         }
-        return withLists(where);
+        return where;
     }
 
-    /** Throws a {@link StoreException} if the database is damaged, or the course has lost it. */
-    void check(String where) throws IOException {
-        if (course().isPresent()) {
-            new CourseDatabase(course, where, this::say).check(place != null);
-        } else {
-            StoreCheck.inspect(where);
-        }
-    }
-
-    Gradebook connect(String where) {
-        Gradebook store = new Gradebook(ClassStore.open(where));
-        store.store().networkFileSystem()
-                .ifPresent(type -> say(
-                        ("the grade database is on a network file system (%s), where SQLite can be corrupted if two"
-                                + " machines use it; use a local disk or PostgreSQL instead")
-                                .formatted(type)));
-        return store;
+    CourseStore at(String where) {
+        return new CourseStore(course(), where, place != null, isBackedUp, this::say);
     }
 
     /** The ids of the built-in labs and of those in the command's packs. */
@@ -261,111 +270,59 @@ final class StoreOption implements LabPacks.OfCourse {
         return LabPacks.asBuilt(spec).labFolders().ids();
     }
 
-    private Gradebook withLists(String where) throws IOException {
-        course().filter(file -> file.labs().values().stream().anyMatch(lab -> lab.lab().isPresent()))
-                .flatMap(file -> file.nameCollision(installedLabs()))
-                .ifPresent(message -> {
-                    throw usage(message);
-                });
-        check(where);
-        Gradebook store = connect(where);
-        boolean isReady = false;
+    private Gradebook withLists(String where, boolean releases) throws IOException {
+        CourseStore.Opened opened = at(where).open(use, LabPacks.places(spec), installedLabs());
+        Gradebook store = opened.book();
         try {
-            if (course().isPresent()) {
-                // The first course file replaces nothing, so any command may record it.
-                if (use == Use.IMPORT || use == Use.GRADE || store.store().position().isEmpty()) {
-                    readFiles(store, this::say);
-                }
-                new CourseDatabase(course, where, this::say).remember(store.store());
-                if (use == Use.PREVIEW && !hasReadFiles(store)) {
-                    store.close();
-                    store = Gradebook.copyOf(where);
-                    say("this is a preview with this folder's files; nothing is stored until you run `assay class update`");
-                    readFiles(store, message -> say(message.replaceFirst("^imported ", "read ")));
-                }
-            } else if (store.ledger().course().isPresent()) {
-                say("there is no course file here, so the course's settings are those that the grade database last"
-                        + " recorded; pass --course to apply newer edits");
+            opened.effect().ifPresent(effect -> new EffectLines(effect, false).changes().forEach(this::say));
+            if (course().isEmpty()) {
+                explainMissingCourse(store, releases);
             }
-            checkNames(store);
-            isReady = true;
+            AssignmentName.in(spec).forEach(name -> Lookup.requireAssignment(store.ledger(), name));
             return store;
-        } catch (UnusableDataException unfit) {
-            throw usage("%s: %s".formatted(course.file(), unfit.getMessage()));
-        } finally {
-            if (!isReady) {
-                store.close();
-            }
+        } catch (RuntimeException e) {
+            store.close();
+            throw e;
         }
     }
 
-    private void readFiles(Gradebook store, Consumer<String> say) throws IOException, UnusableDataException {
-        CourseFolder folder = new CourseFolder(course, store, say);
-        List<GradeEffect> effect = new ArrayList<>();
-        folder.recordStatements(() -> effect.add(new GradeEffect(this, store)));
-        List<String> notices = folder.checkIsCurrent(LabPacks.places(spec));
-        if (use != Use.GRADE) {
-            notices.forEach(say);
-        }
-        effect.forEach(GradeEffect::printChanges);
-    }
-
-    /** Whether reading the course's files would leave the store as it is. */
-    private boolean hasReadFiles(Gradebook store) throws IOException, UnusableDataException {
-        store.store().beforeWrite(() -> {
-            throw new FilesChanged();
-        });
-        try {
-            List<String> messages = new ArrayList<>();
-            readFiles(store, messages::add);
-            messages.forEach(this::say);
-            return true;
-        } catch (FilesChanged changed) {
-            return false;
-        } finally {
-            store.store().beforeWrite(() -> {});
+    private void explainMissingCourse(Gradebook store, boolean releases) {
+        if (store.ledger().course().isPresent()) {
+            say("there is no course file here, so the course's settings are those that the grade database last"
+                    + " recorded; pass --course to apply newer edits");
+        } else if (releases) {
+            throw usage("no grade is released without a course file; " + initAdvice(store));
+        } else {
+            say("there is no course file, so no deadline or other rule applies to these grades; " + initAdvice(store));
         }
     }
 
-    /** Refuses a command's LAB if it is not an assignment of the course, and has no grades either. */
-    private void checkNames(Gradebook store) {
-        for (ArgSpec argument : spec.args()) {
-            if (argument.paramLabel().equals("LAB") && argument.getValue() instanceof String name && !name.isEmpty()) {
-                Optional<String> unknown = store.ledger().course().flatMap(file -> file.unknownName(name));
-                // Without a course file, a command can start any lab that the recorded one does not assign.
-                boolean isNewLab = unknown.isPresent() && course().isEmpty()
-                        && store.ledger().replacements(name).isEmpty() && installedLabs().contains(name);
-                if (unknown.isPresent() && !isNewLab && !Term.of(store.ledger(), List.of()).labs().contains(name)) {
-                    throw usage(unknown.get());
-                }
-            }
-        }
-    }
-
-    /**
-     * The person that an instructor means by an id, an alias, an address or a name.
-     *
-     * @param labId empty if the command is not about one lab
-     * @throws ParameterException if there is none, or there are several
-     */
     Person person(Gradebook store, String text, String labId) {
-        ClassList people = store.ledger().classList();
-        List<Person> found = people.find(text, labId);
-        if (found.isEmpty()) {
-            throw usage("the grade database has no student \"%s\"%s; `assay class status` lists the students"
-                    .formatted(text, NearName.question(text, people.people().stream().map(Person::id).toList())));
-        }
-        if (found.size() > 1) {
-            throw usage("\"%s\" matches several students; use one of: %s"
-                    .formatted(text, found.stream().map(one -> one.student().label()).collect(Collectors.joining(", "))));
-        }
-        return found.getFirst();
+        return Lookup.person(store.ledger().classList(), text, labId);
     }
 
     /** The marks of the students that {@code --student} names; all marks if it names none. */
     List<Mark> marksOf(List<String> students, Gradebook store, String labId, List<Mark> all) {
         Set<String> ids = students.stream().map(text -> person(store, text, labId).id()).collect(Collectors.toSet());
         return students.isEmpty() ? all : all.stream().filter(mark -> ids.contains(mark.student().id())).toList();
+    }
+
+    /**
+     * The final grades in all labs. Free late days are spent over the whole course, so one lab's grades can depend on
+     * the labs due before it.
+     *
+     * @param students the ids of the only students whom the term must have; none for everyone
+     */
+    Term term(Gradebook store, String... students) {
+        return store.term(installedLabs(), Set.of(students));
+    }
+
+    /** The whole term, after checking that a lab has final grades and printing its warnings. */
+    Term termWith(Gradebook store, String labId) {
+        Term term = term(store);
+        Lookup.requireLab(term, labId);
+        term.warnings(List.of(labId)).forEach(this::say);
+        return term;
     }
 
     /** Prints a warning on standard error, on one line and whole. */

@@ -3,6 +3,7 @@ package dev.assay.grader.cli.course;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.core.Grader;
 import dev.assay.grader.course.grading.Assignment;
@@ -13,6 +14,7 @@ import dev.assay.grader.course.store.StoreException;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.input.io.UserFacingException;
 import dev.assay.grader.input.lab.Installation;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "worker",
         description = {
-            "Grade submissions queued by `assay class grade --workers`.",
+            "Grade submissions queued by `assay class update --workers` or `assay serve`.",
             "Any number of workers can share one grade database, which holds the submissions and the results. A"
                     + " worker runs until you stop it.",
             "You can kill a worker at any time: another worker takes over its submissions after 20 seconds, and no"
@@ -61,6 +63,9 @@ public final class WorkerCommand extends LabCommand {
     @Option(names = "--until-empty", description = "Exit when the queue is empty.")
     private boolean isUntilEmpty;
 
+    @Option(names = "--supervised", hidden = true, description = "Belong to the `assay serve` that starts it.")
+    private boolean isSupervised;
+
     @Mixin
     private CourseChoices course;
 
@@ -71,7 +76,10 @@ public final class WorkerCommand extends LabCommand {
     private SandboxConsent consent;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
+        if (isSupervised) {
+            store.useText(WorkerProcess.attach());
+        }
         jobs.validate(spec);
         level.validate(spec);
         if (course.hasOverrides() && labIds.size() != 1) {
@@ -79,7 +87,8 @@ public final class WorkerCommand extends LabCommand {
         }
         List<String> wanted =
                 labIds.isEmpty() ? store.course().map(file -> List.copyOf(file.labs().keySet())).orElse(labIds) : labIds;
-        Installation program = program();
+        // The server has loaded the labs as they were built, and queues jobs for those.
+        Installation program = isSupervised ? LabPacks.asBuilt(spec) : program();
         try (Gradebook grades = store.openForWorker();
                 Grader grader = new Grader(program, terminal::say)) {
             Optional<String> tooLow = level.shortfall(grader.examiner()::sandboxStatus);

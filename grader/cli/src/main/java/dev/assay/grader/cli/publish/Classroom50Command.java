@@ -24,11 +24,11 @@ import picocli.CommandLine.Parameters;
             "Build a practice autograder for Classroom 50.",
             "It writes one folder per lab. Copy that folder to CLASSROOM/autograders/ASSIGNMENT.",
             "Anyone can read the autograder there, so it runs only the public tests. Each test is worth one point, unless the lab gives public tests points. Use"
-                    + " it for practice, and grade with `assay class grade`."
+                    + " it for practice, and grade with `assay class update`."
         },
         exitCodeList = {
             "0:The autograders were written.",
-            "2:The lab does not exist, or --out is not writable.",
+            "2:The lab does not exist or is held back, or --out is not writable.",
             "4:An autograder could not be written, or is too large for the platform."
         },
         footer = "  assay publish classroom50 raft-election --out my-classroom/autograders")
@@ -52,7 +52,7 @@ final class Classroom50Command extends LabCommand {
     @Override
     public Integer call() throws IOException {
         Installation program = program();
-        Map<String, Lab> labs = overrides.labs(program.labFolders(), labIds, terminal);
+        Map<String, Lab> labs = overrides.labsForStudents(program, labIds, terminal);
         OutputFolder.asked(spec, out);
         Classroom50Bundle bundles = new Classroom50Bundle(program);
         for (String name : labs.keySet()) {

@@ -21,6 +21,7 @@ import dev.assay.grader.input.lab.InvalidLab;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.publish.github.GitHubRepositories;
 import dev.assay.grader.publish.student.StudentPackage;
+import dev.assay.grader.server.CourseSite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -120,6 +122,9 @@ final class GitHubCommand extends LabCommand implements LabPacks.OfCourse {
                     + " minute (default: as before, or yes).")
     private Boolean hasStudentWorkflow;
 
+    @Mixin
+    private NearbyCourse nearby;
+
     private Optional<CourseFile> original = Optional.empty();
 
     @Override
@@ -148,7 +153,7 @@ final class GitHubCommand extends LabCommand implements LabPacks.OfCourse {
     private void publish(Installation program, Optional<Path> source)
             throws IOException, UnusableDataException, CourseKey.Unfit {
         GradingCourseFile settings = new GradingCourseFile(grading(), source);
-        List<String> ids = CourseSite.selected(settings.parsed(), program.labFolders(), labIds);
+        List<String> ids = SelectedAssignments.of(settings.parsed(), program.labFolders(), labIds);
         if (overrides != null && ids.size() != 1) {
             throw usage("--overrides needs exactly one LAB, because overrides apply to one lab or assignment");
         }
@@ -185,6 +190,9 @@ final class GitHubCommand extends LabCommand implements LabPacks.OfCourse {
         EarlierSolutions solutions = new EarlierSolutions(program, course, Instant.now());
         for (String id : ids) {
             Optional<String> whyHeld = solutions.whyHeld(id);
+            if (whyHeld.isEmpty() && source.isEmpty()) {
+                whyHeld = nearby.whyHeld(program, course.labOf(id), terminal);
+            }
             if (whyHeld.isPresent()) {
                 throw usage("nothing was written: " + whyHeld.get());
             }

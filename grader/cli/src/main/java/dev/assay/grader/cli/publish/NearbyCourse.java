@@ -4,6 +4,13 @@ import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.course.workflow.EarlierSolutions;
+import dev.assay.grader.input.lab.CourseKey;
+import dev.assay.grader.input.lab.Installation;
+import dev.assay.grader.input.lab.InvalidLab;
+import dev.assay.grader.input.lab.TextFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -16,7 +23,8 @@ import picocli.CommandLine.Spec;
 
 /**
  * The course file in the current folder of a publish command that has no {@code --course}. If the option was only
- * forgotten, students would get steps and handouts that the course withholds, or be graded by other weights.
+ * forgotten, students would get steps, handouts and solutions that the course withholds, or be graded by other weights
+ * and on public schedules.
  */
 final class NearbyCourse {
     @Spec(Spec.Target.MIXEE)
@@ -25,20 +33,58 @@ final class NearbyCourse {
     @Option(
             names = "--ignore-course",
             description = "Without --course: publish although the course.json in the current folder changes or"
-                    + " withholds the lab.")
+                    + " withholds the lab, or a package for grading would lack the folder's course key.")
     private boolean isIgnored;
 
-    /** Empty if there is none, it is to be ignored, or it is no usable course file. */
-    Optional<CourseFile> read(Terminal terminal) {
+    private boolean isRead;
+    private Optional<CourseFile> course = Optional.empty();
+
+    /**
+     * Empty if there is none, it is to be ignored, or it is another program's file.
+     *
+     * @throws ParameterException if it is Assay's but has an error, because it may withhold anything
+     */
+    Optional<CourseFile> read(Terminal terminal) throws IOException {
         Path file = Path.of(CourseFile.NAME);
-        if (isIgnored || !Files.isRegularFile(file)) {
-            return Optional.empty();
+        if (isRead || isIgnored || !Files.isRegularFile(file)) {
+            return course;
         }
+        isRead = true;
         try {
-            return Optional.of(CourseJson.read(file));
+            course = Optional.of(CourseJson.read(file));
         } catch (UnusableDataException unusable) {
+            if (new String(TextFile.bytes(file), StandardCharsets.UTF_8).contains(CourseFile.SCHEMA)) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "nothing was written: %s. Fix that, or add --ignore-course".formatted(unusable.getMessage()));
+            }
             terminal.say("course.json was not checked for overrides and dates: " + unusable.getMessage());
-            return Optional.empty();
+        }
+        return course;
+    }
+
+    /**
+     * Why the course holds back a lab from students; empty if it does not, or there is no course.
+     *
+     * @throws InvalidLab as {@link EarlierSolutions#whyHeld} does
+     */
+    Optional<String> whyHeld(Installation program, String labId, Terminal terminal) throws IOException {
+        return read(terminal).isEmpty()
+                ? Optional.empty()
+                : new EarlierSolutions(program, course.get(), Instant.now()).whyLabHeld(labId);
+    }
+
+    /** Stops if the folder has a course key. Call it for a package that would grade without one. */
+    void refuseKeyless(Terminal terminal) throws IOException {
+        if (read(terminal).flatMap(CourseFile::courseKey).isPresent()) {
+            throw refusal("names a course key, which the package would lack");
+        }
+        if (course.isEmpty() && !isIgnored && Files.exists(Path.of(CourseKey.USUAL_NAME))) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    ("nothing was written: the package would lack this folder's %1$s; set ASSAY_COURSE_KEY=%1$s, or add"
+                                    + " --ignore-course")
+                            .formatted(CourseKey.USUAL_NAME));
         }
     }
 

@@ -7,7 +7,9 @@ import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.course.workflow.EarlierSolutions;
 import dev.assay.grader.input.lab.CourseKey;
+import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.InvalidLab;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.LabFolders;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +70,7 @@ final class OverridesOption implements LabPacks.OfCourse {
     }
 
     /** The labs with their overrides, by assignment. Call it before anything is written, because it rejects unusable files. */
-    Map<String, Lab> labs(LabFolders folders, List<String> ids, Terminal terminal) {
+    Map<String, Lab> labs(LabFolders folders, List<String> ids, Terminal terminal) throws IOException {
         Optional<CourseFile> course = course();
         List<String> names = course.isPresent() ? namesIn(course.get(), folders, ids) : labIds(folders, ids, terminal);
         if (file != null && (ids.size() != 1 || names.size() != 1)) {
@@ -90,6 +93,32 @@ final class OverridesOption implements LabPacks.OfCourse {
         return labs;
     }
 
+    /**
+     * The {@link #labs} of which students may get a package now. One that contains an open lab's solution stops the
+     * command if {@code ids} names it, and is otherwise left out with a message.
+     */
+    Map<String, Lab> labsForStudents(Installation program, List<String> ids, Terminal terminal) throws IOException {
+        Map<String, Lab> labs = labs(program.labFolders(), ids, terminal);
+        Optional<EarlierSolutions> solutions = course().map(one -> new EarlierSolutions(program, one, Instant.now()));
+        for (String name : List.copyOf(labs.keySet())) {
+            Optional<String> whyHeld;
+            try {
+                whyHeld =
+                        solutions.isPresent() ? solutions.get().whyHeld(name) : nearby.whyHeld(program, name, terminal);
+            } catch (InvalidLab contradiction) {
+                throw usage(contradiction.getMessage());
+            }
+            if (whyHeld.isPresent()) {
+                if (!ids.isEmpty()) {
+                    throw usage("nothing was written: " + whyHeld.get());
+                }
+                terminal.say(whyHeld.get());
+                labs.remove(name);
+            }
+        }
+        return labs;
+    }
+
     private List<String> namesIn(CourseFile course, LabFolders folders, List<String> ids) {
         List<String> all = List.copyOf(course.labs().keySet());
         for (String id : ids) {
@@ -99,13 +128,13 @@ final class OverridesOption implements LabPacks.OfCourse {
             }
         }
         try {
-            return CourseSite.selected(course, folders, ids.isEmpty() ? all : ids);
+            return SelectedAssignments.of(course, folders, ids.isEmpty() ? all : ids);
         } catch (InvalidLab invalid) {
             throw usage(invalid.getMessage());
         }
     }
 
-    private List<String> labIds(LabFolders folders, List<String> ids, Terminal terminal) {
+    private List<String> labIds(LabFolders folders, List<String> ids, Terminal terminal) throws IOException {
         Optional<CourseFile> course = nearby.read(terminal);
         for (String name : ids) {
             if (course.flatMap(one -> one.lab(name)).isPresent()
@@ -120,11 +149,17 @@ final class OverridesOption implements LabPacks.OfCourse {
         return meant;
     }
 
-    /** The key with which the class commands grade; empty without {@code --course}. */
+    /**
+     * The key with which the class commands grade; empty if there is none. Only a package that students cannot read may
+     * contain it. Without {@code --course}, this stops rather than omit the current folder's key.
+     */
     Optional<byte[]> key(Terminal terminal) throws IOException {
-        Optional<Path> key = course().flatMap(
-                        one -> CourseChoices.withoutOptions(spec).keyFile().or(one::courseKey));
+        Optional<Path> key =
+                CourseChoices.withoutOptions(spec).keyFile().or(() -> course().flatMap(CourseFile::courseKey));
         if (key.isEmpty()) {
+            if (courseFile == null) {
+                nearby.refuseKeyless(terminal);
+            }
             return Optional.empty();
         }
         try {

@@ -6,7 +6,6 @@ import dev.assay.grader.input.io.Bundle;
 import dev.assay.grader.input.io.PublishedFolder;
 import dev.assay.grader.input.io.Shell;
 import dev.assay.grader.input.lab.Lab;
-import dev.assay.grader.input.lab.LabFolders;
 import dev.assay.grader.publish.ProgramFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeList = {
             "0:The pack was written.",
-            "2:The lab does not exist or has no public tests, or the output folder has other files.",
+            "2:The lab does not exist, is held back or has no public tests, or the output folder has other files.",
             "4:A lab is invalid, or a file could not be written."
         },
         footer = "  assay publish practice cart --labs pack --out practice")
@@ -53,10 +52,9 @@ final class PracticeCommand extends LabCommand {
         if (objection.isPresent()) {
             throw usage("--out: " + objection.get());
         }
-        LabFolders labs = program().labFolders();
         Bundle program = new Bundle();
         Map<String, Lab> assigned =
-                overrides.labs(labs, labIds.stream().distinct().toList(), terminal);
+                overrides.labsForStudents(program(), labIds.stream().distinct().toList(), terminal);
         if (assigned.values().stream().map(Lab::folder).distinct().count() < assigned.size()) {
             throw usage(
                     "a pack holds each lab once; publish %s with a separate --out each".formatted(assigned.keySet()));
@@ -66,7 +64,7 @@ final class PracticeCommand extends LabCommand {
             if (lab.withPublicTests().manifest().entries().isEmpty()) {
                 throw usage("%s has no public tests to practice with; make at least one test public".formatted(id));
             }
-            new ProgramFiles(program, "").addPublic(lab);
+            new ProgramFiles(program, "").addPublic(program(), lab);
         }
         // Most Java projects ignore jars.
         Bundle pack = new Bundle().add(".gitignore", "!*.jar\n");

@@ -5,27 +5,24 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.core.EarlierSolution;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.read.table.TimeText;
 import dev.assay.grader.input.io.PublishedFolder;
-import dev.assay.grader.input.lab.Capability;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.InvalidLab;
 import dev.assay.grader.input.lab.LabFolders;
 import dev.assay.grader.input.lab.LabManifest;
 import dev.assay.grader.publish.site.Course;
 import dev.assay.grader.publish.site.HandoutSite;
+import dev.assay.grader.server.CourseSite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -140,7 +137,8 @@ final class PublishHandoutsCommand extends LabCommand implements LabPacks.OfCour
                 .distinct()
                 .map(id -> labFolders.lab(id).manifest())
                 .toList();
-        return HandoutSite.of(projects(program, labs), labs, beneath(program, labs), progress::show);
+        return HandoutSite.of(
+                CourseSite.projects(program, labs), labs, CourseSite.beneath(program, labs), progress::show);
     }
 
     private HandoutSite courseSite(Installation program, ProgressLine progress) throws IOException {
@@ -149,18 +147,9 @@ final class PublishHandoutsCommand extends LabCommand implements LabPacks.OfCour
             Instant time = now == null ? Instant.now() : TimeText.read(now, file.zone()).toInstant();
             CourseSite source = new CourseSite(program, file, time);
             Course course = source.course(courseLabs(program, file), terminal::say);
-            List<LabManifest> labs = course.released().stream().map(Course.Assignment::lab).toList();
             course.labs().forEach(one -> OverridesOption.announce(one.name(), source.lab(one.name()), terminal));
             course.released().forEach(one -> announced(source.lab(one.name())));
-            HandoutSite site = HandoutSite.of(projects(program, labs), course, beneath(program, labs), progress::show);
-            if (site.problems().isEmpty()) {
-                for (Course.Assignment one : course.released()) {
-                    progress.show("packing " + one.name());
-                    site.files().add(one.download(), source.project(one, course.labIds()));
-                    site.keepFormerAddresses(one);
-                }
-            }
-            return site;
+            return source.site(course, progress::show);
         } catch (UnusableDataException | InvalidLab e) {
             throw usage(e.getMessage());
         } catch (TimeText.Unclear e) {
@@ -173,7 +162,7 @@ final class PublishHandoutsCommand extends LabCommand implements LabPacks.OfCour
             throw usage("%s lists no labs; add the course's labs to its field \"labs\"".formatted(courseFile));
         }
         List<String> ids =
-                CourseSite.selected(file, program.labFolders(), labIds.isEmpty() ? List.copyOf(file.labs().keySet()) : labIds);
+                SelectedAssignments.of(file, program.labFolders(), labIds.isEmpty() ? List.copyOf(file.labs().keySet()) : labIds);
         for (String name : ids) {
             String id = file.labOf(name);
             if (!file.labs().containsKey(name)) {
@@ -184,30 +173,5 @@ final class PublishHandoutsCommand extends LabCommand implements LabPacks.OfCour
             }
         }
         return ids;
-    }
-
-    /** The folders with these labs' sources, and then Assay's own. */
-    private static List<Path> projects(Installation program, List<LabManifest> labs) {
-        Path checkout = program.checkout();
-        return Stream.concat(
-                        labs.stream()
-                                .flatMap(lab -> program.sources(lab.id()).stream())
-                                .filter(project -> !project.equals(checkout))
-                                .distinct(),
-                        Stream.of(checkout))
-                .toList();
-    }
-
-    /** The labs whose contracts these labs' contracts include, as that of raft-key-value includes raft-log's. */
-    private static List<LabManifest> beneath(Installation program, List<LabManifest> labs) throws IOException {
-        LabFolders labFolders = program.labFolders();
-        List<LabManifest> beneath = new ArrayList<>();
-        for (LabManifest lab : labs) {
-            if (lab.has(Capability.CONTRACT)) {
-                EarlierSolution.labBeneath(labFolders.lab(lab.id()), labFolders)
-                        .ifPresent(earlier -> beneath.add(earlier.manifest()));
-            }
-        }
-        return beneath;
     }
 }

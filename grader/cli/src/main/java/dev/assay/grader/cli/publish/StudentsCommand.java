@@ -6,7 +6,6 @@ import dev.assay.grader.core.EarlierSolution;
 import dev.assay.grader.core.update.Edition;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Publication;
-import dev.assay.grader.course.workflow.EarlierSolutions;
 import dev.assay.grader.input.io.Bundle;
 import dev.assay.grader.input.io.PublishedFolder;
 import dev.assay.grader.input.lab.Capability;
@@ -16,10 +15,10 @@ import dev.assay.grader.input.lab.LabFolders;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.publish.student.ExamProject;
 import dev.assay.grader.publish.student.StudentPackage;
+import dev.assay.grader.server.CourseSite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +42,7 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeList = {
             "0:The packages were written.",
-            "2:The lab does not exist, the overrides are invalid, or other files in the output folder would be overwritten.",
+            "2:The lab does not exist or is held back, the overrides are invalid, or other files in the output folder would be overwritten.",
             "4:A lab is invalid, or a file could not be written."
         },
         footer = {
@@ -94,22 +93,14 @@ final class StudentsCommand extends LabCommand {
     public Integer call() throws IOException {
         Installation program = program();
         LabFolders labFolders = program.labFolders();
-        Map<String, Lab> labs = overrides.labs(labFolders, labIds, terminal);
+        Map<String, Lab> labs = overrides.labsForStudents(program, labIds, terminal);
         Optional<CourseFile> course = overrides.course();
         Map<String, Lab> earlier = new HashMap<>();
-        Map<String, String> held = new HashMap<>();
         if (isExam && (openTests || allowsOwn)) {
             throw usage("an exam has only the public tests; remove --open-tests and --allow-own");
         }
         for (String id : labs.keySet()) {
             refuseToHarm(name(id));
-            Optional<String> whyHeld = isExam || course.filter(file -> file.publications().containsKey(id)).isEmpty()
-                    ? Optional.empty()
-                    : new EarlierSolutions(program, course.get(), Instant.now()).whyHeld(id);
-            if (whyHeld.isPresent() && !labIds.isEmpty()) {
-                throw usage("nothing was written: " + whyHeld.get());
-            }
-            whyHeld.ifPresent(why -> held.put(id, why));
             if (allowsOwn || course.filter(file -> file.publications().get(id).allowsOwn()).isPresent()) {
                 EarlierSolution.labBeneath(labs.get(id), labFolders).ifPresent(lab -> earlier.put(id, lab));
             }
@@ -118,25 +109,22 @@ final class StudentsCommand extends LabCommand {
             throw usage("--allow-own: none of these labs builds on an earlier lab; remove the option");
         }
         for (String id : labs.keySet()) {
-            if (held.containsKey(id)) {
-                terminal.say(held.get(id));
-                continue;
-            }
             Lab lab = labs.get(id);
             Optional<Publication> settings = course.map(file -> file.publications().get(id));
             StudentPackage.Contents contents = new StudentPackage.Contents(
                     !isExam && (openTests || settings.map(Publication::hasOpenTests).orElse(false)),
-                    !noStress && settings.map(Publication::hasStressTests).orElse(true));
+                    !noStress && settings.map(Publication::hasStressTests).orElse(true),
+                    isExam);
             Bundle earlierLab = new Bundle();
             if (earlier.containsKey(id) && !isExam) {
-                new ProgramFiles(earlierLab, StudentPackage.HOME + "/").addPublic(earlier.get(id));
+                new ProgramFiles(earlierLab, StudentPackage.HOME + "/").addPublic(program, earlier.get(id));
             }
             Path folder = out.resolve(name(id));
             Bundle project = new StudentPackage(program, announced(lab), contents)
                     .forAssignment(course.map(file -> CourseSite.assignment(file, id, lab, program.labFolders())))
                     .bundle(earlierLab, Edition.in(folder));
             if (isExam) {
-                project = ExamProject.of(project, lab.manifest());
+                project = ExamProject.of(project, lab);
             }
             PublishedFolder published = published(name(id));
             published.clear(StudentPackage.HOME);

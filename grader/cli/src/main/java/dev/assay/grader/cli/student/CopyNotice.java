@@ -5,6 +5,7 @@ import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.InvalidLab;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.LabManifest;
+import dev.assay.grader.publish.ClosedClasses;
 import dev.assay.grader.publish.student.StudentPackage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,8 +63,7 @@ record CopyNotice(Optional<String> tests) {
     }
 
     private static boolean isPublishedFrom(Path copy, Lab lab) throws IOException {
-        for (Path jar :
-                List.of(lab.contractJar(), lab.librariesJar(), lab.checkstyleJar(), lab.checkstyleConfigJar())) {
+        for (Path jar : List.of(lab.contractJar(), lab.checkstyleJar(), lab.checkstyleConfigJar())) {
             if (!hasSameContents(copy.resolve(jar.getFileName()), jar)) {
                 return false;
             }
@@ -82,7 +82,15 @@ record CopyNotice(Optional<String> tests) {
         StudentPackage.LabCopy expected =
                 StudentPackage.copyOf(lab, new StudentPackage.Contents(hasOpenTests, hasStress));
         return manifest.json().equals(expected.manifest().json())
-                && hasExactly(copy.resolve(lab.publicJar().getFileName()), expected.tests());
+                && hasExactly(copy.resolve(lab.publicJar().getFileName()), expected.tests())
+                && hasPublishedLibraries(copy.resolve(Lab.LIBRARIES), lab.librariesJar(), expected.closed());
+    }
+
+    private static boolean hasPublishedLibraries(Path copy, Path original, ClosedClasses closed) throws IOException {
+        return hasSameContents(copy, original)
+                || (Files.isRegularFile(copy)
+                        && Files.exists(original)
+                        && hasExactly(copy, closed.entriesOf(original)));
     }
 
     private static boolean hasSameContents(Path copy, Path original) throws IOException {

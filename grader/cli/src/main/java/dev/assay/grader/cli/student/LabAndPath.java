@@ -1,6 +1,7 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.core.update.ExamTasks;
 import dev.assay.grader.input.lab.Capability;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.Lab;
@@ -8,6 +9,7 @@ import dev.assay.grader.input.lab.LabFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -25,15 +27,31 @@ record LabAndPath(Lab lab, String path) {
      */
     static LabAndPath named(String first, String second, Installation program, CommandSpec command) throws IOException {
         LabFolders labs = program.labFolders();
-        String path = path(first, second, program);
-        boolean namesLab = first != null && (second != null || !first.equals(path)
+        String project = project(first, second, program);
+        boolean namesLab = first != null && (second != null || !first.equals(project)
                 || (labs.ids().contains(first) && !(new LabGuess(labs).of(first) instanceof LabGuess.Answer.Found)));
-        String labId = namesLab ? first : guessed(labs, path, command);
+        String labId = namesLab ? first : guessed(labs, project, command);
+        Optional<Path> tasks = ExamTasks.of(project);
+        if (tasks.isPresent() && !Files.isDirectory(tasks.get())) {
+            throw new ParameterException(command.commandLine(), ("your code for this exam belongs in %s, which does not"
+                    + " exist. Unpack your own zip beside the exam project, or name your folder: %s %s PATH")
+                    .formatted(tasks.get(), Terminal.program(), command.name()));
+        }
+        String path = code(project);
         return new LabAndPath(ProjectLab.assigned(program, labId, path).withPublicTests(), path);
     }
 
-    /** The path among the same two arguments, or else the way to the project that the current folder is in. */
+    /** The path of the code that the same two arguments mean. */
     static String path(String first, String second, Installation program) throws IOException {
+        return code(project(first, second, program));
+    }
+
+    private static String code(String project) {
+        return ExamTasks.of(project).map(Path::toString).orElse(project);
+    }
+
+    /** The path among the same two arguments, or else the way to the project that the current folder is in. */
+    static String project(String first, String second, Installation program) throws IOException {
         if (second != null) {
             return second;
         }

@@ -2,6 +2,7 @@ package dev.assay.grader.cli.student;
 
 import dev.assay.grader.core.OwnTests;
 import dev.assay.grader.core.update.Edition;
+import dev.assay.grader.core.update.ExamTasks;
 import dev.assay.grader.core.update.StudentProject;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.Lab;
@@ -38,7 +39,7 @@ final class ProjectLab {
 
     /** Puts the labs of the project that {@code [LAB] [PATH]} means first, if they are complete and may run. */
     Installation addTo(Installation installed, String first, String second) throws IOException {
-        Optional<Path> labs = labs(installed, LabAndPath.path(first, second, installed));
+        Optional<Path> labs = labs(installed, LabAndPath.project(first, second, installed));
         if (noOwnTests || labs.isEmpty()) {
             return installed;
         }
@@ -95,7 +96,10 @@ final class ProjectLab {
                 .filter(labs -> program.root().isPresent() && !labs.equals(program.labs()));
     }
 
-    /** Whether the path is the project or a revision of it. Any other folder or archive in it may be another student's. */
+    /**
+     * Whether the path is the project, a revision of it, or its exam's tasks. Any other folder or archive in it may be
+     * another student's.
+     */
     private static boolean isSame(String path, Path project) throws IOException {
         File place = new File(path);
         if (path.startsWith(GIT)) {
@@ -107,6 +111,7 @@ final class ProjectLab {
                 }
             }
         }
-        return place.exists() && place.toPath().toRealPath().equals(project.toRealPath());
+        Path code = ExamTasks.of(project.toString()).filter(Files::exists).orElse(project);
+        return place.exists() && place.toPath().toRealPath().equals(code.toRealPath());
     }
 }

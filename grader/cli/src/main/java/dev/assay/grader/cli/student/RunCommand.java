@@ -154,7 +154,8 @@ public final class RunCommand extends LabCommand {
                 Files.createDirectory(folder.resolve(name));
             }
             List<String> problems =
-                    UnmeteredClasses.write(solutions, folder.resolve("classes"), program, terminal::say);
+                    UnmeteredClasses.write(solutions, folder.resolve("classes"), program, processes, terminal::say);
+            processes.compilers().endIdle();
             if (!problems.isEmpty()) {
                 terminal.say("the code cannot run; fix this first:\n" + String.join("\n", problems));
                 return ExitCode.UNGRADABLE;

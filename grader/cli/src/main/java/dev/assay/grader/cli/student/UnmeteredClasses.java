@@ -2,6 +2,7 @@ package dev.assay.grader.cli.student;
 
 import dev.assay.grader.bytecode.aot.AotCaches;
 import dev.assay.grader.bytecode.compile.Compiler;
+import dev.assay.grader.cli.support.Processes;
 import dev.assay.grader.core.SubmissionBuild;
 import dev.assay.grader.core.SubmissionBuilder;
 import dev.assay.grader.input.intake.Rejected;
@@ -27,10 +28,15 @@ final class UnmeteredClasses {
      * @return what keeps the code from running, with files and lines; empty if nothing does
      * @throws Rejected if a path names nothing that can be read
      */
-    static List<String> write(List<LabAndPath> solutions, Path folder, Installation program, Consumer<String> announce)
+    static List<String> write(
+            List<LabAndPath> solutions,
+            Path folder,
+            Installation program,
+            Processes processes,
+            Consumer<String> announce)
             throws IOException, Rejected {
         List<String> problems = new ArrayList<>();
-        try (Compiler compiler = new Compiler(AotCaches.postponedIn(program.cache(), announce))) {
+        try (Compiler compiler = processes.compiler(AotCaches.postponedIn(program.cache(), announce))) {
             SubmissionBuilder builder = new SubmissionBuilder(program, compiler);
             for (LabAndPath solution : solutions) {
                 switch (builder.build(solution.lab(), solution.path()).refusingTraps()) {

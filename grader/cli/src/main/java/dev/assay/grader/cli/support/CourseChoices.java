@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.support;
 
+import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.input.io.UserPath;
 import dev.assay.grader.input.lab.CourseKey;
@@ -72,49 +73,24 @@ public final class CourseChoices {
      * @throws ParameterException if one of the files cannot be used
      */
     public Lab on(Lab lab) {
-        return on(lab, keyFile(), Optional.ofNullable(overrides));
+        try {
+            Optional<Path> key = keyFile();
+            Lab keyed = key.isPresent() ? lab.with(CourseKey.read(key.get())) : lab;
+            return overrides == null ? keyed : keyed.with(Overrides.read(overrides, lab.manifest()));
+        } catch (CourseKey.Unfit | InvalidLab unfit) {
+            throw new ParameterException(spec.commandLine(), unfit.getMessage());
+        }
     }
 
     /**
      * The lab of an assignment, with the course file's key and overrides where no option names any.
      *
      * @param name an entry of the course file, or else a lab's id
-     * @throws ParameterException if a file cannot be used, or an assignment is named after another lab
+     * @throws dev.assay.grader.course.Refusal if the course cannot assign it
      */
     public Lab assigned(LabFolders labs, String name, Optional<CourseFile> course) {
-        if (course.isEmpty()) {
-            return on(labs.lab(name));
-        }
-        Lab lab = FromCourseFile.lab(spec, labs, name, course, hasOverrides());
-        return on(lab, FromCourseFile.key(keyFile(), course), Optional.ofNullable(overrides));
-    }
-
-    private Lab on(Lab lab, Optional<Path> key, Optional<Path> wanted) {
-        try {
-            Lab keyed = key.isPresent() ? lab.with(CourseKey.read(key.get())) : lab;
-            return wanted.isEmpty() ? keyed : keyed.with(Overrides.read(wanted.get(), lab.manifest()));
-        } catch (CourseKey.Unfit | InvalidLab unfit) {
-            throw new ParameterException(spec.commandLine(), unfit.getMessage());
-        }
-    }
-
-    /** Apart, because picocli loads every type in the outer class's methods, and student packages have no course module. */
-    private static final class FromCourseFile {
-        static Lab lab(CommandSpec spec, LabFolders labs, String name, Optional<CourseFile> course, boolean isReplaced) {
-            CourseFile file = course.orElseThrow();
-            file.nameCollision(labs.ids()).ifPresent(message -> {
-                throw new ParameterException(spec.commandLine(), message);
-            });
-            Lab stock = labs.lab(file.labOf(name));
-            try {
-                return isReplaced ? stock : file.assigned(name, labs);
-            } catch (InvalidLab unfit) {
-                throw new ParameterException(spec.commandLine(), unfit.getMessage(), unfit);
-            }
-        }
-
-        static Optional<Path> key(Optional<Path> given, Optional<CourseFile> course) {
-            return given.or(() -> course.flatMap(CourseFile::courseKey));
-        }
+        return course.isEmpty()
+                ? on(labs.lab(name))
+                : Assignment.of(course.get(), name, labs, keyFile(), Optional.ofNullable(overrides)).lab();
     }
 }

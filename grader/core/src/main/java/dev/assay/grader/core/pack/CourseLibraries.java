@@ -69,6 +69,25 @@ final class CourseLibraries implements AutoCloseable {
         return new TestJar(classes, new TreeMap<>(), resources);
     }
 
+    /**
+     * The classes that may hold a course's answers: all those of its small jars, and those of its large ones that hidden
+     * tests reach. The rest of a large jar is a library, which may load its classes by computed names.
+     */
+    List<String> courseClasses(TestJar hiddenTests) {
+        Set<String> reached = ClassReferences.closure(
+                        hiddenTests.classes().keySet(),
+                        name -> hiddenTests.classes().containsKey(name) ? hiddenTests.classFile(name) : classFile(name))
+                .keySet();
+        return jars.keySet().stream()
+                .filter(file -> !JUnitSources.isDependency(file))
+                .map(file -> jars.get(file).classes())
+                .flatMap(classes -> CourseJar.isSmall(classes)
+                        ? classes.stream()
+                        : classes.stream().filter(reached::contains))
+                .sorted()
+                .toList();
+    }
+
     /** The jars that have any of these classes. */
     List<Path> providing(Set<String> classes) {
         return jars.keySet().stream()

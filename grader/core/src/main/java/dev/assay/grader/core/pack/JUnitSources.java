@@ -1,6 +1,7 @@
 package dev.assay.grader.core.pack;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.core.stub.Stripper;
 import dev.assay.grader.input.intake.SourceFile;
 import dev.assay.grader.input.intake.SourceOutline;
 import dev.assay.grader.input.junit.TestJar;
@@ -155,10 +156,19 @@ public record JUnitSources(
     }
 
     private static Tests tests(Path pack, Path folder) throws IOException {
+        return new Tests(sources(pack, folder.resolve("java")), resourcesAndFiles(folder));
+    }
+
+    /** The resources and working files of the public tests that a pack has for a lab; none if it lacks the lab. */
+    public static SortedMap<String, byte[]> publicResources(Path pack, String id) throws IOException {
+        return resourcesAndFiles(labFolder(pack, id).resolve(PUBLIC));
+    }
+
+    private static SortedMap<String, byte[]> resourcesAndFiles(Path folder) throws IOException {
         SortedMap<String, byte[]> resources = resources(folder.resolve("resources"));
         resources(folder.resolve("files"))
                 .forEach((path, bytes) -> resources.put(ExaminationOrder.WORKING_FILE + path, bytes));
-        return new Tests(sources(pack, folder.resolve("java")), resources);
+        return resources;
     }
 
     /** The files below a folder, by path; none if it does not exist. */
@@ -209,6 +219,16 @@ public record JUnitSources(
         return PackFiles.below(labFolder.resolve(LIBRARIES)).stream()
                 .filter(file -> file.toString().endsWith(".jar"))
                 .toList();
+    }
+
+    /** What students start from: the starter code, or else the reference solution without its marked parts. */
+    public List<Source> skeleton() {
+        return !starter.isEmpty()
+                ? starter
+                : reference.stream()
+                        .flatMap(source -> Stripper.strip(source.place(), source.text()).stream()
+                                .map(text -> new Source(source.path(), source.place(), text)))
+                        .toList();
     }
 
     /** The sources of the reference solution that students get complete, and therefore need not submit. */

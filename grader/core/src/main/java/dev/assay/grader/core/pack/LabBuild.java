@@ -146,10 +146,23 @@ final class LabBuild {
         CodeRuleBuild.addedTo(build, lab, all, program, compiler)
                 .write(output, lab.setup())
                 .forEach(jar -> completed.put(jar, JUnitSettings.KIND));
+        listCourseClasses(all, build);
         if (!lab.bugs().isEmpty()) {
             SolutionVersions versions = new VersionsBuild(project, lab, all, program, compiler).run(build.reference());
             PackFiles.write(output.resolve(Lab.VERSIONS), PackFiles.jar(versions.entries()));
             completed.put(Lab.VERSIONS, JUnitSettings.KIND);
+        }
+    }
+
+    private void listCourseClasses(JUnitSources all, JUnitBuild build) throws IOException {
+        Path file = output.resolve(Lab.COURSE_CLASSES);
+        try (CourseLibraries libraries = new CourseLibraries(all.libraries())) {
+            List<String> names = libraries.courseClasses(build.hiddenTests());
+            if (names.isEmpty()) {
+                Files.deleteIfExists(file);
+            } else {
+                PackFiles.write(file, String.join("\n", names).getBytes(StandardCharsets.UTF_8));
+            }
         }
     }
 

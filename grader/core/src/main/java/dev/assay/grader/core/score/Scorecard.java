@@ -66,6 +66,9 @@ public record Scorecard(
     /** The rule of a test whose failure may be the fault of the loopback network, so that staff should review it. */
     public static final String UNSUPPORTED_CALL = "UNSUPPORTED_CALL";
 
+    /** The rule of a test that passed, but is skipped because a method that it trusts accepts something wrong. */
+    public static final String TRUSTED_METHOD = "TRUSTED_METHOD";
+
     /** The rules of the tests that reached a forbidden call or an exit. */
     private static final List<String> REFUSAL_RULES = List.of("FORBIDDEN", "EXIT");
 
@@ -411,6 +414,11 @@ public record Scorecard(
             return rule.equals(Optional.of(UNSUPPORTED_CALL));
         }
 
+        /** Whether it passed only by the word of a method that accepts what the solution's rejects. */
+        public boolean isDistrusted() {
+            return rule.equals(Optional.of(TRUSTED_METHOD));
+        }
+
         /** Whether it is a goal for the student's tests, which has a message even if it has passed. */
         public boolean isGoal() {
             return rule.equals(Optional.of(GOAL));
@@ -445,7 +453,7 @@ public record Scorecard(
             return isHidden && max == 0;
         }
 
-        /** Whether it earns nothing because of a code rule, although it did not fail. Its message says why. */
+        /** Whether it earns nothing because of a code rule or a trusted method, although it did not fail. Its message says why. */
         public boolean isNotCounted() {
             return status == TestStatus.SKIPPED && rule.isPresent();
         }

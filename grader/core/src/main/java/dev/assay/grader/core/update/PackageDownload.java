@@ -1,5 +1,6 @@
 package dev.assay.grader.core.update;
 
+import dev.assay.grader.input.io.Loopback;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /**
  * Downloads a package. A package replaces the launcher, so it never crosses a network unencrypted. The messages leave
@@ -23,7 +23,6 @@ final class PackageDownload {
     private static final int MAX_MINUTES = 15;
     private static final int MAX_REDIRECTS = 5;
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
-    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127(\\.\\d+){3}|\\[::1]");
     private static final String REMEDY = "Check the URL, or download the zip file in your browser and name that file";
 
     private PackageDownload() {}
@@ -69,8 +68,7 @@ final class PackageDownload {
 
     /** Plain HTTP is allowed only to this machine, and only if the download did not start with HTTPS. */
     static boolean isAllowed(URI first, URI next) {
-        return isHttps(next)
-                || (!isHttps(first) && LOOPBACK.matcher(next.getHost()).matches());
+        return isHttps(next) || (!isHttps(first) && Loopback.isHostOf(next));
     }
 
     private static boolean isHttps(URI uri) {

@@ -33,10 +33,14 @@ final class BranchDoubts {
                 .filter(Branch::isOnlyWork)
                 .map(one -> doubt(
                         grade,
-                        one.detail(),
+                        one.detail() + "; the default branch earns no points",
                         one.sources(),
                         one.time(),
-                        Evidence.of(one.sources().digest())));
+                        asOnlyWork(one)));
+    }
+
+    private static Evidence asOnlyWork(Branch branch) {
+        return Evidence.of(branch.sources().digest()).causedBy("ONLY_OTHER_BRANCH");
     }
 
     /** Until the deadline, the student can still merge a branch. One that does not compile is abandoned work. */
@@ -48,8 +52,7 @@ final class BranchDoubts {
                 .filter(one -> grade.tried(one.sources())
                         .map(score -> score.isGraded() || score.isMisread())
                         .orElse(true))
-                .filter(one -> !grade.isAccepted(
-                        DoubtReason.ONLY_OTHER_BRANCH, Evidence.of(one.sources().digest())))
+                .filter(one -> !grade.isAccepted(DoubtReason.OTHER_BRANCH, asOnlyWork(one)))
                 .map(one -> doubt(
                         grade,
                         one.detail(),

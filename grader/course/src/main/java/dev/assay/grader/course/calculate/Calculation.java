@@ -4,6 +4,7 @@ import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.FreeDays;
 import dev.assay.grader.course.model.LateRule;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.StoredScore;
@@ -21,10 +22,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -37,7 +36,6 @@ public final class Calculation {
 
     private final Policy policy;
     private final LateRule rule;
-    private final String policyFile;
     private final Student student;
     private final String labId;
     private final Standing standing;
@@ -58,9 +56,8 @@ public final class Calculation {
         }
     }
 
-    Calculation(Policy policy, String policyFile, Student student, String labId, Standing standing) {
+    Calculation(Policy policy, Student student, String labId, Standing standing) {
         this.policy = policy;
-        this.policyFile = policyFile;
         this.student = student;
         this.labId = labId;
         this.standing = standing;
@@ -71,34 +68,28 @@ public final class Calculation {
     }
 
     /**
-     * All final grades, by lab in the order in which they are due, then by student as given. A student's free days are spent on the first late labs, so an earlier grade never depends on a later lab.
+     * All final grades, by lab in the order in which they are due, then by student as given.
      *
-     * @param policyFile what explanations call the policy
      * @param standings gets a lab's id and a student
      */
     public static List<Mark> marks(
             Policy policy,
-            String policyFile,
             Collection<String> labs,
             List<Student> students,
             BiFunction<String, Student, Standing> standings) {
-        Comparator<String> byDeadline = Comparator.comparing(policy::dueOrNever);
         List<Mark> marks = new ArrayList<>();
-        Map<String, Integer> spent = new HashMap<>();
-        for (String lab : labs.stream()
-                .sorted(byDeadline.thenComparing(Comparator.naturalOrder()))
-                .toList()) {
-            for (Student student : students) {
-                Mark mark = new Calculation(policy, policyFile, student, lab, standings.apply(lab, student))
-                        .mark(policy.freeDaysOf(student.id()) - spent.getOrDefault(student.id(), 0));
-                spent.merge(student.id(), mark.freeDays(), Integer::sum);
-                marks.add(mark);
-            }
+        for (Student student : students) {
+            marks.addAll(FreeDays.of(policy, student.id())
+                    .spend(
+                            labs,
+                            (lab, usable) ->
+                                    new Calculation(policy, student, lab, standings.apply(lab, student)).mark(usable)));
         }
+        marks.sort(Comparator.comparing(Mark::labId, FreeDays.order(policy)));
         return marks;
     }
 
-    Mark mark(int freeDaysLeft) {
+    Mark mark(int usableFreeDays) {
         if (exceptions.excused().contains(labId)) {
             steps.add(new Step("excused", "yes", Optional.empty(), ownField("excused"), "Excused."));
             Mark.Basis basis = basis(false, List.of());
@@ -106,10 +97,10 @@ public final class Calculation {
         }
         steps.addAll(standing.facts());
         List<Candidate> all = standing.attempts().stream()
-                .map(attempt -> candidate(attempt, freeDaysLeft))
+                .map(attempt -> candidate(attempt, usableFreeDays))
                 .toList();
-        Optional<Candidate> chosen = choose(
-                all.stream().filter(one -> one.daysLate() <= rule.maxDays()).toList());
+        Optional<Candidate> chosen = choose(withoutFailedUploads(
+                all.stream().filter(one -> one.daysLate() <= rule.maxDays()).toList()));
         // Work that came too late is mentioned if it would have mattered.
         Optional<Candidate> tooLate = all.stream()
                 .filter(one -> one.daysLate() > rule.maxDays())
@@ -175,7 +166,7 @@ public final class Calculation {
     }
 
     private void addMissing(ZonedDateTime read) {
-        String source = policyFile + ", missing";
+        String source = CourseFile.NAME + ", missing";
         // A clock in an unknown time zone can be 12 hours behind UTC.
         if (daysLate(read.minusHours(standing.isLocalClock() ? 12 : 0).toInstant()) > 0) {
             boolean isExplained =
@@ -189,7 +180,23 @@ public final class Calculation {
 
     private Mark.Basis basis(boolean hasTooLateWork, List<String> choice) {
         return new Mark.Basis(
-                standing, List.copyOf(steps), deadline.map(ZonedDateTime::toInstant), hasTooLateWork, false, choice);
+                standing,
+                List.copyOf(steps),
+                deadline.map(ZonedDateTime::toInstant),
+                hasTooLateWork,
+                Optional.empty(),
+                choice,
+                List.of());
+    }
+
+    /** An upload to the server that cannot be graded never displaces gradable work, even if the last attempt counts. */
+    private static List<Candidate> withoutFailedUploads(List<Candidate> candidates) {
+        if (candidates.stream().noneMatch(one -> one.attempt().hasPoints())) {
+            return candidates;
+        }
+        return candidates.stream()
+                .filter(one -> one.attempt().hasPoints() || !one.attempt().isServerUpload())
+                .toList();
     }
 
     /** A late push to a shared repository may be work for another checkpoint, so it counts only if it raises the grade. */
@@ -233,13 +240,16 @@ public final class Calculation {
     }
 
     private Candidate choice(Candidate one, Candidate next) {
-        // A new design answer must not make the same code late.
-        boolean changesOnlyDesign = next.attempt().digest().equals(one.attempt().digest())
-                && standing.attempts().stream().anyMatch(next.attempt()::changesOnlyDesignOf);
-        if (policy.attempts() == Policy.Attempts.BEST || changesOnlyDesign) {
+        if (policy.attempts() == Policy.Attempts.BEST || repeatsCode(next.attempt(), one.attempt())) {
             return whyNotBetter(one, next).isPresent() ? one : next;
         }
         return next.time().isBefore(one.time()) ? one : next;
+    }
+
+    /** Neither a new design answer nor the return from an upload that failed may make the same code late. */
+    private boolean repeatsCode(Attempt later, Attempt earlier) {
+        return later.digest().equals(earlier.digest())
+                && (later.isServerUpload() || standing.attempts().stream().anyMatch(later::changesOnlyDesignOf));
     }
 
     /** Why the best attempt so far stays in place of a later one, for the student; empty if the later one counts. */
@@ -275,7 +285,7 @@ public final class Calculation {
                 || earlier.repair().isPresent()
                 || standing.accepted().contains(earlier.stored())) {
             tie = Optional.of("course staff have reviewed the earlier one");
-        } else if (standing.upgraded().containsAll(List.of(earlier.stored(), later.stored()))) {
+        } else if (standing.firstOfEquals().containsAll(List.of(earlier.stored(), later.stored()))) {
             tie = Optional.of("the first of equal attempts counted at that time");
         }
         return tie.map("it earned the same points, and "::concat);
@@ -329,9 +339,9 @@ public final class Calculation {
         return attempt.submittedAt().map(this::daysLate).orElse(0);
     }
 
-    private Candidate candidate(Attempt attempt, int freeDaysLeft) {
+    private Candidate candidate(Attempt attempt, int usableFreeDays) {
         int late = rule.isLeftToCanvas() ? 0 : daysLate(attempt);
-        int available = Math.min(late, Math.min(rule.maxFreeDays(), freeDaysLeft));
+        int available = Math.min(late, usableFreeDays);
         Candidate with = penalized(attempt, late, available);
         Candidate without = penalized(attempt, late, 0);
         // Setting a grade does not return the free days of work that was submitted for this assignment.
@@ -347,9 +357,7 @@ public final class Calculation {
         Attempt attempt = chosen.attempt();
         StoredScore score = attempt.score();
         Attempt last = standing.attempts().getLast();
-        boolean isKept = last.digest().equals(attempt.digest())
-                && !last.isSameAs(attempt)
-                && standing.attempts().stream().anyMatch(last::changesOnlyDesignOf);
+        boolean isKept = !last.isSameAs(attempt) && repeatsCode(last, attempt);
         String rank = isKept ? "best" : policy.attempts().name().toLowerCase(Locale.ROOT);
         steps.add(Step.fact(
                 Step.ATTEMPT,
@@ -392,7 +400,7 @@ public final class Calculation {
         total = Optional.of(chosen.points());
         if (chosen.penaltyPercent() > 0) {
             String field = policy.lateByLab().containsKey(labId) ? ", labs." + labId + ".late" : ", late";
-            add("late penalty", chosen.penaltyPercent() + " %", chosen.points(), policyFile + field, "");
+            add("late penalty", chosen.penaltyPercent() + " %", chosen.points(), CourseFile.NAME + field, "");
         }
         int testPoints = standing.lab().testPoints();
         if (testPoints != LabManifest.MAX_POINTS) {
@@ -530,7 +538,7 @@ public final class Calculation {
                                 ? ownField("due")
                                 : exceptions.extraDays().containsKey(labId)
                                         ? ownField("extraDays")
-                                        : policyFile
+                                        : CourseFile.NAME
                                                 + (exceptions.sectionDue().containsKey(labId)
                                                         ? policy.sections().isEmpty()
                                                                 ? ", sectionDue"
@@ -541,7 +549,7 @@ public final class Calculation {
     /** How late work at this time would be for the student of a final grade. */
     static int daysLate(Policy policy, Mark mark, Instant time) {
         return new Calculation(
-                        policy, "", mark.student(), mark.labId(), mark.basis().standing())
+                        policy, mark.student(), mark.labId(), mark.basis().standing())
                 .daysLate(time);
     }
 
@@ -578,7 +586,7 @@ public final class Calculation {
     }
 
     private String ownField(String name) {
-        return policyFile + ", students." + student.id() + "." + name;
+        return CourseFile.NAME + ", students." + student.id() + "." + name;
     }
 
     private static String days(int count) {

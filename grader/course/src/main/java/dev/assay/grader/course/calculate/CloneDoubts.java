@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /** Reads the doubts about clones that may not show all of a student's commits, or that show more. */
 final class CloneDoubts {
+    private static final String LOST_REMARK =
+            "it can no longer be read, so the grade is for the code that it had earlier; fetch it, or fix its row";
     /** A finding with the account whose clone has it. */
     record Found(String account, CloneFinding finding) {
         Submission sources() {
@@ -108,6 +110,22 @@ final class CloneDoubts {
         });
     }
 
+    /** The row's code is from an earlier reading. What it names now may be better or worse, or may be nothing. */
+    private static Stream<Doubt> lostRow(Inquiry grade) {
+        return findings(grade, CloneFinding.Kind.LOST).map(Found::finding).flatMap(row -> {
+            List<Attempt> kept = grade.attempts().stream()
+                    .filter(one -> one.origin().equals(row.name()))
+                    .toList();
+            return kept.isEmpty()
+                    ? Stream.empty()
+                    : Stream.of(
+                                    Alternative.OtherScore.of(kept.getLast(), Doubt.FULL_SCORE),
+                                    new Alternative.Without(kept))
+                            .map(other -> new Doubt(row.name(), Evidence.of(row.name(), row.sources()), other)
+                                    .causedBy("LOST_REVISION", LOST_REMARK));
+        });
+    }
+
     static Stream<Doubt> shallow(Inquiry grade) {
         return unread(grade, CloneFinding.Kind.SHALLOW);
     }
@@ -117,7 +135,7 @@ final class CloneDoubts {
     }
 
     static Stream<Doubt> unreadable(Inquiry grade) {
-        return unread(grade, CloneFinding.Kind.UNREADABLE);
+        return Stream.concat(unread(grade, CloneFinding.Kind.UNREADABLE), lostRow(grade));
     }
 
     /** An earlier run may have read the commits that this one has left out. */

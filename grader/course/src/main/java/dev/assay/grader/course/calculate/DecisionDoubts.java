@@ -84,7 +84,9 @@ final class DecisionDoubts {
     static Stream<Doubt> repairReadAgain(Inquiry grade) {
         return grade.mark().attempt().filter(_ -> mayHaveLostRepair(grade.mark())).stream()
                 .map(one -> new Doubt(
-                        "the new attempt counts", Evidence.of(one.work()), new Alternative.Without(List.of(one))));
+                        "it counts without the repair",
+                        Evidence.ofLostRepair(one),
+                        new Alternative.Without(List.of(one))));
     }
 
     /** Without a receipt, nothing shows whether an upload has changed or is only read more completely now. */

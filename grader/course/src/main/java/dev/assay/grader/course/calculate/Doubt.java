@@ -20,9 +20,15 @@ record Doubt(String detail, Evidence evidence, Alternative alternative, boolean 
         this(detail, evidence, alternative, false, List.of());
     }
 
-    /** The same doubt, which lapses once the student submits gradable work with no greater penalty. */
+    /** The same doubt, which lapses if its attempt does not count and gradable work with no greater penalty follows. */
     Doubt assumed() {
         return new Doubt(detail, evidence, alternative, true, untried);
+    }
+
+    /** The same doubt for a {@linkplain Evidence#causedBy further cause} of its reason, which the remark explains. */
+    Doubt causedBy(String cause, String remark) {
+        String both = detail.isEmpty() ? remark : detail + ": " + remark;
+        return new Doubt(both, evidence.causedBy(cause), alternative, isAssumed, untried);
     }
 
     /** The same doubt, which asks for these sources to be graded if it matters. */

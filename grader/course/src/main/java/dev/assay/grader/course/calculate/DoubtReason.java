@@ -34,9 +34,15 @@ public enum DoubtReason implements ProblemReason {
     FORBIDDEN_CALL(
             Kind.INCOMPLETE,
             "a forbidden call or an exit has cost points, and the code may be correct; allow the classes as"
-                    + " `assay class update` explains, get a copy to repair with its option --repair LAB/STUDENT, or"
+                    + " `assay class update --verbose` explains, get a copy to repair with its option --repair LAB/STUDENT, or"
                     + " accept the problem to release the grades as they are",
             ScoreDoubts::forbiddenCall),
+    TRUSTED_METHOD(
+            Kind.CONFLICTING,
+            "tests that pass in JUnit earned nothing, because they trust a method of the student's that accepts wrong"
+                    + " results; read that method, give the points with `assay class correct` if the rest of the work"
+                    + " deserves them, and accept the problem in either case",
+            ScoreDoubts::trustedMethod),
     UNREAD_TESTS(
             Kind.STALE,
             "the work was stored without the student's tests, before the lab graded them; restore the submitted"
@@ -53,17 +59,12 @@ public enum DoubtReason implements ProblemReason {
             "a grade is lower than the one that was released, for a reason other than the student's own work,"
                     + " rubric rows or exceptions; undo the change, or accept the problem to release the lower grades",
             ReleasedGrades::fall),
-    ONLY_OTHER_BRANCH(
-            Kind.INCOMPLETE,
-            "the default branch earns no points, but there is work on a branch that is not graded; have the"
-                    + " student merge it, and use `assay class retime` if that is late, or accept the problem",
-            BranchDoubts::onlyWork),
     OTHER_BRANCH(
             Kind.INCOMPLETE,
             "work on a branch that is not graded; it counts once it is merged into the default branch, or"
                     + " checked out in a clone; use `assay class retime` if a merge is late, or accept the problem to"
                     + " keep the grades",
-            BranchDoubts::betterWork),
+            grade -> Stream.concat(BranchDoubts.onlyWork(grade), BranchDoubts.betterWork(grade))),
     LATE_MERGE(
             Kind.IMPLAUSIBLE,
             "a late push may only merge work that was on time on another branch; if so, run `assay class"
@@ -81,26 +82,22 @@ public enum DoubtReason implements ProblemReason {
                     + " stash --include-untracked`; to grade the edits, put them into a copy from `assay class update"
                     + " --repair LAB/STUDENT`; or accept the problem to keep the grades",
             CloneDoubts::uncommitted),
-    SHALLOW_CLONE(
-            Kind.INCOMPLETE,
-            "a clone is shallow, so earlier commits were not read; run `git fetch --unshallow` in it and read"
-                    + " the submissions again, or accept the problem",
-            CloneDoubts::shallow),
     TOO_MANY_COMMITS(
             Kind.INCOMPLETE,
-            "only the last 10,000 commits of a clone were read; name an earlier commit in a submission list as"
-                    + " git:DIR@COMMIT, or accept the problem",
-            CloneDoubts::tooManyCommits),
-    TOO_MANY_ATTEMPTS(
-            Kind.INCOMPLETE,
-            "a clone has more than 100 attempts, and older ones were left out; name such a commit in a"
-                    + " submission list as git:DIR@COMMIT, or accept the problem",
-            CloneDoubts::tooManyAttempts),
+            "a clone has more than 10,000 commits or 100 attempts, and older ones were left out; name such a commit in"
+                    + " a submission list as git:DIR@COMMIT, or accept the problem",
+            grade -> Stream.concat(
+                    CloneDoubts.tooManyCommits(grade),
+                    CloneDoubts.tooManyAttempts(grade)
+                            .map(one -> one.causedBy("TOO_MANY_ATTEMPTS", "too many attempts")))),
     UNREAD_HISTORY(
             Kind.INCOMPLETE,
-            "some commits or branches of a clone could not be read; clone it again, delete the branches that"
-                    + " are not needed, or accept the problem",
-            CloneDoubts::unreadable),
+            "some commits or branches of a clone could not be read; fix the row that names them, clone it again with"
+                    + " its whole history, delete the branches that are not needed, or accept the problem",
+            grade -> Stream.concat(
+                    CloneDoubts.unreadable(grade),
+                    CloneDoubts.shallow(grade)
+                            .map(one -> one.causedBy("SHALLOW_CLONE", "it is shallow; use `git fetch --unshallow`")))),
     STAFF_SUBMISSION(
             Kind.CONFLICTING,
             "staff changed the sources, and that push does not count; if it is the student's work, set the"
@@ -123,15 +120,20 @@ public enum DoubtReason implements ProblemReason {
             "GitHub was last read before the student's deadline, so punctual pushes may be missing; run the workflow and"
                     + " `./database pull`, or `assay class update --github`",
             PushDoubts::unreadAtDeadline),
+    SERVER_OUTAGE(
+            Kind.INCOMPLETE,
+            "the course's server was down in the hour before the deadline, which may explain late or missing work; extend"
+                    + " the deadline, use `assay class retime`, or accept the problem to keep the grades",
+            UploadDoubts::outage),
     NO_TIME(
             Kind.INCOMPLETE,
-            "no submission time, so no late penalty applies; set the time with a worksheet, a roster with a"
+            "no submission time, so no late penalty applies; set the time with a worksheet, a submission list with a"
                     + " submitted_at column, or `assay class retime`",
             TimeDoubts::noTime),
     LATE_IN_CANVAS(
             Kind.INCOMPLETE,
             "marked LATE by Canvas, but there is no submission time, so no late penalty applies; set the time"
-                    + " with a roster or `assay class retime`, or write \"late\": \"canvas\" if Canvas deducts the"
+                    + " with a submission list or `assay class retime`, or write \"late\": \"canvas\" if Canvas deducts the"
                     + " penalty",
             TimeDoubts::lateInCanvas),
     BACKDATED_COMMIT(
@@ -179,35 +181,27 @@ public enum DoubtReason implements ProblemReason {
             DeadlineDoubts::unclearExtension),
     CONTRADICTED_ACTION(
             Kind.CONFLICTING,
-            "the file has given the submission another time since it was withdrawn or retimed; use `assay class"
+            "a submission was read with another time or other files since it was withdrawn or retimed; use `assay class"
                     + " undo`, and repeat the command if it still applies",
-            DecisionDoubts::contradicted),
-    ACTION_BEFORE_GOALS(
-            Kind.STALE,
-            "a submission was read again because the lab now grades students' own tests, so its withdrawal or"
-                    + " retiming no longer applies; repeat that command, or use `assay class undo`",
-            DecisionDoubts::beforeGoals),
+            grade -> Stream.concat(
+                    DecisionDoubts.contradicted(grade),
+                    DecisionDoubts.beforeGoals(grade)
+                            .map(one -> one.causedBy("ACTION_BEFORE_GOALS", "the lab now grades students' tests")))),
     CHANGED_AFTER_WITHDRAWAL(
             Kind.CONFLICTING,
-            "an upload has changed since a withdrawal, but no new number, time or commit shows that the student"
-                    + " submitted again; restore the withdrawn files, use `assay class withdraw` again, or accept the"
-                    + " problem to count it",
-            DecisionDoubts::changedAfterWithdrawal),
-    REPAIR_READ_AGAIN(
-            Kind.CONFLICTING,
-            "an upload that was repaired with an earlier version of Assay may have been read again, and now"
-                    + " counts without its repair; use `assay class withdraw` on the new attempt, or accept the problem",
-            DecisionDoubts::repairReadAgain),
-    UNUSED_CORRECTION(
-            Kind.INEFFECTIVE,
-            "a correction has no effect on the final grade, because its submission or test does not count; set"
-                    + " grade in the course file, or use `assay class undo`",
-            DecisionDoubts::unusedCorrection),
+            "an upload has changed since a withdrawal or repair, but no new number, time or commit shows that the"
+                    + " student submitted again; restore the earlier files, use `assay class withdraw` on the new"
+                    + " attempt, or accept the problem to count it",
+            grade ->
+                    Stream.concat(DecisionDoubts.changedAfterWithdrawal(grade), DecisionDoubts.repairReadAgain(grade))),
     OUTDATED_CORRECTION(
             Kind.STALE,
-            "the computed points have changed since they were corrected; correct them again, or use `assay"
-                    + " class undo`",
-            DecisionDoubts::outdatedCorrection);
+            "a correction no longer fits the points that count; correct them again, set grade in the course file, or"
+                    + " use `assay class undo`",
+            grade -> Stream.concat(
+                    DecisionDoubts.outdatedCorrection(grade),
+                    DecisionDoubts.unusedCorrection(grade)
+                            .map(one -> one.causedBy("UNUSED_CORRECTION", "its submission or test does not count"))));
 
     private final Kind kind;
     private final String text;
@@ -231,6 +225,20 @@ public enum DoubtReason implements ProblemReason {
     @Override
     public String text() {
         return text;
+    }
+
+    @Override
+    public boolean isUpToStudent() {
+        return switch (this) {
+            case NOT_TESTED,
+                    DOUBTFUL_COPY,
+                    CPU_TIME,
+                    UNSUPPORTED_CALL,
+                    FORBIDDEN_CALL,
+                    OTHER_BRANCH,
+                    SEVERAL_REPOSITORIES -> true;
+            default -> false;
+        };
     }
 
     @Override

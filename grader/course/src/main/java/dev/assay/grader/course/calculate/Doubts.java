@@ -1,6 +1,6 @@
 package dev.assay.grader.course.calculate;
 
-import dev.assay.grader.course.model.Receipt;
+import dev.assay.grader.course.model.Attempt;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,11 +53,15 @@ final class Doubts {
         return stated.isEmpty() ? List.of() : new Doubts(grades.getFirst().term()).judge(stated);
     }
 
+    /** Later work supersedes an assumed score, unless the attempt in doubt is still the one that counts. */
     private static boolean hasLapsed(Inquiry grade, Doubt doubt) {
-        return doubt.isAssumed()
-                && grade.attemptsAfter(doubt.alternative().subject().orElseThrow())
-                        .anyMatch(later -> later.score().isGraded()
-                                && later.receipt().filter(Receipt::isStarter).isEmpty());
+        if (!doubt.isAssumed()) {
+            return false;
+        }
+        Attempt doubted = doubt.alternative().subject().orElseThrow();
+        UploadContents uploads = new UploadContents(grade.ledger(), grade.labId());
+        return !grade.counts(doubted)
+                && grade.attemptsAfter(doubted).anyMatch(later -> later.score().isGraded() && uploads.isWork(later));
     }
 
     /** Late work in a shared repository is for the next checkpoint, unless it counts for this one or may be on time. */

@@ -12,9 +12,9 @@ import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.input.lab.NearName;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,9 +25,22 @@ import java.util.stream.Collectors;
  * The facts behind a problem. An acceptance stores their digest, and lasts until they change. They are kept apart from the message, so that rewording it revokes nothing.
  *
  * @param text never shown
+ * @param cause empty for the first cause of a reason, which is stored under the reason's name
  */
-record Evidence(String text) {
+record Evidence(String text, Optional<String> cause) {
     private static final Pattern ROW = Pattern.compile(", row \\d+");
+
+    Evidence(String text) {
+        this(text, Optional.empty());
+    }
+
+    /**
+     * The same facts for a further cause of a reason. Causes with one remedy share a reason, but each is a problem of
+     * its own, so that accepting one never releases another. The name is part of stored acceptances.
+     */
+    Evidence causedBy(String name) {
+        return new Evidence(text, Optional.of(name));
+    }
 
     /** For a new rule. The facts must be ids, numbers, times and the like, whose text form never changes. */
     static Evidence of(Object... facts) {
@@ -72,6 +85,10 @@ record Evidence(String text) {
         }
     }
 
+    static Evidence ofLostRepair(Attempt attempt) {
+        return of(attempt.work()).causedBy("REPAIR_READ_AGAIN");
+    }
+
     static Evidence attempt(String labId, Attempt attempt) {
         return Released.ATTEMPT.of(
                 attempt.student().id().replace("'", "'\\''"),
@@ -80,31 +97,40 @@ record Evidence(String text) {
                 attempt.submittedAt().map(time -> " --submitted-at " + time).orElse(""));
     }
 
+    /** For an attempt that was stored without a course file, and that no submission list has. */
+    static Evidence leftOver(String labId, Attempt attempt) {
+        return attempt(labId, attempt).causedBy("LEFTOVER_ATTEMPT");
+    }
+
     /** The evidence that each problem about a single attempt has for this one. */
-    static Map<ProblemReason, Evidence> about(String labId, Attempt attempt, List<Push> pushes) {
-        Map<ProblemReason, Evidence> all = new HashMap<>();
+    static List<Map.Entry<ProblemReason, Evidence>> about(String labId, Attempt attempt, List<Push> pushes) {
+        List<Map.Entry<ProblemReason, Evidence>> all = new ArrayList<>();
         String digest = attempt.digest();
         String file = attempt.provenance().run().source().name();
-        all.put(DoubtReason.NOT_TESTED, of(attempt.work(), attempt.repair().map(Decision.Repair::digest)));
-        all.put(DoubtReason.DOUBTFUL_COPY, of(attempt.work()));
-        all.put(DoubtReason.REPAIR_READ_AGAIN, of(attempt.work()));
-        all.put(DoubtReason.CPU_TIME, of(digest));
-        all.put(DoubtReason.NO_TIME, of(digest));
-        all.put(DoubtReason.LATE_IN_CANVAS, of(digest));
-        all.put(DoubtReason.UNSUPPORTED_CALL, of(digest, attempt.score().testsWithUnsupportedCalls()));
-        all.put(DoubtReason.FORBIDDEN_CALL, of(attempt.graded().digest()));
-        all.put(ProblemType.WORKSHEET_MISMATCH, of(digest, attempt.storedAt()));
-        all.put(ProblemType.LEFTOVER_ATTEMPT, attempt(labId, attempt));
-        all.put(ProblemType.OVERWRITTEN_ATTEMPT, Released.VALUE_AND_FACT.of(file, digest));
+        all.add(Map.entry(
+                DoubtReason.NOT_TESTED, of(attempt.work(), attempt.repair().map(Decision.Repair::digest))));
+        all.add(Map.entry(DoubtReason.DOUBTFUL_COPY, of(attempt.work())));
+        all.add(Map.entry(DoubtReason.CHANGED_AFTER_WITHDRAWAL, ofLostRepair(attempt)));
+        all.add(Map.entry(DoubtReason.CPU_TIME, of(digest)));
+        all.add(Map.entry(DoubtReason.NO_TIME, of(digest)));
+        all.add(Map.entry(DoubtReason.LATE_IN_CANVAS, of(digest)));
+        all.add(Map.entry(DoubtReason.TRUSTED_METHOD, of(digest)));
+        all.add(Map.entry(
+                DoubtReason.UNSUPPORTED_CALL, of(digest, attempt.score().testsWithUnsupportedCalls())));
+        all.add(Map.entry(DoubtReason.FORBIDDEN_CALL, of(attempt.graded().digest())));
+        all.add(Map.entry(ProblemType.WORKSHEET_MISMATCH, of(digest, attempt.storedAt())));
+        all.add(Map.entry(ProblemType.OVERWRITTEN_ATTEMPT, leftOver(labId, attempt)));
+        all.add(Map.entry(ProblemType.OVERWRITTEN_ATTEMPT, Released.VALUE_AND_FACT.of(file, digest)));
         attempt.submittedAt().ifPresent(time -> {
-            all.put(ProblemType.DISTANT_TIME, Released.VALUE_AND_FACT.of(file, time));
-            all.put(DoubtReason.BACKDATED_COMMIT, Released.COMMIT_DATE.of(time, digest));
+            all.add(Map.entry(ProblemType.DISTANT_TIME, Released.VALUE_AND_FACT.of(file, time)));
+            all.add(Map.entry(DoubtReason.BACKDATED_COMMIT, Released.COMMIT_DATE.of(time, digest)));
         });
         pushes.stream()
                 .filter(push -> push.key().equals(attempt.stored().key()))
                 .forEach(push -> {
-                    all.put(DoubtReason.UNRECORDED_PUSH, Released.COMMIT.of(Submission.abbreviate(push.commit())));
-                    all.put(DoubtReason.LATE_MERGE, of(push.commit()));
+                    all.add(Map.entry(
+                            DoubtReason.UNRECORDED_PUSH, Released.COMMIT.of(Submission.abbreviate(push.commit()))));
+                    all.add(Map.entry(DoubtReason.LATE_MERGE, of(push.commit())));
                 });
         return all;
     }

@@ -10,7 +10,6 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -190,29 +189,6 @@ public final class GradeChanges {
 
     static boolean isNumber(String value) {
         return value.matches("-?[0-9.]+");
-    }
-
-    /** The changed grades of the students who spend another number of free days on the same attempt and deadline. */
-    public static List<String> ofFreeDays(
-            Map<ReportedGrade.Key, ReportedGrade> before, Map<ReportedGrade.Key, ReportedGrade> after) {
-        Set<String> students = new HashSet<>();
-        after.forEach((key, now) -> {
-            Predicate<String> isSame = topic -> Objects.equals(
-                    before.getOrDefault(key, NONE).inputs().get(topic),
-                    now.inputs().get(topic));
-            if (isSame.test(Step.ATTEMPT) && isSame.test(Step.DEADLINE) && !isSame.test(Step.LATE)) {
-                students.add(key.studentId());
-            }
-        });
-        return between(before, after).keySet().stream()
-                .filter(key -> students.contains(key.studentId()) && before.containsKey(key) && after.containsKey(key))
-                .map(key -> "%s in %s (%s -> %s)"
-                        .formatted(
-                                key.studentId(),
-                                key.labId(),
-                                before.get(key).value(),
-                                after.get(key).value()))
-                .toList();
     }
 
     private static String cause(ReportedGrade old, ReportedGrade now) {

@@ -2,6 +2,7 @@ package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.FreeDays;
 import dev.assay.grader.course.model.LateRule;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.StoredGrade;
@@ -10,6 +11,7 @@ import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.Person;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param marks the student's grades in all labs, in the order in which they are due
  */
-record Inquiry(
+public record Inquiry(
         Ledger ledger,
         Policy policy,
         Sections sections,
@@ -51,6 +53,16 @@ record Inquiry(
         return problems.isAccepted(reason, labId(), mark.student().id(), evidence);
     }
 
+    /** The {@linkplain Problem.Case#evidence evidence} that a problem about a single attempt would have for this one. */
+    public Optional<String> evidenceAbout(Attempt attempt, DoubtReason reason) {
+        return Evidence.about(labId(), attempt, List.of()).stream()
+                .filter(one -> one.getKey() == reason)
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .map(facts ->
+                        Problems.digest(reason.name(), labId(), mark.student().id(), facts.text()));
+    }
+
     boolean isLate(Instant time) {
         return Calculation.daysLate(policy, mark, time) > 0;
     }
@@ -73,7 +85,7 @@ record Inquiry(
     }
 
     /** The resubmissions after a real or hypothetical attempt that have no greater penalty. */
-    Stream<Attempt> attemptsAfter(Attempt attempt) {
+    public Stream<Attempt> attemptsAfter(Attempt attempt) {
         int index = attempts().indexOf(attempt);
         int penalty = penalty(attempt);
         return attempts().stream()
@@ -90,11 +102,7 @@ record Inquiry(
         int late = attempt.submittedAt()
                 .map(time -> Calculation.daysLate(policy, mark, time))
                 .orElse(0);
-        int spent = marks.stream()
-                .takeWhile(one -> !one.labId().equals(labId()))
-                .mapToInt(Mark::freeDays)
-                .sum();
-        int free = Math.min(rule.maxFreeDays(), policy.freeDaysOf(mark.student().id()) - spent);
+        int free = FreeDays.of(policy, mark.student().id()).usableIn(labId(), marks);
         return late > rule.maxDays() ? Integer.MAX_VALUE : rule.penalty(Math.max(0, late - free));
     }
 

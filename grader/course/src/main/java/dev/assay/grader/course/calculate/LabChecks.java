@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Finds the problems with the files and attempts behind one lab's grades for which no other grade can be calculated. */
-record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) {
+public record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) {
     private static final int MIN_SUSPICIOUS_FAILURES = 3;
     private static final int MAX_PLAUSIBLE_DAYS = 183;
 
@@ -47,12 +47,16 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         });
     }
 
-    /** @param marks the grades that are calculated, and so are neither set nor excused */
-    void checkGrades(List<Mark> marks) {
+    /**
+     * @param marks the grades that are calculated, and so are neither set nor excused
+     * @param isOpen whether all of these students can still submit, so that nobody's work need compile yet
+     */
+    void checkGrades(List<Mark> marks, boolean isOpen) {
         List<Run> runs = ledger.runs(labId);
         if (!runs.isEmpty() && !runs.getLast().isFinished()) {
             long run = runs.getLast().number();
-            problems.add(ProblemType.UNFINISHED_RUN, labId, "", "run " + run, Released.RUN.of(run));
+            Evidence evidence = Released.RUN.of(run).causedBy("UNFINISHED_RUN");
+            problems.add(ProblemType.UNLISTED_REPOSITORIES, labId, "", "run " + run, evidence);
         }
         List<Attempt> read = ledger.submissions(labId).values().stream()
                 .flatMap(List::stream)
@@ -72,7 +76,11 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
             problems.add(ProblemType.OTHER_SETTINGS, labId, "", "", Released.VALUE.of(""));
         } else if (versions.size() > 1) {
             problems.add(
-                    ProblemType.MIXED_VERSIONS, labId, "", versions.size() + " versions", Released.VALUE.of(versions));
+                    ProblemType.CHANGED_LAB,
+                    labId,
+                    "",
+                    "submissions were graded with " + versions.size() + " versions",
+                    Released.VALUE.of(versions).causedBy("MIXED_VERSIONS"));
         } else if (versions.size() == 1) {
             ledger.setting(labId, Setting.LAB_DIGEST)
                     .filter(latest ->
@@ -97,8 +105,11 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                 .flatMap(cap -> cap.objection(capNames).stream())
                 .forEach(text -> problems.add(ProblemType.UNKNOWN_CAP, labId, "", text, Evidence.of(text)));
 
-        List<Attempt> all = ledger.attempts(labId);
-        if (all.size() >= MIN_SUSPICIOUS_FAILURES && all.stream().noneMatch(Attempt::hasPoints)) {
+        // Only a download can be another lab's as a whole.
+        List<Attempt> all = ledger.attempts(labId).stream()
+                .filter(one -> !one.isServerUpload())
+                .toList();
+        if (!isOpen && all.size() >= MIN_SUSPICIOUS_FAILURES && all.stream().noneMatch(Attempt::hasPoints)) {
             problems.add(
                     ProblemType.NOTHING_GRADABLE,
                     labId,
@@ -136,9 +147,10 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         List<Attempt> latest = ledger.submissions(labId).keySet().stream()
                 .flatMap(student ->
                         ledger.counted(labId, student).reversed().stream().limit(1))
+                .filter(one -> !one.isServerUpload())
                 .toList();
         List<String> foreign = latest.stream()
-                .filter(one -> one.points() == 0 && !ScoreDoubts.predatesChecks(ledger, labId, one))
+                .filter(one -> one.points() == 0 && !ScoreDoubts.areChecksWaived(ledger, labId, one))
                 .filter(one -> one.receipt()
                         .filter(receipt ->
                                 !receipt.isStarter() && !receipt.unwritten().isEmpty())
@@ -180,6 +192,10 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
 
     private void checkCompleteness(Mark mark) {
         for (Submission row : ledger.ungraded(labId, mark.student().id())) {
+            if (row.uploadId().isPresent()) {
+                add(ProblemType.UPLOAD_WAITING, mark);
+                continue;
+            }
             String path = row.isReceived() ? "" : row.origin();
             add(
                     path.isEmpty() ? ProblemType.UNGRADED : ProblemType.UPLOAD_MISSING,
@@ -190,13 +206,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         ledger.fact(labId, ledger.classList().withId(mark.student().id()).orElseThrow(), Fact.Kind.STATUS)
                 .map(PlatformStatus::valueOf)
                 .filter(status -> mark.attempt().isEmpty() || status == PlatformStatus.ABSENT)
-                .ifPresent(status -> add(
-                        switch (status) {
-                            case ABSENT -> ProblemType.NOT_IN_DOWNLOAD;
-                            case DRAFT -> ProblemType.DRAFT;
-                            case REOPENED -> ProblemType.REOPENED;
-                        },
-                        mark));
+                .ifPresent(status -> addStatus(mark, status));
         if (mark.basis().hasTooLateWork()) {
             add(ProblemType.TOO_LATE, mark);
         }
@@ -207,17 +217,37 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                         add(ProblemType.WORKSHEET_MISMATCH, mark, "", Evidence.of(one.digest(), one.storedAt())));
     }
 
+    private void addStatus(Mark mark, PlatformStatus status) {
+        switch (status) {
+            case ABSENT ->
+                add(
+                        ProblemType.WORKSHEET_MISMATCH,
+                        mark,
+                        "submitted according to the worksheet, but not in the download",
+                        Evidence.of().causedBy("NOT_IN_DOWNLOAD"));
+            case DRAFT -> add(ProblemType.NOT_SUBMITTED, mark, "a draft that was never submitted", Evidence.of(status));
+            case REOPENED -> add(ProblemType.NOT_SUBMITTED, mark, "the submission was reopened", Evidence.of(status));
+        }
+    }
+
     private void checkOrigin(Mark mark, Attempt counted, List<Run> rosters) {
         Provenance from = counted.provenance();
         boolean isImported = from.run().is(Source.Role.COMMAND) && from.run().number() > 0;
         if (isImported
                 && !rosters.isEmpty()
                 && from.run().source().ofSameFile(rosters).isEmpty()) {
-            adviseWithdrawal(ProblemType.LEFTOVER_ATTEMPT, mark, counted);
+            add(
+                    ProblemType.OVERWRITTEN_ATTEMPT,
+                    mark,
+                    "from an earlier import: " + withdrawal(mark, counted),
+                    Evidence.leftOver(labId, counted));
+        } else if (from.run().number() == 0 && ledger.isUploadedTo(labId)) {
+            // An erased teammate has uploaded it to the server, where it stays valid.
+            return;
         } else if (from.run().number() == 0 && !ledger.runs(labId).isEmpty()) {
-            adviseWithdrawal(ProblemType.ERASED_UPLOADER, mark, counted);
+            adviseWithdrawal(ProblemType.EARLIER_DOWNLOAD, mark, counted, "an erased teammate uploaded it: ");
         } else if (from.isLeftOver() && !isResubmitted(counted)) {
-            adviseWithdrawal(ProblemType.EARLIER_DOWNLOAD, mark, counted);
+            adviseWithdrawal(ProblemType.EARLIER_DOWNLOAD, mark, counted, "");
         }
     }
 
@@ -232,8 +262,12 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                                 > attempt.provenance().run().number());
     }
 
-    private void adviseWithdrawal(ProblemType type, Mark mark, Attempt submission) {
-        String command = "assay class withdraw %s --lab %s --submission %s%s --reason Outdated"
+    private void adviseWithdrawal(ProblemType type, Mark mark, Attempt submission, String cause) {
+        add(type, mark, cause + withdrawal(mark, submission), Evidence.attempt(labId, submission));
+    }
+
+    private String withdrawal(Mark mark, Attempt submission) {
+        return "assay class withdraw %s --lab %s --submission %s%s --reason Outdated"
                 .formatted(
                         Shell.ofUser().quote(mark.student().id()),
                         labId,
@@ -242,7 +276,6 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                                 .submittedAt()
                                 .map(time -> " --submitted-at " + time)
                                 .orElse(""));
-        add(type, mark, command, Evidence.attempt(labId, submission));
     }
 
     private static List<Attempt> rosterRows(Mark mark) {
@@ -266,7 +299,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                 add(
                         ProblemType.OVERWRITTEN_ATTEMPT,
                         mark,
-                        one.source(),
+                        one.source() + ", which a later upload has overwritten",
                         Released.VALUE_AND_FACT.of(file, one.digest()));
             }
             one.submittedAt()
@@ -275,8 +308,11 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                                             .abs()
                                             .toDays()
                                     > MAX_PLAUSIBLE_DAYS)
-                    .ifPresent(time ->
-                            add(ProblemType.DISTANT_TIME, mark, one.source(), Released.VALUE_AND_FACT.of(file, time)));
+                    .ifPresent(time -> add(
+                            ProblemType.DISTANT_TIME,
+                            mark,
+                            one.source() + ", more than half a year from the deadline",
+                            Released.VALUE_AND_FACT.of(file, time)));
         }
     }
 
@@ -284,9 +320,11 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         return CanvasName.readings(attempt.origin().substring(attempt.origin().lastIndexOf('/') + 1));
     }
 
-    static boolean isCommit(Attempt submission) {
+    /** Whether an attempt is a commit, and not an upload. */
+    public static boolean isCommit(Attempt submission) {
         return submission.origin().startsWith("git:")
                 || (submission.stored().line() == 0
+                        && !submission.isServerUpload()
                         && Identifier.parse(submission.stored().account()).kind() == Identifier.Kind.GITHUB);
     }
 
@@ -302,11 +340,12 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                                 ? run.is(Source.Role.DOWNLOAD)
                                 : !run.source().zone().equals(zone.getId()))
                         .forEach(run -> add(
-                                ProblemType.OTHER_TIME_ZONE,
+                                ProblemType.DISTANT_TIME,
                                 mark,
-                                run.source().name(),
-                                Released.ZONES.of(
-                                        run.source().name(), run.source().zone(), zone))));
+                                run.source().name() + " was read in another time zone than the course's",
+                                Released.ZONES
+                                        .of(run.source().name(), run.source().zone(), zone)
+                                        .causedBy("OTHER_TIME_ZONE"))));
         policy.regularDue(mark.student().id(), labId).ifPresent(due -> {
             if (standing.isLocalClock()) {
                 problems.note(

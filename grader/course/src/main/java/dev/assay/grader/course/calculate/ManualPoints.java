@@ -8,6 +8,7 @@ import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.model.Rubric;
 import dev.assay.grader.course.model.RubricItem;
+import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.people.Person;
@@ -18,6 +19,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,8 +34,8 @@ import java.util.stream.Stream;
 
 /** Gives the manual points of one lab to its students, under the current groups and accounts. */
 final class ManualPoints {
-    private static final int MIN_ROWS_FOR_CONSTANT = 5;
     private static final int MIN_VALUES_FOR_COPY = 3;
+    private static final String UNNAMED_POINTS = "the points between testPoints and maxPoints";
 
     /** A later constant takes precedence. */
     private enum Rank {
@@ -43,10 +45,20 @@ final class ManualPoints {
         OWN
     }
 
-    /** @param command the action that imported the row; empty if the course file names its file */
+    /** @param command the action that imported the row, or a marker's; empty if the course file names its file */
     private record Claim(Rubric.Row row, Rank rank, Optional<Entry> command) {
+        boolean isFromBrowser() {
+            return command.filter(entry -> entry.decision() instanceof Decision.ItemPoints)
+                    .isPresent();
+        }
+
         String source() {
-            return Stream.concat(Stream.of(row.place().toString()), command.map(Entry::label).stream())
+            return Stream.concat(
+                            Stream.of(
+                                    isFromBrowser()
+                                            ? "the marking page"
+                                            : row.place().toString()),
+                            command.map(Entry::label).stream())
                     .filter(text -> !text.isEmpty())
                     .collect(Collectors.joining(", "));
         }
@@ -63,25 +75,29 @@ final class ManualPoints {
 
     private final Ledger ledger;
     private final String labId;
+    private final LabMarking marking;
     private final Problems problems;
     private final Rubric rubric;
     private final List<RubricItem> items;
     private final Map<String, List<Person>> groups = new HashMap<>();
-    private final Map<String, Boolean> deductions = new HashMap<>();
+    private final Map<String, Set<String>> undeclared = new LinkedHashMap<>();
     private final Set<String> enrolled;
     private final List<Claim> unclaimed = new ArrayList<>();
     private final List<Rubric.Row> rows = new ArrayList<>();
     private final Map<String, SortedMap<String, List<Claim>>> claims = new HashMap<>();
 
-    ManualPoints(Ledger ledger, String labId, Problems problems) {
+    ManualPoints(Ledger ledger, String labId, LabMarking marking, Problems problems) {
+        this.marking = marking;
         this.ledger = ledger;
         this.labId = labId;
         this.problems = problems;
         rubric = ledger.rubrics().getOrDefault(labId, Rubric.NONE);
-        items = ledger.course()
-                .flatMap(course -> course.lab(labId))
-                .map(CourseFile.LabSettings::items)
-                .orElse(List.of());
+        items = RubricItem.declared(
+                ledger.course()
+                        .flatMap(course -> course.lab(labId))
+                        .map(CourseFile.LabSettings::items)
+                        .orElse(List.of()),
+                ledger.setting(labId, Setting.RUBRIC_ITEMS));
         ledger.classList()
                 .people()
                 .forEach(person -> ledger.group(labId, person)
@@ -109,6 +125,7 @@ final class ManualPoints {
                                 : ledger.owner(award.recipient()).stream().toList());
             }
         }
+        ledger.people().forEach(this::addFromBrowser);
         enrolled = ledger.people().stream().map(Person::id).collect(Collectors.toSet());
         for (Rubric.Row row : rubric.rows()) {
             Optional<Person> student = student(row);
@@ -127,6 +144,19 @@ final class ManualPoints {
                     new Claim(row, group != null ? Rank.GROUP : Rank.OWN, Optional.empty()),
                     group != null ? group : student.stream().toList());
         }
+    }
+
+    private void addFromBrowser(Person person) {
+        for (Entry entry : marking.sheet(person.id()).map(MarkSheet::points).orElse(List.of())) {
+            Decision.ItemPoints given = (Decision.ItemPoints) entry.decision();
+            Rubric.Row row = new Rubric.Row(labId, person.id(), given.item(), given.points(), "", Place.UNKNOWN);
+            Rank rank = ledger.group(labId, person).isPresent() ? Rank.GROUP : Rank.OWN;
+            add(new Claim(row, rank, Optional.of(entry)), List.of(person));
+        }
+    }
+
+    List<RubricItem> items() {
+        return items;
     }
 
     /** An upload under a team's name looks like a student, but gets no grade. */
@@ -151,6 +181,7 @@ final class ManualPoints {
                 .add(claim));
     }
 
+    /** An item that is not declared counts as written, but withholds the grade. */
     private RubricItem declared(String item) {
         return RubricItem.find(items, item).orElseGet(() -> RubricItem.named(item, RubricItem.Kind.LISTED));
     }
@@ -176,10 +207,7 @@ final class ManualPoints {
                     .filter(other -> other.place().row() < row.place().row())
                     .max(Comparator.comparingLong(other -> other.place().row()))
                     .map(other -> affected(other, calculated))
-                    .orElse(
-                            !RubricItem.areDeclared(items) && row.points().orElse(-1) < 0
-                                    ? List.copyOf(calculated)
-                                    : List.of());
+                    .orElse(List.of());
             return calculated.stream()
                     .filter(id -> above.contains(id) || !hasRow(id, row.item()))
                     .toList();
@@ -232,9 +260,12 @@ final class ManualPoints {
         return claims.getOrDefault(student.id(), Collections.emptySortedMap()).values();
     }
 
-    /** A student's points, sorted by item. */
-    List<Standing.Item> of(Student student) {
+    /** A student's points, sorted by item, with or without those from the browser. */
+    List<Standing.Item> of(Student student, boolean withBrowser) {
         return byItem(student).stream()
+                .map(all -> all.stream()
+                        .filter(one -> withBrowser || !one.isFromBrowser())
+                        .toList())
                 .flatMap(all -> winner(all).stream())
                 .map(claim -> new Standing.Item(
                         claim.row().item(),
@@ -244,96 +275,125 @@ final class ManualPoints {
                 .toList();
     }
 
-    /** Reports the doubts about the manual points in calculated grades. */
-    void check(List<Mark> marks, CourseFile.LabSettings lab) {
-        Map<String, Integer> holders = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        marks.forEach(mark -> of(mark.student()).stream()
-                .filter(item -> item.points() >= 0)
-                .forEach(item -> holders.merge(item.name(), 1, Integer::sum)));
-        long graded = marks.stream().filter(mark -> mark.attempt().isPresent()).count();
-        int reserved = lab.maxPoints() - lab.testPoints();
+    /** Reports the problems with the manual points in calculated grades, and returns what is still to be marked. */
+    List<Unmarked> check(List<Mark> marks, CourseFile.LabSettings lab) {
+        boolean hasAttempts = marks.stream().anyMatch(mark -> mark.attempt().isPresent());
         Set<String> calculated =
                 marks.stream().map(mark -> mark.student().id()).collect(Collectors.toCollection(TreeSet::new));
         Set<String> invalid = checkRows(calculated);
-        if (!rows.isEmpty() && ledger.course().stream().anyMatch(course -> course.lacksDeclaration(labId))) {
-            String proposal = RubricProposal.items(rows, rubric.flaws(), reserved);
-            problems.add(ProblemType.UNDECLARED_RUBRIC, labId, List.copyOf(calculated), proposal, Evidence.of());
-        } else if (items.isEmpty()
-                && !rows.isEmpty()
-                && ledger.course().flatMap(course -> course.lab(labId)).isPresent()) {
-            String formula = RubricProposal.formula(rows);
-            problems.add(
-                    ProblemType.ASSUMED_RUBRIC,
-                    labId,
-                    "",
-                    formula + "; " + RubricProposal.items(rows, rubric.flaws(), reserved),
-                    Evidence.of(formula));
-        }
-        if (!RubricItem.areDeclared(items)) {
-            checkConstantItems();
-        }
-        // A list of names cannot say that a deduction is optional.
-        List<String> required = items.stream()
-                .filter(item -> !item.isOptional()
-                        && (item.kind() != RubricItem.Kind.LISTED || holders.containsKey(item.name())))
-                .map(RubricItem::name)
-                .toList();
+        marking.checkUnclaimed(marks, problems);
         for (Mark mark : marks) {
-            Student student = mark.student();
-            byItem(student).forEach(all -> check(mark, all));
-            List<String> own = of(student).stream().map(Standing.Item::name).toList();
-            RubricItem.spelledTwice(own)
-                    .forEach(both ->
-                            problems.add(ProblemType.ITEM_SPELLED_TWICE, labId, student, both, Evidence.of(both)));
-            // Numbered items, such as "part 1" and "part 2", are similar on purpose.
-            own.stream()
-                    .filter(item -> own.size() > 1
-                            && holders.getOrDefault(item, 0) < graded
-                            && !RubricItem.areDeclared(items)
-                            && item.matches("\\D*\\p{L}{4}"))
-                    .forEach(item -> NearName.of(
-                                    item,
-                                    own.stream()
-                                            .filter(other -> !other.equals(item))
-                                            .toList())
-                            .ifPresent(other -> {
-                                String both = String.join(" and ", new TreeSet<>(List.of(item, other)));
-                                // A name that continues another, such as "report draft", is rarely a typo.
-                                ProblemType type = Math.abs(item.length() - other.length()) > 1
-                                        ? ProblemType.SIMILAR_ITEMS
-                                        : ProblemType.ITEM_SPELLED_TWICE;
-                                problems.add(type, labId, student, both, Evidence.of(both));
-                            }));
-            if (!own.isEmpty()
-                    && (graded > 0 || lab.namesSubmissions())
-                    && !mark.isWaiting()
-                    && mark.basis().standing().attempts().isEmpty()) {
+            byItem(mark.student()).forEach(all -> winner(all).ifPresent(winner -> check(mark.student(), winner, all)));
+            marking.check(
+                    mark,
+                    byItem(mark.student()).stream()
+                            .flatMap(all -> winner(all).stream())
+                            .anyMatch(Claim::isFromBrowser),
+                    problems);
+            boolean hasOnlyManualPoints =
+                    !mark.basis().standing().manualPoints().isEmpty()
+                            && !mark.isWaiting()
+                            && mark.basis().standing().attempts().isEmpty();
+            if (hasOnlyManualPoints && (hasAttempts || lab.namesSubmissions())) {
                 problems.add(
-                        graded > 0 ? ProblemType.POINTS_WITHOUT_WORK : ProblemType.ONLY_MANUAL_POINTS, labId, student);
+                        hasAttempts ? ProblemType.POINTS_WITHOUT_WORK : ProblemType.ONLY_MANUAL_POINTS,
+                        labId,
+                        mark.student());
             }
-            if (mark.points().isEmpty() || mark.isMissing() || invalid.contains(student.id())) {
-                continue;
-            }
-            boolean expectsPoints = reserved > 0 && mark.attempt().isPresent();
-            if (expectsPoints && byItem(student).isEmpty() && !(RubricItem.areDeclared(items) && required.isEmpty())) {
-                problems.add(ProblemType.NO_RUBRIC_POINTS, labId, student, "", Evidence.of(reserved));
-            } else if (!items.isEmpty()) {
-                required.stream()
-                        .filter(item -> !hasRow(student.id(), item))
-                        .forEach(item ->
-                                problems.add(ProblemType.ITEM_MISSING, labId, student, item, Evidence.of(item)));
-            } else if (expectsPoints) {
-                holders.forEach((item, count) -> {
-                    if (2L * count >= graded && !hasRow(student.id(), item)) {
-                        problems.add(
-                                2L * count > graded ? ProblemType.ITEM_MISSING : ProblemType.USUAL_ITEM_MISSING,
-                                labId,
-                                student,
-                                item,
-                                Evidence.of(item));
-                    }
-                });
-            }
+        }
+        int reserved = lab.maxPoints() - lab.testPoints();
+        if (items.isEmpty() && (!rows.isEmpty() || !undeclared.isEmpty())) {
+            undeclared.clear();
+            undeclared.put("no item is declared", calculated);
+        }
+        if (!undeclared.isEmpty()) {
+            undeclared.forEach((text, students) ->
+                    problems.add(ProblemType.DOUBTFUL_ITEM, labId, List.copyOf(students), text, Evidence.of("", text)));
+            String proposal = RubricProposal.items(items, rows, rubric.flaws(), reserved);
+            problems.add(ProblemType.DOUBTFUL_ITEM, labId, List.of(), "proposal: " + proposal, Evidence.of());
+        }
+        List<Unmarked> unmarked = unmarked(marks, invalid, lab);
+        unmarked.forEach(one -> problems.add(
+                ProblemType.UNMARKED,
+                labId,
+                one.students().stream().map(Student::id).toList(),
+                one.describe(),
+                Evidence.of(one.describe())));
+        return unmarked;
+    }
+
+    /** @param invalid the students who may have a mark in a row that cannot be read */
+    private List<Unmarked> unmarked(List<Mark> marks, Set<String> invalid, CourseFile.LabSettings lab) {
+        List<Mark> toMark = marks.stream()
+                .filter(mark -> mark.points().isPresent() && !mark.isMissing())
+                .toList();
+        // A stored item is expected only as long as the rubric has it, because staff cannot delete its declaration.
+        List<RubricItem> required = items.stream()
+                .filter(item -> !item.isOptional())
+                .filter(item -> item.kind() != RubricItem.Kind.AS_WRITTEN
+                        || rows.stream().anyMatch(row -> row.item().equalsIgnoreCase(item.name())))
+                .toList();
+        Map<String, List<Student>> waiting = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (Mark mark : toMark) {
+            Stream<String> absent =
+                    invalid.contains(mark.student().id()) ? Stream.empty() : absentItems(mark, required, lab);
+            Stream.concat(blankItems(mark.student()), absent)
+                    .forEach(item -> waiting.computeIfAbsent(item, _ -> new ArrayList<>())
+                            .add(mark.student()));
+        }
+        // Any row of a file that is still to come could change any grade.
+        List<String> files = ledger.setting(labId, Setting.AWAITED_RUBRICS)
+                .orElse("")
+                .lines()
+                .toList();
+        if (!files.isEmpty() && !toMark.isEmpty()) {
+            waiting.remove(UNNAMED_POINTS);
+            files.forEach(
+                    file -> waiting.put(file, toMark.stream().map(Mark::student).toList()));
+        }
+        return waiting.entrySet().stream()
+                .map(one -> new Unmarked(one.getKey(), files.contains(one.getKey()), one.getValue(), toMark.size()))
+                .toList();
+    }
+
+    private Stream<String> blankItems(Student student) {
+        return byItem(student).stream()
+                .filter(all -> winner(all).isEmpty())
+                .map(List::getLast)
+                .filter(claim -> !isWaived("EMPTY_RUBRIC_CELL", student, Released.STUDENT_VALUE.of(claim.facts())))
+                .map(claim -> declared(claim.row().item()))
+                .filter(item -> !item.isOptional() || item.kind() == RubricItem.Kind.AS_WRITTEN)
+                .map(RubricItem::name);
+    }
+
+    /** The required items for which a student has no row. Points that the tests leave need a row, too. */
+    private Stream<String> absentItems(Mark mark, List<RubricItem> required, CourseFile.LabSettings lab) {
+        Student student = mark.student();
+        int reserved = lab.maxPoints() - lab.testPoints();
+        boolean lacksAllPoints =
+                reserved > 0 && mark.attempt().isPresent() && byItem(student).isEmpty();
+        if (lacksAllPoints && isWaived("NO_RUBRIC_POINTS", student, Evidence.of(reserved))) {
+            return Stream.empty();
+        }
+        if (lacksAllPoints && required.isEmpty() && !RubricItem.areDeclared(lab.items())) {
+            return Stream.of(UNNAMED_POINTS);
+        }
+        return required.stream()
+                .filter(item -> item.kind() != RubricItem.Kind.AS_WRITTEN
+                        || mark.attempt().isPresent())
+                .map(RubricItem::name)
+                .filter(item -> !hasRow(student.id(), item))
+                .filter(item -> lacksAllPoints || !isWaived("ITEM_MISSING", student, Evidence.of(item)));
+    }
+
+    /** Whether the history has staff's decision to release a grade without a mark. */
+    private boolean isWaived(String cause, Student student, Evidence evidence) {
+        return problems.isAccepted(ProblemType.UNMARKED, labId, student.id(), evidence.causedBy(cause));
+    }
+
+    private void addUndeclared(String text, List<String> students, Evidence evidence) {
+        if (!problems.isAccepted(ProblemType.DOUBTFUL_ITEM, labId, "", evidence)) {
+            undeclared.computeIfAbsent(text, _ -> new TreeSet<>()).addAll(students);
         }
     }
 
@@ -362,14 +422,7 @@ final class ManualPoints {
                             Evidence.of(column, cell.recipient()));
                 }
             } else if (flaw.kind() != Rubric.Flaw.Kind.IGNORED) {
-                problems.add(
-                        ProblemType.DOUBTFUL_ITEM,
-                        labId,
-                        affected(cell, calculated),
-                        column + " " + flaw.text(),
-                        Evidence.of(column, flaw.kind()));
-            } else if (items.isEmpty()) {
-                problems.note(ProblemType.IGNORED_COLUMNS, labId, column);
+                addUndeclared(column + " " + flaw.text(), affected(cell, calculated), Evidence.of(column, flaw.kind()));
             }
         }
         return invalid;
@@ -422,41 +475,13 @@ final class ManualPoints {
                 }));
     }
 
-    /** A column of maximum points under an unknown title is read as an item. */
-    private void checkConstantItems() {
-        Map<String, List<Optional<Integer>>> points = rubric.rows().stream()
-                .collect(Collectors.groupingBy(
-                        Rubric.Row::item, TreeMap::new, Collectors.mapping(Rubric.Row::points, Collectors.toList())));
-        points.forEach((item, all) -> {
-            if (points.size() > 1
-                    && all.size() >= MIN_ROWS_FOR_CONSTANT
-                    && Set.copyOf(all).size() == 1
-                    && all.getFirst().filter(value -> value > 0).isPresent()) {
-                problems.note(ProblemType.CONSTANT_ITEM, labId, item);
-            }
-        });
-    }
-
-    private void check(Mark mark, List<Claim> all) {
-        Student student = mark.student();
-        Optional<Claim> found = winner(all);
-        if (found.isEmpty()) {
-            if (mark.points().isPresent()
-                    && !mark.isMissing()
-                    && !declared(all.getLast().row().item()).isOptional()) {
-                problems.add(
-                        ProblemType.EMPTY_RUBRIC_CELL,
-                        labId,
-                        student,
-                        all.getLast().describe(),
-                        Released.STUDENT_VALUE.of(all.getLast().facts()));
-            }
-            return;
-        }
-        Claim winner = found.get();
+    private void check(Student student, Claim winner, List<Claim> all) {
         int points = winner.row().points().orElseThrow();
         RubricItem item = declared(winner.row().item());
-        if (!item.allows(points)) {
+        if (item.kind() == RubricItem.Kind.LISTED
+                || (item.kind() == RubricItem.Kind.AS_WRITTEN && !item.allows(points))) {
+            addUndeclared(item.name() + " is not declared", List.of(student.id()), Evidence.of(item.name()));
+        } else if (!item.allows(points)) {
             problems.add(
                     ProblemType.OUT_OF_RANGE,
                     labId,
@@ -465,18 +490,6 @@ final class ManualPoints {
                             .formatted(
                                     winner.describe(), StoredScore.points(item.min()), StoredScore.points(item.max())),
                     Evidence.of(item.name(), points));
-        } else if (item.kind() == RubricItem.Kind.LISTED
-                && (RubricItem.areDeclared(items)
-                        || (points > 0 && deductions.computeIfAbsent(item.name(), RubricItem::soundsLikeDeduction)))) {
-            problems.add(
-                    ProblemType.DOUBTFUL_ITEM,
-                    labId,
-                    List.of(student.id()),
-                    item.name()
-                            + (RubricItem.areDeclared(items)
-                                    ? " is not declared"
-                                    : " adds points; declare it as a deduction, or use negative numbers"),
-                    Evidence.of(item.name()));
         }
         List<Claim> rivals = all.stream()
                 .filter(other ->
@@ -492,6 +505,7 @@ final class ManualPoints {
                     rivals.stream().map(Claim::describe).collect(Collectors.joining(" and ")),
                     Released.STUDENT_VALUE.of(rivals.stream().map(Claim::facts).collect(Collectors.joining(" and "))));
         } else if (winner.command()
+                .filter(_ -> !winner.isFromBrowser())
                 .filter(entry -> !rubric.files().isEmpty() || ledger.isLeftOver(entry))
                 .isPresent()) {
             problems.add(

@@ -3,8 +3,10 @@ package dev.assay.grader.course.calculate;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.FreeDays;
+import dev.assay.grader.course.model.LineComment;
 import dev.assay.grader.course.model.Student;
-import dev.assay.grader.input.intake.Wording;
+import dev.assay.grader.input.intake.PrintableText;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
@@ -37,30 +39,65 @@ public record Mark(
         int freeDays,
         boolean isExcused,
         Optional<Attempt> attempt,
-        Basis basis) {
+        Basis basis)
+        implements FreeDays.Use {
     /**
      * The inputs and steps of a final grade.
      *
      * @param deadline the student's own
      * @param hasTooLateWork whether an attempt that came too late to count would have had more points
-     * @param isWithheld whether a problem keeps the grade out of exports and feedback
+     * @param hold present if the grade is kept out of exports or feedback
      * @param choice for a student with several attempts, a sentence that names the reported one, and then why others
      *     do not count; otherwise empty
+     * @param comments the published ones on the work that counts, by file and line
      */
     public record Basis(
             Standing standing,
             List<Step> steps,
             Optional<Instant> deadline,
             boolean hasTooLateWork,
-            boolean isWithheld,
-            List<String> choice) {}
+            Optional<Hold> hold,
+            List<String> choice,
+            List<LineComment> comments) {
+        /** Whether the grade is kept out of exports or feedback. */
+        public boolean isWithheld() {
+            return hold.isPresent();
+        }
+    }
+
+    /** What a withheld grade waits for. */
+    public enum Hold {
+        STAFF("Withheld until the instructor has checked it."),
+        GRADING("Not graded yet."),
+        MARKING("Not marked yet."),
+        STUDENT("Not final yet, because the assignment is still open."),
+        DAILY_LIMIT("Not shown yet, because the daily limit hides a result.");
+
+        private final String remark;
+
+        Hold(String remark) {
+            this.remark = remark;
+        }
+    }
 
     /** The same grade as exports and feedback show it while a problem blocks it. */
-    Mark withheld(Predicate<Attempt> isVisible) {
+    Mark withheld(Hold hold, Predicate<Attempt> isVisible) {
         return new Mark(student, labId, Optional.empty(), reached, submittedAt, daysLate, freeDays, false,
                 attempt.filter(isVisible),
-                new Basis(basis.standing().withOnly(isVisible), List.of(), basis.deadline(), false, true,
-                        basis.standing().attempts().stream().allMatch(isVisible) ? basis.choice() : List.of()));
+                new Basis(basis.standing().withOnly(isVisible), List.of(), basis.deadline(), false, Optional.of(hold),
+                        basis.standing().attempts().stream().allMatch(isVisible) ? basis.choice() : List.of(),
+                        List.of()));
+    }
+
+    Mark withComments(List<LineComment> comments) {
+        return new Mark(student, labId, points, reached, submittedAt, daysLate, freeDays, isExcused, attempt,
+                new Basis(basis.standing(), basis.steps(), basis.deadline(), basis.hasTooLateWork(), basis.hold(),
+                        basis.choice(), comments));
+    }
+
+    /** The same grade for a student who may not yet learn anything about its attempts. */
+    public Mark concealed() {
+        return withheld(Hold.DAILY_LIMIT, _ -> false);
     }
 
     /** The steps of its calculation, in order. */
@@ -106,16 +143,19 @@ public record Mark(
         return attempt.map(Attempt::effectiveCorrections).orElse(List.of());
     }
 
-    /** Sentences for the student about how the points came about; empty if they are what the tests have given. */
+    /**
+     * Sentences for the student about how the points came about; empty if they are what the tests have given. Markers'
+     * comments keep their line breaks.
+     */
     public String remark() {
         if (isExcused) {
             return "Excused.";
         }
         if (points.isEmpty() && (isWaiting() || basis.isWithheld())) {
-            return isWaiting() ? "Not graded yet." : "Withheld until the instructor has checked it.";
+            return (isWaiting() ? Hold.GRADING : basis.hold().orElseThrow()).remark;
         }
         String text = steps().stream().map(Step::remark).filter(one -> !one.isEmpty()).collect(Collectors.joining(" "));
-        return text.isEmpty() && points.isEmpty() ? "No submission." : Wording.oneLine(text);
+        return text.isEmpty() && points.isEmpty() ? "No submission." : PrintableText.prose(text);
     }
 
     /** Whether what was handed in came so late that it does not count. */

@@ -18,9 +18,24 @@ import java.util.stream.Collectors;
  * @param doubts at least one
  * @param outcomes the grades that differ under them, by lab and in hundredths of a point; never empty
  */
-record OpenDoubt(DoubtReason reason, Mark mark, List<Doubt> doubts, Map<String, SortedSet<Integer>> outcomes) {
+public record OpenDoubt(DoubtReason reason, Mark mark, List<Doubt> doubts, Map<String, SortedSet<Integer>> outcomes) {
     Evidence evidence() {
         return doubts.getFirst().evidence();
+    }
+
+    /** The name under which acceptances store its cause. */
+    public String cause() {
+        return evidence().cause().orElse(reason.name());
+    }
+
+    /** The {@linkplain Problem.Case#evidence evidence} of its case. */
+    public String digest() {
+        return Problems.digest(this);
+    }
+
+    /** Whether all its scores are only upper bounds. */
+    public boolean isAssumed() {
+        return doubts.stream().allMatch(Doubt::isAssumed);
     }
 
     Set<String> labs() {
@@ -28,7 +43,7 @@ record OpenDoubt(DoubtReason reason, Mark mark, List<Doubt> doubts, Map<String, 
     }
 
     /** The attempt that its first doubt is about; empty if there is none. */
-    Optional<Attempt> subject() {
+    public Optional<Attempt> subject() {
         return doubts.getFirst().alternative().subject();
     }
 

@@ -46,7 +46,8 @@ public final class OpenDoubts {
                                             one.mark(),
                                             attempt,
                                             new ArrayList<>(),
-                                            UntestedDoubts.untriedCopies(attempt)))
+                                            UntestedDoubts.untriedCopies(attempt),
+                                            Overlay.of(ledger, one.mark(), attempt)))
                             .reasons()
                             .addAll(one.details());
                 });

@@ -128,12 +128,15 @@ record PeopleChecks(Ledger ledger, Problems problems) {
                             .owner(one.stored().account())
                             .ifPresent(owner -> latest.putLast(owner.id(), one)));
             Set<String> digests = new HashSet<>();
-            List<Attempt> versions = latest.values().stream()
+            List<Attempt> distinct = latest.values().stream()
                     .filter(one -> digests.add(one.digest()))
                     .toList();
-            if (versions.size() > 1) {
-                submitters.put(team, versions.size());
+            if (distinct.size() > 1) {
+                submitters.put(team, distinct.size());
             }
+            // Members upload drafts to the server to see their results, so those scores go up and down in any team.
+            List<Attempt> versions =
+                    distinct.stream().filter(one -> !one.isServerUpload()).toList();
             if (versions.stream().map(Attempt::points).distinct().count() > 1) {
                 unequal.add(team);
             }
@@ -154,7 +157,12 @@ record PeopleChecks(Ledger ledger, Problems problems) {
                     || count > MAX_PLAUSIBLE_SUBMITTERS
                     || (count >= MIN_INDEPENDENT_SUBMITTERS && erratic.contains(team))) {
                 List<String> ids = groups.get(team).stream().map(Person::id).toList();
-                problems.add(ProblemType.IMPLAUSIBLE_TEAM, labId, ids, team + " " + ids, Evidence.of(team, ids));
+                problems.add(
+                        ProblemType.DOUBTFUL_GROUP,
+                        labId,
+                        ids,
+                        team + " " + ids + " (each has submitted different work)",
+                        Evidence.of(team, ids).causedBy("IMPLAUSIBLE_TEAM"));
             } else if (unequal.contains(team)) {
                 problems.note(ProblemType.SEVERAL_SUBMITTERS, labId, team);
             }
@@ -195,11 +203,11 @@ record PeopleChecks(Ledger ledger, Problems problems) {
                                         .filter(_ -> hasUploaded)
                                         .flatMap(team -> groups.getOrDefault(team, List.of()).stream()))
                         .forEach(member -> problems.add(
-                                ProblemType.TWO_GROUPS,
+                                ProblemType.UNCLEAR_GROUP,
                                 labId,
                                 member.id(),
                                 text,
-                                Evidence.groups(person, current, last.team())));
+                                Evidence.groups(person, current, last.team()).causedBy("TWO_GROUPS")));
             }
             if (!last.team().isEmpty()
                     && current.stream().allMatch(row -> row.run().is(Source.Role.COMMAND))
@@ -210,11 +218,11 @@ record PeopleChecks(Ledger ledger, Problems problems) {
                                                     .name()
                                                     .equals(last.run().source().name())))) {
                 problems.add(
-                        ProblemType.LEFTOVER_MEMBER,
+                        ProblemType.UNCLEAR_GROUP,
                         labId,
                         person.student(),
-                        last.team() + " in " + last.place(),
-                        Released.MEMBER.of(last.team(), last.place().file()));
+                        last.team() + " in " + last.place() + ", which still counts although the groups file lacks it",
+                        Released.MEMBER.of(last.team(), last.place().file()).causedBy("LEFTOVER_MEMBER"));
             }
         }
         Map<String, Long> spellings =
@@ -222,7 +230,8 @@ record PeopleChecks(Ledger ledger, Problems problems) {
         groups.forEach((team, members) -> {
             if (members.size() > 1 && WORKS_ALONE.matcher(Names.letters(team)).matches()) {
                 List<String> ids = members.stream().map(Person::id).toList();
-                problems.add(ProblemType.DOUBTFUL_GROUP, labId, ids, team + " " + ids, Evidence.of(team, ids));
+                String detail = team + " " + ids + " (the name suggests that they work alone)";
+                problems.add(ProblemType.DOUBTFUL_GROUP, labId, ids, detail, Evidence.of(team, ids));
             }
             if (List.of("Default group", "Standard-Gruppe").contains(team)) {
                 members.stream()
@@ -242,15 +251,19 @@ record PeopleChecks(Ledger ledger, Problems problems) {
             if (runs.stream().noneMatch(run -> sources.stream().allMatch(own -> own.contains(run)))) {
                 String ids = members.stream().map(Person::id).collect(Collectors.joining(", "));
                 members.forEach(member -> problems.add(
-                        ProblemType.SPLIT_GROUP,
+                        ProblemType.UNCLEAR_GROUP,
                         labId,
                         member.id(),
-                        team + " [" + ids + "]",
-                        Released.MEMBERS.of(team, ids, "")));
+                        team + " [" + ids + "] (its members come from different files)",
+                        Released.MEMBERS.of(team, ids, "").causedBy("SPLIT_GROUP")));
             }
             if (spellings.get(folded(team)) > 1) {
                 members.forEach(member -> problems.add(
-                        ProblemType.SIMILAR_GROUPS, labId, member.student(), team, Released.STUDENT_VALUE.of(team)));
+                        ProblemType.UNCLEAR_GROUP,
+                        labId,
+                        member.student(),
+                        team + ", which differs from another group only in case or spacing",
+                        Released.STUDENT_VALUE.of(team).causedBy("SIMILAR_GROUPS")));
             }
         });
     }

@@ -5,25 +5,33 @@ import dev.assay.grader.input.intake.Wording;
 import dev.assay.grader.input.io.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All open cases of one type in one lab.
+ * All open cases of one type and cause in one lab.
  *
  * @param labId empty if it concerns every lab
  * @param students the ids of the students whom its cases name or could affect
- * @param isSpared whether it concerns only grades that version 0.11.0 released, which stay released until they change
+ * @param isSpared whether it concerns only {@linkplain SparedGrades grades that stay released} until they change
+ * @param awaitsStudents whether its students can still fix it themselves, because the assignment is open for them
  */
-public record Problem(ProblemReason type, String labId, List<Case> cases, Set<String> students, boolean isSpared) {
+public record Problem(
+        ProblemReason type,
+        String labId,
+        List<Case> cases,
+        Set<String> students,
+        boolean isSpared,
+        boolean awaitsStudents) {
     private static final int ID_DIGITS = 6;
     private static final Set<ProblemReason> LISTED_BY_LINE = Set.of(
             DoubtReason.NOT_TESTED,
             DoubtReason.DOUBTFUL_COPY,
             DoubtReason.FORBIDDEN_CALL,
+            DoubtReason.TRUSTED_METHOD,
             DoubtReason.LOWERED_SCORE,
             DoubtReason.LOWERED_GRADE);
 
@@ -38,7 +46,14 @@ public record Problem(ProblemReason type, String labId, List<Case> cases, Set<St
 
     /** The same problem with only some of its cases. */
     Problem with(List<Case> some, boolean areSpared) {
-        return new Problem(type, labId, some, students, areSpared);
+        return new Problem(type, labId, some, students, areSpared, awaitsStudents);
+    }
+
+    /** The same problem with only one student's cases; empty if none names them. */
+    public Optional<Problem> about(String studentId) {
+        List<Case> own =
+                cases.stream().filter(one -> one.studentId().equals(studentId)).toList();
+        return own.isEmpty() ? Optional.empty() : Optional.of(with(own, isSpared));
     }
 
     /** What {@code update --accept} takes. It changes with the cases, so nothing unseen is accepted. */
@@ -60,13 +75,22 @@ public record Problem(ProblemReason type, String labId, List<Case> cases, Set<St
         return type.kind() != ProblemReason.Kind.NOTE && !isSpared;
     }
 
-    /** The decision that accepts these cases. */
-    public Decision acceptance() {
-        return new Decision.Accept(
-                "%s (%s%s)".formatted(id(), prefix(), type.text().replaceFirst(";.*", "")), evidence());
+    /** Whether it withholds grades until staff act. Work in progress, by students or markers, withholds without that. */
+    public boolean needsStaff() {
+        return isBlocking() && !isInProgress();
     }
 
-    /** The kind and id, the lab, the doubt with its remedy, and the cases. */
+    /** Whether it ends in the ordinary course of work, when students submit again or markers finish. */
+    public boolean isInProgress() {
+        return awaitsStudents || type.isProgress();
+    }
+
+    /** The decision that accepts these cases. */
+    public Decision acceptance() {
+        return new Decision.Accept("%s (%s%s)".formatted(id(), prefix(), type.message()), evidence());
+    }
+
+    /** The id, the lab, the doubt with its remedy, and the cases. */
     public String describe() {
         return describe(_ -> true);
     }
@@ -103,8 +127,7 @@ public record Problem(ProblemReason type, String labId, List<Case> cases, Set<St
 
     /** The lab, the doubt and the number of cases, without the remedy. */
     public String summary() {
-        return "%s%s (%s)"
-                .formatted(prefix(), type.text().replaceFirst(";.*", ""), Wording.count(cases.size(), "case"));
+        return "%s%s (%s)".formatted(prefix(), type.message(), Wording.count(cases.size(), "case"));
     }
 
     /** Whether it says that something has changed since the grades were computed. */
@@ -120,13 +143,32 @@ public record Problem(ProblemReason type, String labId, List<Case> cases, Set<St
                 .filter(text -> !text.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return Wording.oneLine((isBlocking() || type.isAcceptable()
-                        ? "[%s %s] ".formatted(type.kind().name().toLowerCase(Locale.ROOT), id())
-                        : "")
+        return Wording.oneLine(label()
                 + prefix()
                 + (isSpared ? "released before the upgrade, and not withheld: " : "")
-                + type.text()
+                + (awaitsStudents ? "students can still fix this: " + type.message() : type.text())
                 + (all.isEmpty() ? "" : ": " + all));
+    }
+
+    /** A reminder of a problem that has been shown in full: its id, its message and whom it names. */
+    public String reminder() {
+        List<String> names = cases.stream()
+                .map(Case::studentId)
+                .filter(id -> !id.isEmpty())
+                .distinct()
+                .toList();
+        return Wording.oneLine(label() + prefix() + type.message() + (names.isEmpty() ? "" : ": " + listed(names)));
+    }
+
+    /** The ids of at least one student, or their number if there are too many to list. */
+    public static String listed(List<String> studentIds) {
+        return studentIds.size() > Term.MAX_LISTED
+                ? Wording.count(studentIds.size(), "student")
+                : String.join(", ", studentIds);
+    }
+
+    private String label() {
+        return needsStaff() || type.isAcceptable() ? "[id %s] ".formatted(id()) : "";
     }
 
     private String prefix() {

@@ -24,14 +24,26 @@ public sealed interface ProblemReason permits DoubtReason, ProblemType {
     /** Part of stored acceptances. */
     String name();
 
-    /** The word in front of a problem's id. */
     Kind kind();
 
     /** The message and, after a semicolon, the remedy. */
     String text();
 
+    /** The message without the remedy. */
+    default String message() {
+        return text().split("; ", 2)[0];
+    }
+
     /** Whether staff can accept it. */
     boolean isAcceptable();
+
+    /** Whether it is about a student's own work, so that submitting again can fix it. Each case names the student. */
+    boolean isUpToStudent();
+
+    /** Whether it only says that ordinary grading or marking is not finished, so that nobody has to decide anything. */
+    default boolean isProgress() {
+        return false;
+    }
 
     /** False for a note that only says that a rule of the course was applied. */
     default boolean needsAttention() {

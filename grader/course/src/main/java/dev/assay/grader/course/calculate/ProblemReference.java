@@ -1,7 +1,7 @@
 package dev.assay.grader.course.calculate;
 
 import java.util.Comparator;
-import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Writes docs/reference/problems.md, which has the same texts as {@code assay class status}. */
 public final class ProblemReference {
@@ -9,11 +9,13 @@ public final class ProblemReference {
             # Problems
             <!-- Generated from ProblemType and DoubtReason. To update: ./assay reference --problems > docs/reference/problems.md -->
 
-            `assay class status` prints a problem as `[KIND ID] LAB: MESSAGE; REMEDY: CASES`. To look one up, go to the
-            section for its kind, where the messages are in alphabetical order. A line without a kind is a [note](#note).
+            `assay class status` prints a problem as `[id ID] LAB: MESSAGE; REMEDY: CASES`. The tables list the messages in
+            alphabetical order. A message may have several causes, which its cases name. Each cause has its own id.
 
             After you apply a remedy, run `assay class update`. If the grades are right as they are, and the problem can
-            be accepted, run `assay class update --accept ID --reason TEXT` instead. An open problem withholds these grades:
+            be accepted, run `assay class update --accept ID --reason TEXT` instead. Some problems
+            [ask nothing of you](gradebook.md#open-assignments) while the assignment is open, because the student can
+            still fix them. An open problem withholds these grades:
 
             - **Grades that would differ:** Assay calculates the student's term under the alternative that the message suggests,
               and withholds each grade that comes out differently. The case shows the range. If no grade differs, there is no problem.
@@ -26,28 +28,38 @@ public final class ProblemReference {
             `reached`, which is not meant for upload. `class update` also prints remarks that are not on this page.
             """;
 
+    private static final String HEADER = """
+            | Message | Withholds | Reported | Can be accepted | Remedy |
+            |---|---|---|---|---|
+            """;
+
     private ProblemReference() {}
 
-    /** The page as Markdown, with a section for each kind of problem. */
+    /** The page as Markdown, with one row for each of {@link ProblemReason#all}. */
     public static String markdown() {
-        StringBuilder page = new StringBuilder(INTRODUCTION);
-        for (ProblemReason.Kind kind : ProblemReason.Kind.values()) {
-            page.append(
-                    "\n## " + kind.name().charAt(0) + kind.name().substring(1).toLowerCase(Locale.ROOT));
-            page.append("\n\n| Message | Withholds | Can be accepted | Remedy |\n|---|---|---|---|\n");
-            ProblemReason.all().stream()
-                    .filter(type -> type.kind() == kind)
-                    .sorted(Comparator.comparing(ProblemReason::text, String.CASE_INSENSITIVE_ORDER))
-                    .forEach(type -> page.append(row(type)));
-        }
-        return page.toString();
+        return INTRODUCTION + table("Problems and doubts", false) + table("Notes", true);
+    }
+
+    private static String table(String title, boolean ofNotes) {
+        return ProblemReason.all().stream()
+                .filter(type -> (type.kind() == ProblemReason.Kind.NOTE) == ofNotes)
+                .sorted(Comparator.comparing(ProblemReason::text, String.CASE_INSENSITIVE_ORDER))
+                .map(ProblemReference::row)
+                .collect(Collectors.joining("", "\n## " + title + "\n\n" + HEADER, ""));
     }
 
     private static String row(ProblemReason type) {
         String[] parts = type.text().split("; ", 2);
         String remedy = parts.length > 1 ? parts[1] : "(for your information)";
-        return "| %s | %s | %s | %s |\n"
-                .formatted(parts[0], withheld(type), type.isAcceptable() ? "yes" : "no", remedy);
+        return "| %s | %s | %s | %s | %s |\n"
+                .formatted(parts[0], withheld(type), reported(type), type.isAcceptable() ? "yes" : "no", remedy);
+    }
+
+    private static String reported(ProblemReason type) {
+        if (type.isProgress()) {
+            return "as progress";
+        }
+        return type.isUpToStudent() ? "after the deadline" : "at once";
     }
 
     private static String withheld(ProblemReason reason) {

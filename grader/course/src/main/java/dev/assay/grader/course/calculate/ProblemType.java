@@ -1,32 +1,28 @@
 package dev.assay.grader.course.calculate;
 
-import dev.assay.grader.course.model.PlatformStatus;
-
 /**
  * The notes, and the problems for which no other grade can be calculated; see {@link DoubtReason} for the rest. The
  * names are part of stored acceptances, and the texts are not.
  */
 public enum ProblemType implements ProblemReason {
-    UNGRADED(
+    UNGRADED(Kind.INCOMPLETE, Reach.ATTEMPTS, "not graded yet; run `assay class update` again"),
+    UPLOAD_WAITING(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
-            "not graded yet; run `assay class update` again, or `assay class grade` if the course file lists no submissions"),
+            "an upload is waiting to be graded; the course's server or `assay class update` does that"),
     UPLOAD_MISSING(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
-            "the submitted files do not exist or could not be read; fix the path, or delete the roster's" + " row"),
+            "the submitted files do not exist or could not be read; fix the path, or delete the submission list's"
+                    + " row"),
     DOUBTFUL_ROW(
             Kind.INCOMPLETE,
             Reach.OWNER,
-            "an entry of a download, roster, groups file or class list is unusable or unclear; fix it, and run `assay class update`"),
+            "an entry of a download, submission list, groups file or class list is unusable or unclear; fix it, and run `assay class update`"),
     INVALID_POINTS(
             Kind.INCOMPLETE,
             Reach.POINTS,
-            "a rubric row cannot be read; fix it, or declare the lab's items if the column holds no points"),
-    UNFINISHED_RUN(
-            Kind.INCOMPLETE,
-            Reach.LAB_ATTEMPTS,
-            "the last grading run did not finish, so newer submissions may be missing; run it again"),
+            "a rubric row cannot be read; fix it, or declare the item as ignored if the column holds no points"),
     UNREAD_SUBMISSIONS(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
@@ -34,7 +30,7 @@ public enum ProblemType implements ProblemReason {
     UNLISTED_REPOSITORIES(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
-            "GitHub did not list all repositories, so pushes may be missing; run `assay class update --github` again"),
+            "a reading did not finish, so submissions may be missing; run `assay class update` again, with --github for pushes"),
     UNREAD_REPAIR(
             Kind.STALE,
             Reach.ATTEMPTS,
@@ -47,13 +43,8 @@ public enum ProblemType implements ProblemReason {
     UNREAD_PUSHES(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
-            "a push has not been read; run `assay class update --github` again, undo a rename, or accept the problem if the commit or"
-                    + " its repository was deleted or no longer belongs to the lab"),
-    MISSING_REPOSITORY(
-            Kind.STALE,
-            Reach.ATTEMPTS,
-            "GitHub no longer lists the student's repository, so pushes may be missing; give the token access to all"
-                    + " repositories, or accept the problem if it was deleted or transferred"),
+            "a repository or push has not been read; give the token access to all repositories, undo a rename, and run"
+                    + " `assay class update --github` again, or accept the problem if the work was deleted or moved"),
     RENAMED_REPOSITORY(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
@@ -67,10 +58,6 @@ public enum ProblemType implements ProblemReason {
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
             "the lab, the overrides or the course key have changed since grading; regrade with `assay class update --regrade` or `assay class regrade --lab LAB`"),
-    MIXED_VERSIONS(
-            Kind.STALE,
-            Reach.LAB_ATTEMPTS,
-            "submissions were graded with different versions or settings of the lab; run `assay class regrade --lab LAB`"),
     CHANGED_LAB(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
@@ -79,41 +66,28 @@ public enum ProblemType implements ProblemReason {
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
             "an older copy of a file has replaced a newer one; restore the newer file, or its entries"),
-    OTHER_TIME_ZONE(
-            Kind.STALE,
-            Reach.ATTEMPTS,
-            "submission times were read in another time zone than the course's; grade that file again, or"
-                    + " use `assay class retime`"),
-    WORKSHEET_MISMATCH(
-            Kind.STALE, Reach.ATTEMPTS, "the worksheet and the download are from different times; download both again"),
-    NOT_IN_DOWNLOAD(Kind.INCOMPLETE, Reach.ATTEMPTS, PlatformStatus.ABSENT.forInstructor()),
-    NO_RUBRIC_POINTS(
+    WORKSHEET_MISMATCH(Kind.STALE, Reach.ATTEMPTS, "the worksheet and the download do not match; download both again"),
+    UNMARKED(
             Kind.INCOMPLETE,
             Reach.POINTS,
-            "testPoints leaves room for manual points, but there are none; add rubric rows, or set"
-                    + " maxPoints to what the lab is worth"),
+            "waiting for marks; a grade is released once it has points, even if 0, for each item that is not optional"),
+    CHANGED_WORK(
+            Kind.INCOMPLETE,
+            Reach.POINTS,
+            "other work counts than was marked; a marker must look at the difference on the course's server, and confirm the marks"),
+    UNPUBLISHED(
+            Kind.INCOMPLETE,
+            Reach.POINTS,
+            "marks from the browser are not published; run `assay class publish-marks --lab LAB` when students may see them"),
     ONLY_MANUAL_POINTS(
             Kind.INCOMPLETE,
             Reach.POINTS,
             "no submission counts in this lab, so these grades are only manual points; add the submissions, or undo their withdrawal"),
-    EMPTY_RUBRIC_CELL(
-            Kind.INCOMPLETE, Reach.POINTS, "a rubric item has no points; enter the points, even if they are 0"),
-    ITEM_MISSING(
-            Kind.INCOMPLETE,
-            Reach.POINTS,
-            "no row for a rubric item; add one, or declare the item as optional in the lab's items"),
-    UNDECLARED_RUBRIC(
-            Kind.INCOMPLETE,
-            Reach.POINTS,
-            "this course requires a declared rubric; check each proposed item and its maximum, and paste the proposal into the lab's entry in the course file, replacing any items that it has"),
-    ITEM_SPELLED_TWICE(
-            Kind.CONFLICTING,
-            Reach.POINTS,
-            "a rubric item seems to count twice, under two spellings; use one spelling and keep one value, or accept the problem if the items differ"),
     DOUBTFUL_ITEM(
             Kind.CONFLICTING,
             Reach.POINTS,
-            "it is unclear how a rubric item counts; declare it in the lab's items, as {\"max\": 5}, {\"max\": 5, \"deduction\": true} or {\"ignore\": true}"),
+            "the lab's items do not say how all of the rubric counts; correct the rubric, or check each proposed item and"
+                    + " its maximum, and paste the proposal into the lab's entry in the course file, replacing any items that it has"),
     OUT_OF_RANGE(
             Kind.IMPLAUSIBLE,
             Reach.POINTS,
@@ -126,14 +100,11 @@ public enum ProblemType implements ProblemReason {
             Kind.STALE,
             Reach.POINTS,
             "maxPoints has changed since a grade was set; add \"outOf\" with the maximum that its points refer to"),
-    IMPLAUSIBLE_TEAM(
-            Kind.IMPLAUSIBLE,
-            Reach.ATTEMPTS,
-            "the members of a group have each submitted different work, but would share one score; if it is a team, accept the problem, and if it is a section, remove \"groups\" from the course file or the column group from the roster"),
     DOUBTFUL_GROUP(
             Kind.IMPLAUSIBLE,
             Reach.ATTEMPTS,
-            "a group's name suggests that its members work alone, but they would share one score; write \"none\" as their group, or accept the problem if they are a team"),
+            "a group may not be a team, but its members would share one score; if they work alone, write \"none\""
+                    + " as their group or remove the groups, or else accept the problem"),
     UNLISTED(
             Kind.CONFLICTING,
             Reach.OWNER,
@@ -149,16 +120,11 @@ public enum ProblemType implements ProblemReason {
             Reach.ATTEMPTS,
             "an account in the course file belongs to another student, or was separated; fix accounts, or"
                     + " use `assay class separate` or `assay class undo`"),
-    TWO_GROUPS(Kind.CONFLICTING, Reach.ATTEMPTS, "a student is in several groups; keep one row"),
-    SPLIT_GROUP(
+    UNCLEAR_GROUP(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
-            "a group's members come from different files or imports; rename one group, or list all"
-                    + " members in one file"),
-    SIMILAR_GROUPS(
-            Kind.CONFLICTING,
-            Reach.ATTEMPTS,
-            "the names of two groups differ only in case or spacing; use one spelling, or rename one" + " group"),
+            "it is unclear who is in which group; list each student once, and each group in one file under one"
+                    + " spelling"),
     GROUP_OR_STUDENT(
             Kind.CONFLICTING,
             Reach.POINTS,
@@ -178,9 +144,13 @@ public enum ProblemType implements ProblemReason {
     OVERWRITTEN_ATTEMPT(
             Kind.IMPLAUSIBLE,
             Reach.ATTEMPTS,
-            "a later upload has overwritten an earlier attempt and got its time; give each attempt its own path, or"
-                    + " delete the earlier row to discard that attempt and its score"),
-    DISTANT_TIME(Kind.IMPLAUSIBLE, Reach.ATTEMPTS, "submitted more than half a year from the deadline; check the year"),
+            "a stored attempt is no longer in the submission list as it was read; give each attempt its own row and path,"
+                    + " or delete its row and use `assay class withdraw`"),
+    DISTANT_TIME(
+            Kind.IMPLAUSIBLE,
+            Reach.ATTEMPTS,
+            "a submission time may be wrong; correct its file and list it under the lab's submissions, or use"
+                    + " `assay class retime`"),
     NOTHING_GRADABLE(
             Kind.IMPLAUSIBLE,
             Reach.LAB_ATTEMPTS,
@@ -190,16 +160,6 @@ public enum ProblemType implements ProblemReason {
             Kind.INEFFECTIVE,
             Reach.POINTS,
             "imported points still count, but are not in the rubric file; add a row with the same points, or use `assay class undo`"),
-    LEFTOVER_ATTEMPT(
-            Kind.INEFFECTIVE,
-            Reach.ATTEMPTS,
-            "the attempt that counts is from an earlier import, and is not in the roster; add its row, or"
-                    + " use `assay class withdraw`"),
-    LEFTOVER_MEMBER(
-            Kind.INEFFECTIVE,
-            Reach.ATTEMPTS,
-            "a membership from an earlier import still counts, but is not in the groups file; add a row"
-                    + " with the right group or an empty one"),
     UNKNOWN_RECIPIENT(
             Kind.INEFFECTIVE,
             Reach.POINTS,
@@ -245,24 +205,16 @@ public enum ProblemType implements ProblemReason {
     SKIPPED_ENTRY(
             "a skipped entry may be a student's work, so nobody gets 0 for missing work; put the work into a folder named after"
                     + " the student, or if it is nobody's, run `assay class update --accept ID --reason Checked` with this id"),
-    ASSUMED_RUBRIC(
-            "the rubric is not declared, so Assay assumes this formula; check the proposed items, and paste them into the lab in the course file"),
     CHANGED_HINTS("hints have changed since grading; `assay class update --regrade` puts them into the feedback"),
-    UNTOUCHED_TEMPLATE("no submission, because the repository still has the template's sources"),
     STAFF_PUSH("a push by staff after the deadline does not count"),
     UNKNOWN_PUSHER("the counted attempt is late, and another account pushed it; if that is a member of staff, add it to"
             + " staff in the lab's github block"),
     DROPPED_BUT_LISTED(
             "dropped, but on a newer class list; if they have enrolled again, remove dropped from the course file, or undo the drop"),
     SEVERAL_SUBMITTERS(
-            "members of a group have submitted work with different scores, and share one score; if it is a section, remove \"groups\" from the course file or the column group from the roster"),
-    SIMILAR_ITEMS("two rubric items with similar names both count; check the spelling"),
-    IGNORED_COLUMNS("rubric columns with numbers do not count; if one holds points, declare it in the lab's items"),
+            "members of a group have submitted work with different scores, and share one score; if it is a section, remove \"groups\" from the course file or the column group from the submission list"),
     LAB_NOT_FOUND("the lab's folder is gone, so Assay cannot tell whether it has changed; set ASSAY_LABS to its pack"),
-    CONSTANT_ITEM("a rubric item gives everyone the same points; delete it if it is only a maximum"),
     POINTS_WITHOUT_WORK("manual points, but no submission"),
-    ERASED_UPLOADER(
-            "has the upload of an erased teammate, whatever the groups say now; `assay class withdraw` removes it"),
     DEFAULT_GROUP("in Moodle's default group, where all students without a group share one submission"),
     WEAK_MATCH("counted as one student; confirm the match with `assay class link`, or undo it with `assay"
             + " class separate`"),
@@ -270,19 +222,14 @@ public enum ProblemType implements ProblemReason {
     LEFT_CLASS_LIST(
             "no longer on the class list, but still graded; set dropped in the course file if they have" + " left"),
     EARLIER_DOWNLOAD("the attempt that counts is no longer in its file; `assay class withdraw` removes it"),
-    USUAL_ITEM_MISSING("no row for a rubric item that other students have; add one if it was forgotten"),
-    DRAFT(PlatformStatus.DRAFT.forInstructor()),
-    REOPENED(PlatformStatus.REOPENED.forInstructor()),
+    NOT_SUBMITTED("the work is not in Moodle's download, because it is not submitted; to grade it, use an earlier"
+            + " download or a submission list"),
     LATER_DEADLINE("a later deadline from Moodle applies"),
     ASSUMED_TIME_ZONE("Moodle's timestamps are assumed to be in the deadline's time zone; if they are not, set"
-            + " timeZone or --time-zone and grade again"),
+            + " timeZone in the course file"),
     NO_DEADLINE("there is a late penalty, but this lab has no deadline"),
     NOT_WRITTEN("an assigned class was not submitted"),
-    EDITED_RESOURCES(
-            "grading uses the course's copy of src/main/resources, and ignores these files, which differ from it or are not in it"),
-    UNTOUCHED_STARTER("the upload is the unchanged starter code"),
-    PARTIAL_RESUBMISSION(
-            "a resubmission lacks a class that the previous attempt had, and was graded without that work"),
+    UNTOUCHED_STARTER("the work is the unchanged starter code"),
     BROKEN_COPY("a spare copy of the work does not compile, and was ignored"),
     ATTEMPT_AFTER_REPAIR("submitted again since a repair, which applies only to the earlier attempt"),
     UNGRADABLE("cannot be graded"),
@@ -328,13 +275,17 @@ public enum ProblemType implements ProblemReason {
     public boolean isAcceptable() {
         return switch (this) {
             case UNGRADED,
+                    UPLOAD_WAITING,
                     UPLOAD_MISSING,
                     INVALID_POINTS,
                     UNREAD_SUBMISSIONS,
                     UNREAD_GROUPS,
                     UNREAD_RUBRIC,
                     UNREAD_REPAIR,
-                    UNDECLARED_RUBRIC,
+                    DOUBTFUL_ITEM,
+                    UNMARKED,
+                    CHANGED_WORK,
+                    UNPUBLISHED,
                     UNKNOWN_CAP,
                     WITHHELD_BY_STAFF,
                     OTHER_SETTINGS -> false;
@@ -343,17 +294,27 @@ public enum ProblemType implements ProblemReason {
         };
     }
 
+    @Override
+    public boolean isProgress() {
+        return awaitsMarkers() || this == UPLOAD_WAITING;
+    }
+
+    boolean awaitsMarkers() {
+        return this == UNMARKED || this == CHANGED_WORK || this == UNPUBLISHED;
+    }
+
+    @Override
+    public boolean isUpToStudent() {
+        return switch (this) {
+            case NOT_SUBMITTED, NOT_WRITTEN, UNTOUCHED_STARTER, BROKEN_COPY, UNGRADABLE -> true;
+            default -> false;
+        };
+    }
+
     /** Whether another person's submission may count for the student, who then must not see it. */
     boolean doubtsOwnership() {
         return switch (this) {
-            case UNREAD_GROUPS,
-                    TWO_GROUPS,
-                    SPLIT_GROUP,
-                    SIMILAR_GROUPS,
-                    IMPLAUSIBLE_TEAM,
-                    DOUBTFUL_GROUP,
-                    LEFTOVER_MEMBER,
-                    OLD_COPY -> true;
+            case UNREAD_GROUPS, UNCLEAR_GROUP, DOUBTFUL_GROUP, OLD_COPY -> true;
             default -> false;
         };
     }

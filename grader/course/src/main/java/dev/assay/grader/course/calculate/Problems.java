@@ -9,7 +9,6 @@ import dev.assay.grader.input.io.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Collects the cases that the instructor has not accepted. */
 final class Problems {
@@ -25,9 +27,12 @@ final class Problems {
 
     private final Set<String> accepted = new HashSet<>();
     private static final Comparator<ProblemReason> ORDER = Comparator.comparingInt(ProblemReason.all()::indexOf);
-    private final Map<String, Map<ProblemReason, Found>> cases = new TreeMap<>();
+    private final Map<Key, Found> cases = new TreeMap<>(
+            Comparator.comparing(Key::labId).thenComparing(Key::type, ORDER).thenComparing(Key::cause));
 
     private final Map<String, String> renames;
+
+    private record Key(String labId, ProblemReason type, String cause) {}
 
     private record Found(Set<Problem.Case> cases, Set<String> students) {}
 
@@ -74,8 +79,8 @@ final class Problems {
             String description,
             Evidence evidence) {
         if (!isAccepted(type, labId, studentId, evidence)) {
-            String digest = digest(type, labId, studentId, evidence.text());
-            add(type, labId, new Problem.Case(studentId, description, digest, Set.of()), affected);
+            String digest = digest(cause(type, evidence), labId, studentId, evidence.text());
+            add(type, labId, evidence, new Problem.Case(studentId, description, digest, Set.of()), affected);
         }
     }
 
@@ -83,12 +88,12 @@ final class Problems {
     void add(OpenDoubt doubt, String description) {
         String studentId = doubt.mark().student().id();
         Problem.Case one = new Problem.Case(studentId, description, digest(doubt), doubt.labs());
-        add(doubt.reason(), doubt.mark().labId(), one, List.of(studentId));
+        add(doubt.reason(), doubt.mark().labId(), doubt.evidence(), one, List.of(studentId));
     }
 
-    private void add(ProblemReason type, String labId, Problem.Case one, List<String> affected) {
-        Found found = cases.computeIfAbsent(labId, _ -> new HashMap<>())
-                .computeIfAbsent(type, _ -> new Found(new LinkedHashSet<>(), new HashSet<>()));
+    private void add(ProblemReason type, String labId, Evidence evidence, Problem.Case one, List<String> affected) {
+        Key key = new Key(labId, type, cause(type, evidence));
+        Found found = cases.computeIfAbsent(key, _ -> new Found(new LinkedHashSet<>(), new HashSet<>()));
         found.cases().add(one);
         found.students().addAll(affected);
     }
@@ -102,7 +107,7 @@ final class Problems {
     /** Whether the instructor has accepted a problem that is about this attempt, or about its push among these. */
     boolean isAnyAccepted(String labId, Attempt attempt, List<Push> pushes) {
         return !accepted.isEmpty()
-                && Evidence.about(labId, attempt, pushes).entrySet().stream()
+                && Evidence.about(labId, attempt, pushes).stream()
                         .anyMatch(one -> isAccepted(
                                 one.getKey(), labId, attempt.student().id(), one.getValue()));
     }
@@ -128,7 +133,7 @@ final class Problems {
             texts.add(evidence.text().replaceAll("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w./-])", former));
         });
         return names.stream()
-                .flatMap(name -> texts.stream().map(text -> digest(type, name, studentId, text)))
+                .flatMap(name -> texts.stream().map(text -> digest(cause(type, evidence), name, studentId, text)))
                 .filter(accepted::contains)
                 .findFirst();
     }
@@ -137,24 +142,41 @@ final class Problems {
     static String digest(OpenDoubt doubt) {
         Mark mark = doubt.mark();
         return digest(
-                doubt.reason(),
+                cause(doubt.reason(), doubt.evidence()),
                 mark.labId(),
                 mark.student().id(),
                 doubt.evidence().text());
     }
 
-    private static String digest(ProblemReason type, String labId, String studentId, String evidence) {
-        return Sha256.hex(String.join("\n", type.name(), labId, studentId, evidence)
-                        .getBytes(StandardCharsets.UTF_8))
+    private static String cause(ProblemReason type, Evidence evidence) {
+        return evidence.cause().orElse(type.name());
+    }
+
+    static String digest(String cause, String labId, String studentId, String evidence) {
+        return Sha256.hex(String.join("\n", cause, labId, studentId, evidence).getBytes(StandardCharsets.UTF_8))
                 .substring(0, EVIDENCE_DIGITS);
     }
 
-    /** By lab, and then by reason. */
-    List<Problem> all() {
+    /**
+     * By lab, and then by reason and cause. The cases that students can still fix are a problem apart from the others.
+     *
+     * @param isOpen whether an assignment is open for a student, by their ids
+     */
+    List<Problem> all(BiPredicate<String, String> isOpen) {
         List<Problem> all = new ArrayList<>();
-        cases.forEach((labId, byType) -> byType.forEach((type, found) ->
-                all.add(new Problem(type, labId, List.copyOf(found.cases()), found.students(), false))));
-        all.sort(Comparator.comparing(Problem::labId).thenComparing(Problem::type, ORDER));
+        cases.forEach((key, found) -> {
+            Predicate<String> canFix = student -> key.type().isUpToStudent() && isOpen.test(key.labId(), student);
+            Map<Boolean, List<Problem.Case>> parts =
+                    found.cases().stream().collect(Collectors.partitioningBy(one -> canFix.test(one.studentId())));
+            Map<Boolean, Set<String>> students =
+                    found.students().stream().collect(Collectors.partitioningBy(canFix, Collectors.toSet()));
+            for (boolean awaits : List.of(false, true)) {
+                if (!parts.get(awaits).isEmpty()) {
+                    all.add(new Problem(
+                            key.type(), key.labId(), parts.get(awaits), students.get(awaits), false, awaits));
+                }
+            }
+        });
         return all;
     }
 }

@@ -66,7 +66,8 @@ final class PushChecks {
                 add(ProblemType.UNREAD_PUSHES, mark, one.failure(), Released.STUDENT_VALUE.of(one.failure()));
             }
             if (one.isMissing()) {
-                add(ProblemType.MISSING_REPOSITORY, mark, "", Evidence.of(one.id(), one.readVersion()));
+                Evidence evidence = Evidence.of(one.id(), one.readVersion()).causedBy("MISSING_REPOSITORY");
+                add(ProblemType.UNREAD_PUSHES, mark, "GitHub no longer lists the repository", evidence);
             }
         });
         mark.attempt()
@@ -81,7 +82,7 @@ final class PushChecks {
         if (PushDoubts.unsettledByStaff(grade).contains(last.push())) {
             addAboutPusher(ProblemType.STAFF_PUSH, grade, last.push());
         } else if (last.kind() == PushHistory.Kind.TEMPLATE && grade.attempts().isEmpty() && !mark.isWaiting()) {
-            problems.add(ProblemType.UNTOUCHED_TEMPLATE, labId, mark.student());
+            add(ProblemType.UNTOUCHED_STARTER, mark, "so the repository counts as no submission", Evidence.of());
         }
     }
 

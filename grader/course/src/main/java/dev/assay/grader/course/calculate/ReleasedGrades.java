@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * costs 10 more. The present work would earn 85 under the released rules, so 75 is a fall, and its case reads "75 now,
  * up to 85". Without the new deadline, 85 would be released at once. {@link ScoreDoubts} covers regrades.
  */
-final class ReleasedGrades {
+public final class ReleasedGrades {
     private static final String RULES = "released rules ";
     private static final int DIGEST_DIGITS = 16;
 
@@ -100,7 +100,11 @@ final class ReleasedGrades {
     }
 
     private static ReleasedRules rulesOf(Inquiry grade, Release.Basis basis) {
-        return ReleasedRules.parse(grade.ledger().setting("", basis.rules()).orElseThrow());
+        return ReleasedRules.parse(rulesText(grade, basis));
+    }
+
+    private static String rulesText(Inquiry grade, Release.Basis basis) {
+        return grade.ledger().setting("", basis.rules()).orElseThrow();
     }
 
     /**
@@ -178,9 +182,21 @@ final class ReleasedGrades {
                         !grade.ledger().releases(grade.labId(), account).isEmpty());
     }
 
-    /** The grade's last release, if that is from before the upgrade and the grade has not changed since. */
-    static Optional<Release> inherited(Inquiry grade) {
-        return last(grade).filter(one -> one.isInherited() && isSame(one, grade.mark()));
+    /** The grade's last release, unless its points have changed since. */
+    public static Optional<Release> unchanged(Inquiry grade) {
+        return last(grade).filter(one -> isSame(one, grade.mark()));
+    }
+
+    /** The row of the {@link #unchanged} release, or else a new row for the grade as it is. */
+    public static Release.Row currentRow(Inquiry grade) {
+        return unchanged(grade).stream()
+                .flatMap(release -> accounts(grade)
+                        .filter(account ->
+                                grade.ledger().releases(grade.labId(), account).contains(release))
+                        .map(account ->
+                                new Release.Row(grade.labId(), account, release, rulesText(grade, release.basis()))))
+                .findFirst()
+                .orElseGet(() -> newRow(grade, grade.person().key(), ""));
     }
 
     private static boolean isSame(Release release, Mark mark) {
@@ -192,7 +208,7 @@ final class ReleasedGrades {
     static Stream<Release.Row> rows(Inquiry grade) {
         Mark mark = grade.mark();
         if (accounts(grade).findAny().isEmpty()) {
-            return mark.points().stream().map(_ -> newRow(grade, grade.person().key(), "", false, Set.of()));
+            return mark.points().stream().map(_ -> newRow(grade, grade.person().key(), ""));
         }
         return accounts(grade).flatMap(account -> {
             Release latest = grade.ledger().releases(grade.labId(), account).getLast();
@@ -210,12 +226,11 @@ final class ReleasedGrades {
                                     mark.student().id(),
                                     evidence(then, mark)))
                     .orElse("");
-            return Stream.of(newRow(grade, account, acceptance, false, Set.of()));
+            return Stream.of(newRow(grade, account, acceptance));
         });
     }
 
-    static Release.Row newRow(
-            Inquiry grade, String account, String acceptance, boolean isInherited, Set<String> spared) {
+    private static Release.Row newRow(Inquiry grade, String account, String acceptance) {
         String rules = ReleasedRules.of(grade).json();
         Release release = new Release(
                 grade.ledger().releases(grade.labId(), account).size() + 1,
@@ -224,8 +239,8 @@ final class ReleasedGrades {
                 grade.mark().lab().maxPoints(),
                 basis(grade, rules),
                 acceptance,
-                isInherited,
-                spared);
+                0,
+                Set.of());
         return new Release.Row(grade.labId(), account, release, rules);
     }
 

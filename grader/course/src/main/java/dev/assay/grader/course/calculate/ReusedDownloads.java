@@ -35,7 +35,9 @@ record ReusedDownloads(Ledger ledger, List<String> labs, String labId) {
         // Checkpoints are meant to share repositories.
         marks.forEach(mark -> mark.attempt()
                 .filter(one ->
-                        !LabChecks.isCommit(one) && !one.provenance().run().is(Source.Role.PUSHES))
+                        !LabChecks.isCommit(one) && !one.provenance().run().onlyAdds())
+                // What an erased teammate has left is in no run that could be withdrawn.
+                .filter(one -> one.provenance().run().number() > 0 || !ledger.isUploadedTo(labId))
                 .ifPresent(one -> students.computeIfAbsent(one.provenance().run(), _ -> new ArrayList<>())
                         .add(mark.student().id())));
         students.forEach((run, affected) -> labs.stream()

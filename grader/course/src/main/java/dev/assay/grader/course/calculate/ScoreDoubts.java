@@ -10,6 +10,7 @@ import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.UnreadTests;
+import dev.assay.grader.course.model.Waiver;
 import dev.assay.grader.input.intake.PrintableText;
 import dev.assay.grader.input.intake.Wording;
 import dev.assay.grader.input.lab.RefusedClass;
@@ -21,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the doubts about scores that correct code can get: from limits, from the allow-list, and from a regrade. */
+/** Reads the doubts about scores that correct code can get: from limits, from protections, and from a regrade. */
 public final class ScoreDoubts {
     private static final int MAX_MESSAGE_CHARS = 200;
 
@@ -47,10 +48,20 @@ public final class ScoreDoubts {
                         .assumed());
     }
 
+    static Stream<Doubt> trustedMethod(Inquiry grade) {
+        return grade.attempts().stream()
+                .flatMap(one -> one.score().distrustedTests().stream()
+                        .limit(1)
+                        .map(test -> new Doubt(
+                                test.id() + test.message().map(": "::concat).orElse(""),
+                                Evidence.of(one.digest()),
+                                new Alternative.OtherScore(one, StoredScore::withTrust))));
+    }
+
     static Stream<Doubt> forbiddenCall(Inquiry grade) {
         return grade.attempts().stream()
                 .flatMap(one -> refused(grade.ledger(), grade.labId(), one)
-                        .filter(_ -> !predatesChecks(grade.ledger(), grade.labId(), one))
+                        .filter(_ -> !areChecksWaived(grade.ledger(), grade.labId(), one))
                         .map(score -> {
                             String classes = score.refusedClasses().stream()
                                     .map(RefusedClass::name)
@@ -88,17 +99,18 @@ public final class ScoreDoubts {
                 .orElse("see the student's report");
     }
 
-    /** Whether a version that did not withhold grades for forbidden calls has stored an attempt's graded sources. */
-    public static boolean predatesChecks(Ledger ledger, String labId, Attempt attempt) {
+    /** Whether forbidden calls and missing classes in an attempt's graded sources withhold no grade. */
+    public static boolean areChecksWaived(Ledger ledger, String labId, Attempt attempt) {
         if (attempt.repair().isPresent()) {
             return RepairHistory.of(ledger, labId, attempt)
                     .current()
-                    .filter(repair -> ledger.isAtMost(repair.number(), Setting.LAST_ACTION_OF_SCHEMA_10))
+                    .filter(repair -> ledger.isWaived(Waiver.CHECKS_OF_REPAIR, repair.number()))
                     .isPresent();
         }
         return ledger.submissions(labId).get(attempt.student().id()).stream()
                 .filter(one -> one.digest().equals(attempt.digest()))
-                .anyMatch(one -> ledger.isAtMost(one.provenance().firstRun().number(), Setting.LAST_RUN_OF_SCHEMA_10));
+                .anyMatch(one -> ledger.isWaived(
+                        Waiver.CHECKS_OF_SOURCES, one.provenance().firstRun().number()));
     }
 
     /** Work that was stored before the lab got its goals lacks the student's tests. */

@@ -30,7 +30,7 @@ final class Sections {
     /** See {@link Ledger#sectionHistory}. */
     final Map<Run, Map<String, Set<String>>> history;
 
-    /** Empty under a policy file, which replaces all deadlines of the course file. */
+    /** Empty if no course file has been recorded. */
     final Optional<CourseFile> course;
 
     /** The sections that have students now. */
@@ -45,7 +45,7 @@ final class Sections {
 
     Sections(Ledger ledger, Policy stated) {
         this.ledger = ledger;
-        course = ledger.course().filter(one -> one.policy().equals(stated));
+        course = ledger.course();
         history = ledger.sectionHistory();
         // A name in the course file may itself contain a separator.
         String known = Stream.concat(

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * @param whyNothing the remark if the student has no attempt; empty for the usual one
  * @param readUntil when the submissions that were read are from; empty if they cannot show that work is missing
  * @param accepted the attempts about which staff have accepted a problem
- * @param upgraded the attempts that were stored before schema 10
+ * @param firstOfEquals the attempts among which the first counts if their points are equal
  * @param lowered the scores that regrades have lowered, by the digest of their sources if staff have kept one
  */
 public record Standing(
@@ -39,7 +39,7 @@ public record Standing(
         Optional<String> whyNothing,
         Optional<Instant> readUntil,
         Set<Submission> accepted,
-        Set<Submission> upgraded,
+        Set<Submission> firstOfEquals,
         Map<String, List<StoredScore>> lowered) {
     /**
      * Points for one rubric item.
@@ -48,6 +48,24 @@ public record Standing(
      * @param reason the student reads it; may be empty
      */
     public record Item(String name, int points, String reason, String source) {}
+
+    /** The standing of a student about whom nothing is stored. */
+    public static Standing empty(CourseFile.LabSettings lab) {
+        return new Standing(
+                Optional.empty(),
+                false,
+                lab,
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Set.of(),
+                Set.of(),
+                Map.of());
+    }
 
     Standing withOnly(Predicate<Attempt> isKept) {
         return with(attempts.stream().filter(isKept).toList(), readUntil);
@@ -71,7 +89,7 @@ public record Standing(
                 whyNothing,
                 readUntil,
                 accepted,
-                upgraded,
+                firstOfEquals,
                 lowered);
     }
 
@@ -92,7 +110,7 @@ public record Standing(
                 whyNothing,
                 time,
                 accepted,
-                upgraded,
+                firstOfEquals,
                 lowered);
     }
 }

@@ -17,7 +17,7 @@ public record Step(String topic, String value, Optional<Integer> total, String s
     // Topics are stored with the reported grades, and GradeChanges looks these up there.
     public static final String ATTEMPT = "attempt";
     public static final String DEADLINE = "deadline";
-    static final String LATE = "late";
+    public static final String LATE = "late";
     public static final String SCORE = "score";
     public static final String SCALE = "tests are worth";
     public static final String CORRECTION = "correction";

@@ -1,11 +1,11 @@
 package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.FreeDays;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Student;
 import java.time.Instant;
 import java.time.ZonedDateTime;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -55,20 +55,14 @@ record StudentTerm(
 
     /** An unchanged lab keeps its actual grade, unless another number of free days is left for it. */
     private List<Mark> marks() {
-        if (actual.isEmpty()) {
-            return Calculation.marks(policy, "", standings.keySet(), List.of(student), (lab, _) -> standings.get(lab));
-        }
-        List<Mark> marks = new ArrayList<>();
-        int left = policy.freeDaysOf(student.id());
-        int actuallyLeft = left;
-        for (Mark mark : actual) {
-            String lab = mark.labId();
-            boolean isSame = left == actuallyLeft && mark.basis().standing().equals(standings.get(lab));
-            marks.add(isSame ? mark : new Calculation(policy, "", student, lab, standings.get(lab)).mark(left));
-            left -= marks.getLast().freeDays();
-            actuallyLeft -= mark.freeDays();
-        }
-        return marks;
+        FreeDays days = FreeDays.of(policy, student.id());
+        return days.spend(
+                standings.keySet(),
+                (lab, usable) -> actual.stream()
+                        .filter(mark -> mark.labId().equals(lab) && usable == days.usableIn(lab, actual))
+                        .filter(mark -> mark.basis().standing().equals(standings.get(lab)))
+                        .findFirst()
+                        .orElseGet(() -> new Calculation(policy, student, lab, standings.get(lab)).mark(usable)));
     }
 
     StudentTerm replacing(String labId, Attempt attempt, UnaryOperator<Attempt> change) {

@@ -7,6 +7,7 @@ import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.course.model.FreeDays;
 import dev.assay.grader.course.model.LoweredScore;
 import dev.assay.grader.course.model.Membership;
 import dev.assay.grader.course.model.PlatformStatus;
@@ -14,12 +15,16 @@ import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Release;
 import dev.assay.grader.course.model.ReportedGrade;
+import dev.assay.grader.course.model.Rubric;
+import dev.assay.grader.course.model.RubricItem;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.Waiver;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.input.intake.Wording;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,11 +52,13 @@ public final class Term {
     private final Sections sections;
     private final StudentRules rules;
     private final Withholding withholding;
-    private final InheritedGrades inherited;
     private final List<OpenDoubt> doubts = new ArrayList<>();
     private final Map<ReportedGrade.Key, Inquiry> inquiries = new LinkedHashMap<>();
     private final Map<String, List<Mark>> byLab = new LinkedHashMap<>();
     private final Map<String, List<Mark>> byStudent = new LinkedHashMap<>();
+    private final Map<String, List<Unmarked>> unmarked = new HashMap<>();
+    private final Map<String, ManualPoints> manual = new HashMap<>();
+    private final Map<String, LabMarking> marking = new ConcurrentHashMap<>();
     private final List<Student> students;
     private final Supplier<Term> whole;
     private final Predicate<String> isCovered;
@@ -68,25 +75,23 @@ public final class Term {
      */
     public static Term of(Ledger ledger, Collection<String> installedLabs, Set<String> wanted) {
         Policy stated = ledger.course().map(CourseFile::policy).orElse(Policy.LENIENT);
-        return new Term(ledger, stated, CourseFile.NAME, installedLabs, wanted);
+        return new Term(ledger, stated, installedLabs, wanted);
     }
 
     /**
      * Applies a policy to a snapshot.
      *
      * @param stated its exceptions may name a student by any id, address or unique name
-     * @param policyFile what explanations call the policy
      * @param installedLabs labs that a rule may name although they have no submissions
      */
-    public Term(Ledger ledger, Policy stated, String policyFile, Collection<String> installedLabs) {
-        this(ledger, stated, policyFile, installedLabs, Set.of());
+    public Term(Ledger ledger, Policy stated, Collection<String> installedLabs) {
+        this(ledger, stated, installedLabs, Set.of());
     }
 
-    private Term(
-            Ledger ledger, Policy stated, String policyFile, Collection<String> installedLabs, Set<String> wanted) {
+    private Term(Ledger ledger, Policy stated, Collection<String> installedLabs, Set<String> wanted) {
         this.ledger = ledger;
         students = ledger.students();
-        whole = () -> new Term(ledger, stated, policyFile, installedLabs);
+        whole = () -> new Term(ledger, stated, installedLabs);
         Problems found = new Problems(ledger.entries(), ledger.renames());
         Map<String, CourseFile.LabSettings> listed =
                 ledger.course().map(CourseFile::labs).orElse(Map.of());
@@ -100,7 +105,6 @@ public final class Term {
         rules = new StudentRules(ledger, stated, sections, known, found);
         policy = rules.policy();
 
-        Map<String, ManualPoints> manual = new HashMap<>();
         Set<String> graded = labsWithPoints();
         rules.labsWithSetGrades().forEach(graded::add);
         for (String lab : listed.keySet()) {
@@ -118,16 +122,11 @@ public final class Term {
                 checkUnlisted(lab, listed.keySet(), found);
             } else {
 
-                manual.put(lab, new ManualPoints(ledger, lab, found));
+                manual.put(lab, new ManualPoints(ledger, lab, marking(lab), found));
             }
         }
-        for (Mark calculated : Calculation.marks(
-                policy,
-                policyFile,
-                manual.keySet(),
-                students,
-                (lab, student) -> standing(lab, student, manual.get(lab), found))) {
-            Mark mark = withAcceptedZero(calculated, policyFile, found);
+        for (Mark calculated : calculate(found)) {
+            Mark mark = marking(calculated.labId()).withComments(withAcceptedZero(calculated, found));
             byLab.computeIfAbsent(mark.labId(), _ -> new ArrayList<>()).add(mark);
             byStudent
                     .computeIfAbsent(mark.student().id(), _ -> new ArrayList<>())
@@ -144,7 +143,8 @@ public final class Term {
                     .filter(mark -> !mark.isExcused() && !mark.isSet())
                     .toList();
             LabChecks checks = new LabChecks(ledger, policy, lab, found);
-            checks.checkGrades(calculated);
+            checks.checkGrades(
+                    calculated, !calculated.isEmpty() && calculated.stream().allMatch(this::isOpen));
             PushChecks pushes = new PushChecks(ledger, lab, found);
             Map<Student, List<Attempt>> untested = doubts(lab, Set.of()).untested().stream()
                     .map(UntestedWork::attempt)
@@ -160,22 +160,53 @@ public final class Term {
                         .ifPresent(_ -> found.add(ProblemType.WITHHELD_BY_STAFF, lab, mark.student()));
             }
             marks.forEach(checks::checkMaximum);
-            manual.get(lab).check(calculated, settings(lab));
+            unmarked.put(lab, manual.get(lab).check(calculated, settings(lab)));
             labs().stream().takeWhile(other -> !other.equals(lab)).forEach(manual.get(lab)::checkReuse);
             new ReusedDownloads(ledger, labs(), lab).check(calculated, found);
             people.checkGroups(lab);
         });
-        Withholding strict = new Withholding(policy, byStudent, found.all());
-        inherited = new InheritedGrades(ledger, doubts, strict);
+        Withholding strict = new Withholding(policy, byStudent, found.all(this::isOpen));
+        SparedGrades released = new SparedGrades(ledger, doubts);
         Map<ReportedGrade.Key, Predicate<Problem.Case>> spared = new ConcurrentHashMap<>();
-        withholding = !inherited.mayExist()
+        withholding = !released.mayExist()
                 ? strict
                 : strict.sparing(mark -> mark.isExcused()
                         ? _ -> false
-                        : spared.computeIfAbsent(key(mark), _ -> inherited.spared(inquiry(mark))));
+                        : spared.computeIfAbsent(key(mark), _ -> released.spared(inquiry(mark))));
         byLab.values()
                 .forEach(
                         all -> all.removeIf(one -> !isCovered.test(one.student().id())));
+    }
+
+    /** See {@link LabMarking} for why this may take two rounds. */
+    private List<Mark> calculate(Problems found) {
+        Supplier<List<Mark>> round = () -> Calculation.marks(
+                policy, manual.keySet(), students, (lab, student) -> standing(lab, student, manual.get(lab), found));
+        List<Mark> first = round.get();
+        boolean hasOtherPoints = false;
+        for (Mark mark : first) {
+            hasOtherPoints |= marking(mark.labId()).follow(mark);
+        }
+        if (!hasOtherPoints) {
+            return first;
+        }
+        manual.replaceAll((lab, _) -> new ManualPoints(ledger, lab, marking(lab), found));
+        return round.get();
+    }
+
+    /** Which work and design answers a lab's markers read. */
+    public LabMarking marking(String labId) {
+        return marking.computeIfAbsent(labId, _ -> new LabMarking(ledger, policy, labId));
+    }
+
+    /** The items that count in the lab of a grade. */
+    public List<RubricItem> items(Mark mark) {
+        return manual.get(mark.labId()).items();
+    }
+
+    /** The manual points of a grade that were not entered in the browser, such as those of a rubric file. */
+    public List<Standing.Item> pointsFromFiles(Mark mark) {
+        return manual.get(mark.labId()).of(mark.student(), false);
     }
 
     /** Whether it has the grades of all students. */
@@ -200,11 +231,7 @@ public final class Term {
                     .map(mark -> new Inquiry(ledger, policy, sections, found, pushes.get(mark.labId()), marks, mark))
                     .forEach(grade -> inquiries.put(key(grade.mark()), grade));
         }
-        // Until the grades from before an upgrade are recorded, everyone's doubts decide which problems are only notes.
-        boolean isUpgraded = ledger.setting("", Setting.INHERITS_RELEASES).isEmpty();
-        if (!wanted.isEmpty()
-                && isUpgraded
-                && wanted.stream().map(this::doubtsAbout).allMatch(List::isEmpty)) {
+        if (!wanted.isEmpty() && wanted.stream().map(this::doubtsAbout).allMatch(List::isEmpty)) {
             return wanted::contains;
         }
         for (List<Mark> marks : byStudent.values()) {
@@ -231,14 +258,14 @@ public final class Term {
     }
 
     /** Only the instructor can say that a download is complete, and that nothing skipped in it is a student's work. */
-    private Mark withAcceptedZero(Mark mark, String policyFile, Problems found) {
+    private Mark withAcceptedZero(Mark mark, Problems found) {
         Optional<Instant> read = mark.basis().standing().readUntil();
         if (read.isEmpty() || (mark.points().isPresent() && !mark.isMissing())) {
             return mark;
         }
         String lab = mark.labId();
         Optional<Instant> checked = ledger.setting(lab, Setting.FILES_CHECKED).map(Instant::parse);
-        Mark zero = mark.isMissing() ? mark : asIfReadUntil(checked, mark, policyFile);
+        Mark zero = mark.isMissing() ? mark : asIfReadUntil(checked, mark);
         if (!zero.isMissing()) {
             return mark;
         }
@@ -254,12 +281,12 @@ public final class Term {
         for (String entry : ledger.skippedEntries(lab)) {
             isComplete &= found.ask(ProblemType.SKIPPED_ENTRY, lab, "", entry, Evidence.of(entry));
         }
-        return isComplete ? zero : asIfReadUntil(Optional.of(Instant.EPOCH), mark, policyFile);
+        return isComplete ? zero : asIfReadUntil(Optional.of(Instant.EPOCH), mark);
     }
 
-    private Mark asIfReadUntil(Optional<Instant> time, Mark mark, String policyFile) {
+    private Mark asIfReadUntil(Optional<Instant> time, Mark mark) {
         Standing standing = mark.basis().standing().withReadUntil(time);
-        return Calculation.marks(policy, policyFile, List.of(mark.labId()), List.of(mark.student()), (_, _) -> standing)
+        return Calculation.marks(policy, List.of(mark.labId()), List.of(mark.student()), (_, _) -> standing)
                 .getFirst();
     }
 
@@ -296,24 +323,30 @@ public final class Term {
                 spared);
     }
 
-    /**
-     * What to record when the grades of these labs are released. After an upgrade, the first call also has the grades
-     * that were released before it, in all labs.
-     */
-    public List<Release.Row> releases(Collection<String> labIds) {
+    /** What to record when these grades are released, unless they are withheld. */
+    public List<Release.Row> releases(Predicate<Mark> isReleased) {
         if (!isWhole()) {
-            return whole().releases(labIds);
+            return whole().releases(isReleased);
         }
-        List<Release.Row> rows = new ArrayList<>();
-        for (Inquiry grade : inquiries.values()) {
-            Optional<Release.Row> earlier = inherited.areRecorded() ? Optional.empty() : inherited.derive(grade);
-            if (earlier.isPresent()) {
-                rows.add(earlier.get());
-            } else if (labIds.contains(grade.labId()) && !isWithheld(grade.mark())) {
-                ReleasedGrades.rows(grade).forEach(rows::add);
-            }
-        }
-        return rows;
+        return inquiries.values().stream()
+                .filter(grade -> isReleased.test(grade.mark()) && !isWithheld(grade.mark()))
+                .flatMap(ReleasedGrades::rows)
+                .toList();
+    }
+
+    /** The grades from which no student is excused, with all that decides whether they are withheld. */
+    public List<Inquiry> inquiries() {
+        return List.copyOf(inquiries.values());
+    }
+
+    /** The doubts that could change a grade, including those that are spared. */
+    public List<OpenDoubt> openDoubts() {
+        return List.copyOf(doubts);
+    }
+
+    /** The cases through which one of a grade's blocking {@linkplain #problemsOf problems} withholds it. */
+    public List<Problem.Case> withholdingCases(Problem problem, Mark mark) {
+        return withholding.withholdingCases(problem, mark);
     }
 
     /** Why staff have withheld a grade in the course file; empty if they have not. Students must not see this. */
@@ -330,13 +363,23 @@ public final class Term {
 
     private Set<String> labsWithPoints() {
         Set<String> labs = new TreeSet<>(ledger.labs());
-        ledger.rubrics().values().forEach(rubric -> rubric.rows().forEach(row -> labs.add(row.labId())));
+        for (Rubric rubric : ledger.rubrics().values()) {
+            rubric.rows().forEach(row -> labs.add(row.labId()));
+            rubric.flaws().stream()
+                    .filter(flaw -> flaw.kind() == Rubric.Flaw.Kind.UNCOUNTED)
+                    .forEach(flaw -> labs.add(flaw.cell().labId()));
+        }
         for (Entry entry : ledger.entries()) {
             if (entry.decision() instanceof Decision.Award award) {
                 labs.add(award.labId());
             }
         }
         return labs;
+    }
+
+    /** The marking that a lab's grades still wait for, sorted by item or file; empty if there is none. */
+    public List<Unmarked> unmarked(String labId) {
+        return unmarked.getOrDefault(labId, List.of());
     }
 
     /** The settings under which a lab's grades were calculated. */
@@ -373,7 +416,7 @@ public final class Term {
                 facts.add(Step.fact(
                         "attempt " + Submission.abbreviate(one.digest()), "replaced by the withdrawn files", ""));
             } else {
-                counted.add(one);
+                counted.add(new UploadContents(ledger, labId).asCounted(one));
             }
         }
         if (!counted.stream().allMatch(Attempt::isDesignAlone)) {
@@ -389,7 +432,11 @@ public final class Term {
                 sections.platformDeadline(labId, person),
                 ledger.fact(labId, person, Fact.Kind.LOCAL_CLOCK).isPresent(),
                 settings(labId),
-                manual.of(student),
+                // A grade that staff have set waits for nothing, so its explanation must leave hidden marks out.
+                manual.of(
+                        student,
+                        rules.setGrade(labId, student.id()).isEmpty()
+                                || marking(labId).isPublished()),
                 rules.setGrade(labId, student.id()),
                 facts,
                 counted.stream()
@@ -404,7 +451,11 @@ public final class Term {
                                 .map(status -> PlatformStatus.valueOf(status).forStudent())),
                 ledger.readUntil(labId, person),
                 stored(counted, one -> withdrawals.isAccepted(one) || found.isAnyAccepted(labId, one, pushes)),
-                stored(counted, one -> ledger.predatesSchema10(one.provenance().firstRun())),
+                stored(
+                        counted,
+                        one -> ledger.isWaived(
+                                Waiver.LAST_OF_EQUAL_ATTEMPTS,
+                                one.provenance().firstRun().number())),
                 counted.stream()
                         .filter(Attempt::hasFloor)
                         .collect(Collectors.toMap(
@@ -467,8 +518,7 @@ public final class Term {
                                     .mapToInt(mark -> mark.lab().maxPoints())
                                     .sum(),
                             marks.stream().mapToInt(Mark::daysLate).sum(),
-                            policy.freeDaysOf(student.id())
-                                    - marks.stream().mapToInt(Mark::freeDays).sum());
+                            FreeDays.of(policy, student.id()).after(marks).left());
                 })
                 .toList();
     }
@@ -498,6 +548,19 @@ public final class Term {
     /** How many days late work at this time would be for the student of a final grade; 0 if it would be on time. */
     public int daysLate(Mark mark, Instant time) {
         return Calculation.daysLate(policy, mark, time);
+    }
+
+    /**
+     * Whether the assignment of a final grade is still open for its student: it has a deadline, which has not passed.
+     * Extensions and the grace period count, but late days do not.
+     */
+    public boolean isOpen(Mark mark) {
+        return mark.basis().deadline().isPresent() && daysLate(mark, ledger.loadedAt()) == 0;
+    }
+
+    private boolean isOpen(String labId, String studentId) {
+        return byStudent.getOrDefault(studentId, List.of()).stream()
+                .anyMatch(mark -> mark.labId().equals(labId) && isOpen(mark));
     }
 
     /** The pushes to the repositories of a final grade, even those that are no attempts; oldest first. */
@@ -577,12 +640,21 @@ public final class Term {
     }
 
     private Mark withheld(Mark mark) {
-        return mark.withheld(visibleTo(mark));
+        List<Problem> causes =
+                problemsOf(mark).stream().filter(Problem::isBlocking).toList();
+        Mark.Hold hold = Mark.Hold.STUDENT;
+        if (causes.stream().anyMatch(Problem::needsStaff)) {
+            hold = Mark.Hold.STAFF;
+        } else if (causes.stream().anyMatch(one -> one.type() instanceof ProblemType type && type.awaitsMarkers())) {
+            hold = Mark.Hold.MARKING;
+        } else if (causes.stream().anyMatch(one -> one.type() == ProblemType.UPLOAD_WAITING)) {
+            hold = Mark.Hold.GRADING;
+        }
+        return mark.withheld(hold, visibleTo(mark));
     }
 
     private Predicate<Attempt> visibleTo(Mark mark) {
-        boolean isShared = problemsOf(mark).stream()
-                .noneMatch(problem -> problem.type() instanceof ProblemType type && type.doubtsOwnership());
+        boolean isShared = GroupWork.isShared(this, mark);
         return attempt -> isShared
                 || ledger.classList()
                         .owner(attempt.stored().account())
@@ -590,19 +662,13 @@ public final class Term {
                         .equals(Optional.of(mark.student()));
     }
 
-    /**
-     * The problems without the notes that the last update has shown. A proposed rubric stays while it is the remedy.
-     */
+    /** The problems without the notes that the last update has shown. */
     public List<Problem> news() {
         Set<String> shown = new HashSet<>(
                 List.of(ledger.setting("", Setting.SHOWN_NOTES).orElse("").split(" ", -1)));
         return problems().stream()
-                .map(problem -> problem.isBlocking()
-                                || (problem.type().isAcceptable() && !problem.isSpared())
-                                || (problem.type() == ProblemType.ASSUMED_RUBRIC
-                                        && problems().stream()
-                                                .anyMatch(other -> other.type() == ProblemType.DOUBTFUL_ITEM
-                                                        && other.labId().equals(problem.labId())))
+                .filter(problem -> problem.isBlocking() || !problem.awaitsStudents())
+                .map(problem -> problem.isBlocking() || (problem.type().isAcceptable() && !problem.isSpared())
                         ? problem
                         : problem.with(
                                 problem.cases().stream()
@@ -625,10 +691,45 @@ public final class Term {
                 .toList();
     }
 
-    /** A line for each problem, except for the notes that only say that a rule was applied. */
+    /** For each lab, a line about the students who can still fix what withholds their grades, and what is left to mark. */
+    public List<String> progress() {
+        return labs().stream().flatMap(lab -> progress(lab).stream()).toList();
+    }
+
+    /** The same for one lab. */
+    public List<String> progress(String lab) {
+        List<String> lines = new ArrayList<>();
+        List<String> students = problems().stream()
+                .filter(one -> one.labId().equals(lab) && one.isBlocking() && one.awaitsStudents())
+                .flatMap(one -> one.students().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        if (!students.isEmpty()) {
+            lines.add("%s: still open, so unfinished work is left to %s".formatted(lab, Problem.listed(students)));
+        }
+        waitingFor(lab, ProblemType.UPLOAD_WAITING)
+                .forEach(names -> lines.add("%s: uploads of %s are waiting to be graded".formatted(lab, names)));
+        unmarked(lab).forEach(one -> lines.add(lab + ": " + one.describe()));
+        waitingFor(lab, ProblemType.CHANGED_WORK)
+                .forEach(names -> lines.add("%s: the marks of %s are for other work, and a marker must confirm them"
+                        .formatted(lab, names)));
+        waitingFor(lab, ProblemType.UNPUBLISHED)
+                .forEach(names -> lines.add("%1$s: the grades of %2$s wait for `assay class publish-marks --lab %1$s`"
+                        .formatted(lab, names)));
+        return lines.stream().map(Wording::oneLine).toList();
+    }
+
+    private Stream<String> waitingFor(String labId, ProblemType type) {
+        return problems().stream()
+                .filter(one -> one.labId().equals(labId) && one.type() == type)
+                .map(one -> Problem.listed(one.students().stream().sorted().toList()));
+    }
+
+    /** A line for each problem, except for work in progress and the notes that only say that a rule was applied. */
     public List<String> attention() {
         return problems().stream()
-                .filter(one -> one.type().needsAttention())
+                .filter(one -> one.type().needsAttention() && !one.isInProgress())
                 .map(Problem::describe)
                 .toList();
     }

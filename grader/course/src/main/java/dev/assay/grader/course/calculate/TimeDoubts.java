@@ -1,7 +1,7 @@
 package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.model.Attempt;
-import dev.assay.grader.course.model.LateRule;
+import dev.assay.grader.course.model.FreeDays;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Source;
 import java.time.Duration;
@@ -103,10 +103,7 @@ final class TimeDoubts {
     /** The latest time gives the lowest grade. An earlier one may spend free days, which other labs then lack. */
     private static Stream<Doubt> until(
             Inquiry grade, Attempt attempt, Instant latest, String detail, Evidence evidence) {
-        LateRule rule = grade.policy().lateIn(grade.labId());
-        int free = Math.min(
-                Math.min(rule.maxFreeDays(), rule.maxDays()),
-                grade.policy().freeDaysOf(grade.mark().student().id()));
+        int free = FreeDays.of(grade.policy(), grade.mark().student().id()).usableIn(grade.labId());
         // The middle of each day, which a change of the clocks cannot move into another one.
         Stream<Instant> freeDays = IntStream.range(0, free)
                 .mapToObj(

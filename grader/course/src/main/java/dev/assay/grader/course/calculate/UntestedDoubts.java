@@ -12,15 +12,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the doubts about work that was submitted, but not tested: code that does not compile, and spare copies. */
+/** Reads the doubts about work that was not tested: code that does not compile, spare copies and ignored resources. */
 final class UntestedDoubts {
     private static final int MAX_REASON_CHARS = 300;
     private static final int MAX_TRIED = IntakeReport.MAX_COPIES - 1;
+    private static final String RESOURCE_REMARK =
+            "changed or added in src/main/resources, but grading uses the course's"
+                    + " copy; if that has cost points, use `assay class correct`";
 
     private UntestedDoubts() {}
 
     static Stream<Doubt> notTested(Inquiry grade) {
-        return grade.attempts().stream().flatMap(attempt -> {
+        return Stream.concat(untestedCode(grade), ignoredResources(grade));
+    }
+
+    private static Stream<Attempt> examined(Inquiry grade) {
+        return grade.attempts().stream().filter(one -> !UploadDoubts.isLeftToStudent(grade, one));
+    }
+
+    private static Stream<Doubt> untestedCode(Inquiry grade) {
+        return examined(grade).flatMap(attempt -> {
             List<String> reasons = new ArrayList<>(intakeDoubts(grade, attempt));
             if (!attempt.score().isGraded() && (attempt.graded().wasRead() || reasons.isEmpty())) {
                 reasons.addFirst((attempt.graded().wasRead() ? "cannot be compiled: " : "")
@@ -31,12 +42,18 @@ final class UntestedDoubts {
                     .filter(_ -> attempt.upload().isEmpty())
                     .ifPresent(reasons::add);
             // A commit includes the work of the previous one, and has its own doubt if it does not compile either.
-            if (reasons.isEmpty()
-                    || (LabChecks.isCommit(attempt)
-                            && grade.attemptsAfter(attempt).anyMatch(LabChecks::isCommit))) {
+            boolean isSuperseded = LabChecks.isCommit(attempt)
+                    && !grade.counts(attempt)
+                    && grade.attemptsAfter(attempt).anyMatch(LabChecks::isCommit);
+            if (isSuperseded) {
                 return Stream.empty();
             }
             Evidence evidence = Evidence.of(attempt.work(), attempt.repair().map(Decision.Repair::digest));
+            if (reasons.isEmpty() && new UploadContents(grade.ledger(), grade.labId()).lacksAllClasses(attempt)) {
+                String reason = "it has none of the assigned classes, and may be the wrong upload";
+                return Stream.of(doubt(attempt, reason, evidence.causedBy("NO_ASSIGNED_CLASS"), Doubt.FULL_SCORE)
+                        .assumed());
+            }
             return reasons.stream()
                     .map(reason ->
                             doubt(attempt, reason, evidence, Doubt.FULL_SCORE).assumed());
@@ -52,51 +69,80 @@ final class UntestedDoubts {
                         .toList());
     }
 
+    /** Nobody knows what the tests would give with the student's own resources, because grading never uses them. */
+    private static Stream<Doubt> ignoredResources(Inquiry grade) {
+        return grade.attempts().stream()
+                .filter(attempt -> attempt.score().isGraded() && !UploadContents.isStarter(attempt))
+                .flatMap(attempt -> attempt.receipt().map(Receipt::notes).orElse(List.of()).stream()
+                        .filter(note -> note.startsWith(IntakeReport.EDITED_RESOURCES))
+                        .map(note -> note.substring(IntakeReport.EDITED_RESOURCES.length()))
+                        .map(files -> doubt(attempt, files, Evidence.of(attempt.work(), files), Doubt.FULL_SCORE)
+                                .assumed()
+                                .causedBy("IGNORED_RESOURCE", RESOURCE_REMARK)));
+    }
+
     /** The decision that no copy counts outlasts a repair of the graded code. */
     static Stream<Doubt> copies(Inquiry grade) {
-        return grade.attempts().stream().flatMap(attempt -> {
+        return examined(grade).flatMap(attempt -> {
+            Evidence evidence = Evidence.of(attempt.work());
             List<Doubt> doubts = new ArrayList<>();
-            attempt.copies().stream().limit(MAX_TRIED).forEach(copy -> doubts.addAll(ofCopy(grade, attempt, copy)));
+            for (Receipt.Copy copy : attempt.copies().stream().limit(MAX_TRIED).toList()) {
+                Optional<StoredScore> score =
+                        Optional.ofNullable(attempt.copyScores().get(copy));
+                doubts.addAll(ofCopy(grade, attempt, new Spare(copy.place(), copy.isOnlyWork(), evidence), score));
+            }
             if (attempt.copies().size() > MAX_TRIED) {
                 String reason = "the upload has more than %d copies, and the rest were not tried".formatted(MAX_TRIED);
-                doubts.add(copyDoubt(attempt, reason, Doubt.FULL_SCORE).assumed());
+                doubts.add(doubt(attempt, reason, evidence, Doubt.FULL_SCORE).assumed());
             }
             otherArchives(grade, attempt)
                     .filter(_ -> !attempt.upload().isEmpty())
                     .ifPresent(reason -> doubts.add(
-                            copyDoubt(attempt, reason, Doubt.FULL_SCORE).assumed()));
+                            doubt(attempt, reason, evidence, Doubt.FULL_SCORE).assumed()));
+            Overlay.of(grade.ledger(), grade.mark(), attempt).ifPresent(overlay -> {
+                Spare spare = new Spare(
+                        "this upload with the other files of the previous one",
+                        overlay.restoresClass(),
+                        Evidence.of(attempt.work(), overlay.earlier().getLast().work())
+                                .causedBy("PARTIAL_RESUBMISSION"));
+                doubts.addAll(ofCopy(grade, attempt, spare, overlay.score(grade.ledger(), grade.labId())));
+            });
             return doubts.stream();
         });
     }
 
-    private static List<Doubt> ofCopy(Inquiry grade, Attempt attempt, Receipt.Copy copy) {
-        StoredScore score = attempt.copyScores().get(copy);
-        if (score == null) {
-            Doubt untried = copyDoubt(
-                    attempt,
-                    copy.place() + " has not been tried; run `assay class update --regrade`",
-                    Doubt.FULL_SCORE);
+    /** Another version of an attempt: a {@link Receipt.Copy} or an {@link Overlay}. */
+    private record Spare(String place, boolean isOnlyWork, Evidence evidence) {
+        Doubt doubt(Attempt attempt, String finding, StoredScore score) {
+            return UntestedDoubts.doubt(attempt, place + " " + finding, evidence, score);
+        }
+    }
+
+    private static List<Doubt> ofCopy(Inquiry grade, Attempt attempt, Spare copy, Optional<StoredScore> tried) {
+        if (tried.isEmpty()) {
+            Doubt untried =
+                    copy.doubt(attempt, "has not been tried; run `assay class update --regrade`", Doubt.FULL_SCORE);
             return List.of(LabChecks.isCommit(attempt) ? untried.assumed() : untried);
         }
+        StoredScore score = tried.get();
         // A file that both versions share is covered by the attempt's own doubt.
         if (score.isMisread() && !attempt.score().isMisread()) {
-            String reason = copy.place() + " is not UTF-8, so its score is uncertain";
-            return List.of(copyDoubt(attempt, reason, Doubt.FULL_SCORE).assumed());
+            String finding = "is not UTF-8, so its score is uncertain";
+            return List.of(copy.doubt(attempt, finding, Doubt.FULL_SCORE).assumed());
         }
         if (!score.isGraded()) {
-            String reason = copy.place() + " cannot be compiled, and may be the only work on a class";
+            String finding = "cannot be compiled, and may be the only work on a class";
             return attempt.score().isGraded()
                             && copy.isOnlyWork()
                             && attempt.repair().isEmpty()
-                    ? List.of(copyDoubt(attempt, reason, Doubt.FULL_SCORE).assumed())
+                    ? List.of(copy.doubt(attempt, finding, Doubt.FULL_SCORE).assumed())
                     : List.of();
         }
         int testPoints = grade.mark().lab().testPoints();
-        Doubt observed = copyDoubt(
+        Doubt observed = copy.doubt(
                 attempt,
-                "%s would score %s instead of %s"
+                "would score %s instead of %s"
                         .formatted(
-                                copy.place(),
                                 StoredScore.points(attempt.withScore(score).scaledPoints(testPoints, 0)),
                                 StoredScore.points(attempt.scaledPoints(testPoints, 0))),
                 score);
@@ -105,15 +151,14 @@ final class UntestedDoubts {
                 && score.refusedClasses().equals(attempt.score().refusedClasses());
         if (score.upperBound().equals(score)
                 || (!score.dependsOnMachine()
-                        && (failsAlike || ScoreDoubts.predatesChecks(grade.ledger(), grade.labId(), attempt)))) {
+                        && (failsAlike || ScoreDoubts.areChecksWaived(grade.ledger(), grade.labId(), attempt)))) {
             return List.of(observed);
         }
-        String reason = score.dependsOnMachine()
-                ? " was stopped at a limit that depends on the machine, so its score is uncertain"
-                : " has lost points to a forbidden or unsupported call, and may be correct";
+        String finding = score.dependsOnMachine()
+                ? "was stopped at a limit that depends on the machine, so its score is uncertain"
+                : "has lost points to a forbidden or unsupported call, and may be correct";
         return List.of(
-                observed,
-                copyDoubt(attempt, copy.place() + reason, score.upperBound()).assumed());
+                observed, copy.doubt(attempt, finding, score.upperBound()).assumed());
     }
 
     /** The copies of an attempt that have yet to be graded. */
@@ -122,10 +167,6 @@ final class UntestedDoubts {
                 .limit(MAX_TRIED)
                 .filter(copy -> !attempt.copyScores().containsKey(copy))
                 .toList();
-    }
-
-    private static Doubt copyDoubt(Attempt attempt, String reason, StoredScore score) {
-        return doubt(attempt, reason, Evidence.of(attempt.work()), score);
     }
 
     private static Doubt doubt(Attempt attempt, String reason, Evidence evidence, StoredScore score) {
@@ -169,6 +210,7 @@ final class UntestedDoubts {
 
     static boolean cameTogether(Attempt one, Attempt other) {
         return !one.isSameAs(other)
+                && !one.isServerUpload()
                 && one.provenance().run().equals(other.provenance().run())
                 && one.stored().account().equals(other.stored().account())
                 && one.storedAt().equals(other.storedAt())

@@ -3,8 +3,6 @@ package dev.assay.grader.course.calculate;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Receipt;
-import dev.assay.grader.course.model.Setting;
-import dev.assay.grader.input.intake.IntakeReport;
 import java.util.List;
 
 /** Adds the notes about what a student's counted and later uploads contain. */
@@ -16,9 +14,8 @@ record UploadNotes(Ledger ledger, Mark mark, Problems problems) {
         for (int i = counted; i < all.size(); i++) {
             Attempt attempt = all.get(i);
             note(ProblemType.BROKEN_COPY, brokenCopies(attempt));
-            note(ProblemType.EDITED_RESOURCES, editedResources(attempt));
             if (!untested.contains(attempt)) {
-                addContent(attempt, i == counted, i > 0 ? lostClasses(all.get(i - 1), attempt) : List.of());
+                addContent(attempt, i == counted);
             }
         }
         if (all.stream().anyMatch(one -> one.repair().isPresent())
@@ -34,7 +31,7 @@ record UploadNotes(Ledger ledger, Mark mark, Problems problems) {
         }
     }
 
-    private void addContent(Attempt attempt, boolean counts, List<String> lostClasses) {
+    private void addContent(Attempt attempt, boolean counts) {
         if (counts && !attempt.hasPoints()) {
             problems.add(ProblemType.UNGRADABLE, mark.labId(), mark.student());
         } else if (attempt.repair().isEmpty()
@@ -47,10 +44,8 @@ record UploadNotes(Ledger ledger, Mark mark, Problems problems) {
                         mark.student(),
                         detail,
                         Evidence.of(attempt.work()));
-            } else if (!lostClasses.isEmpty()) {
-                note(ProblemType.PARTIAL_RESUBMISSION, lostClasses);
             } else if (counts) {
-                note(ProblemType.NOT_WRITTEN, unwritten(attempt));
+                note(ProblemType.NOT_WRITTEN, new UploadContents(ledger, mark.labId()).unwritten(attempt));
             }
         }
     }
@@ -63,29 +58,6 @@ record UploadNotes(Ledger ledger, Mark mark, Problems problems) {
                         && !attempt.copyScores().get(copy).isGraded())
                 .filter(copy -> !copy.isOnlyWork() || attempt.repair().isPresent())
                 .map(Receipt.Copy::place)
-                .toList();
-    }
-
-    private List<String> unwritten(Attempt attempt) {
-        return attempt.receipt()
-                .map(Receipt::unwritten)
-                .orElseGet(() -> Setting.words(ledger.setting(mark.labId(), Setting.audit(attempt.digest()))
-                        .flatMap(text -> text.lines().findFirst())));
-    }
-
-    /** The assigned classes that an attempt lacks, although the previous one is known to have had them. */
-    private List<String> lostClasses(Attempt previous, Attempt attempt) {
-        boolean hadWork = previous.stored().wasRead()
-                && previous.receipt().filter(one -> !one.isStarter()).isPresent();
-        return unwritten(attempt).stream()
-                .filter(type -> hadWork && !unwritten(previous).contains(type))
-                .toList();
-    }
-
-    private static List<String> editedResources(Attempt attempt) {
-        return attempt.receipt().map(Receipt::notes).orElse(List.of()).stream()
-                .filter(text -> text.startsWith(IntakeReport.EDITED_RESOURCES))
-                .map(text -> text.substring(IntakeReport.EDITED_RESOURCES.length()))
                 .toList();
     }
 

@@ -10,6 +10,7 @@ import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.Waiver;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +65,7 @@ final class Withdrawals {
         return withdrawals.reversed().stream()
                 .filter(withdrawal -> follows(first, withdrawal))
                 .findFirst()
-                .filter(_ -> !ledger.predatesSchema10(first) && !isResubmission(attempt.stored(), first))
+                .filter(_ -> !isWaived(first) && !isResubmission(attempt.stored(), first))
                 .filter(withdrawal -> before(first).noneMatch(one -> ends(one, withdrawal)))
                 .map(withdrawal -> evidence(attempt.stored(), withdrawal));
     }
@@ -75,7 +76,7 @@ final class Withdrawals {
                 && !isWithdrawn.get(one)
                 && (isResubmission(row, one.run())
                         || isAccepted(evidence(row, withdrawal))
-                        || (ledger.predatesSchema10(one.run()) && hasNewSources(row, one.run())));
+                        || (isWaived(one.run()) && hasNewSources(row, one.run())));
     }
 
     /** Whether it has a platform's number, a time or a commit that no run before this one had. */
@@ -90,6 +91,10 @@ final class Withdrawals {
                 || (row.submittedAt().isPresent()
                         && known.stream().noneMatch(old -> old.submittedAt().equals(row.submittedAt())))
                 || (isCommit && hasNewSources(row, run));
+    }
+
+    private boolean isWaived(Run run) {
+        return ledger.isWaived(Waiver.CHANGE_AFTER_WITHDRAWAL, run.number());
     }
 
     private boolean hasNewSources(Submission row, Run run) {

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.calculate;
 
+import dev.assay.grader.course.model.FreeDays;
 import dev.assay.grader.course.model.LateRule;
 import dev.assay.grader.course.model.Policy;
 import java.util.ArrayList;
@@ -73,8 +74,15 @@ final class Withholding {
         return problems.stream()
                 .filter(problem -> concerns(problem, mark))
                 .filter(problem -> !problem.isBlocking()
-                        || !problem.type().isAcceptable()
-                        || !cases(problem, mark).stream().allMatch(spared.apply(mark)))
+                        || !withholdingCases(problem, mark).isEmpty())
+                .toList();
+    }
+
+    /** The cases of a blocking problem that withhold a grade that it concerns. */
+    List<Problem.Case> withholdingCases(Problem problem, Mark mark) {
+        return cases(problem, mark).stream()
+                .filter(one ->
+                        !problem.type().isAcceptable() || !spared.apply(mark).test(one))
                 .toList();
     }
 
@@ -125,7 +133,7 @@ final class Withholding {
         return mark.daysLate() > 0
                 && rule.penalty(1) > 0
                 && !mark.isSet()
-                && Math.min(rule.maxFreeDays(), policy.freeDaysOf(mark.student().id())) > 0;
+                && FreeDays.of(policy, mark.student().id()).usableIn(mark.labId()) > 0;
     }
 
     private static boolean reaches(Problem problem, ProblemType type, Mark mark) {

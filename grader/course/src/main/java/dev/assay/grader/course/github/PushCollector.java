@@ -4,6 +4,7 @@ import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.github.BranchHistory.Move;
 import dev.assay.grader.course.grading.ClassGrading.Result;
+import dev.assay.grader.course.model.DesignVersion;
 import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Student;
@@ -11,6 +12,8 @@ import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.model.UnreadTests;
 import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.store.DesignAnswers;
+import dev.assay.grader.input.intake.Intake;
 import dev.assay.grader.input.io.Parallel;
 import dev.assay.grader.input.io.UserFacingException;
 import java.io.IOException;
@@ -307,7 +310,9 @@ public record PushCollector(
                                         .filter(commit -> !digests.containsKey(commit)))
                         .distinct()
                         .toList();
-                digests.putAll(sources(remote, fresh, temporary.folder()));
+                Path fetched = temporary.folder();
+                digests.putAll(sources(remote, fresh, fetched));
+                keepDesigns(stored, fresh.stream().filter(digests::containsKey), fetched);
                 List<String> unread = new ArrayList<>();
                 List<Push> all = pushes(stored, history.pushes(), known, digests, unread);
                 pushes.addAll(all.stream()
@@ -348,6 +353,17 @@ public record PushCollector(
                         0))
                 .toList();
         return new Read(new Push.Repository(stored.id(), stored.account(), version, failure, branches), pushes, rows);
+    }
+
+    private void keepDesigns(Push.Repository repository, Stream<String> fetched, Path folder) {
+        DesignAnswers answers = store.designAnswers();
+        List<DesignVersion> versions = fetched.map(commit -> new DesignVersion(
+                        repository.account(),
+                        commit,
+                        Optional.empty(),
+                        answers.keep(new Intake(), "git:%s@%s".formatted(folder, commit))))
+                .toList();
+        answers.add(lab.labId(), versions);
     }
 
     /** The pushes with all that is known of them now. Those without sources are added to {@code unread}. */

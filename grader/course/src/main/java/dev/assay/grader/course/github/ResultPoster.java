@@ -3,6 +3,8 @@ package dev.assay.grader.course.github;
 import dev.assay.grader.core.score.Audience;
 import dev.assay.grader.core.score.Points;
 import dev.assay.grader.core.score.Scorecard;
+import dev.assay.grader.course.calculate.DailyLimit;
+import dev.assay.grader.course.calculate.Disclosure;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
@@ -161,8 +163,8 @@ public final class ResultPoster {
                 .map(item -> item.push().submission())
                 .collect(Collectors.toCollection(HashSet::new));
         attempts.stream().filter(one -> !one.score().isGraded()).forEach(one -> free.add(one.digest()));
-        List<Disclosure> disclosures = Disclosure.of(
-                items.stream().map(Item::push).toList(), lab.settings().dailyLimit(), one -> !free.contains(one));
+        List<Disclosure> disclosures =
+                disclosures(items.stream().map(Item::push).toList(), free);
         Set<String> commits = new HashSet<>();
         for (int i = items.size() - 1; i >= 0; i--) {
             Item item = items.get(i);
@@ -181,6 +183,26 @@ public final class ResultPoster {
                 }
             }
         }
+    }
+
+    /** In an assignment that also accepts uploads, those of the same students use up the same limit. */
+    private List<Disclosure> disclosures(List<Push> pushes, Set<String> free) {
+        String labId = lab.labId();
+        List<Person> students = ledger.recipients(labId, pushes.getLast().account());
+        // An account that belongs to no student has no uploads, but its pushes are still limited.
+        if (students.isEmpty() || ledger.course().orElseThrow().uploads(labId).isEmpty()) {
+            return DailyLimit.ofPushes(pushes, lab.settings().dailyLimit(), digest -> !free.contains(digest));
+        }
+        List<DailyLimit> limits = students.stream()
+                .map(student -> DailyLimit.of(
+                        ledger,
+                        labId,
+                        student,
+                        accounts -> store.uploads().of(labId, accounts),
+                        free::contains,
+                        ledger.loadedAt()))
+                .toList();
+        return DailyLimit.of(pushes, limits);
     }
 
     private void enqueuePush(

@@ -13,12 +13,14 @@ import dev.assay.grader.input.intake.DiskFailure;
 import dev.assay.grader.input.io.Parallel;
 import dev.assay.grader.input.io.UserFacingException;
 import dev.assay.grader.input.lab.Lab;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -146,15 +148,14 @@ public final class ClassGrading {
      * Grades submissions whose run is stored.
      *
      * @param threads how many submissions at the same time, at least 1
-     * @param isAnew whether what the store knows is graded again, and compared
      * @return the results, in the same order
      * @throws StoreException if the store fails; what is in it by then stays
      */
-    public List<Result> grade(List<Result> submissions, int threads, boolean isAnew, Watcher watcher) {
-        grader.resources().expect(submissions.stream().filter(one -> isAnew || grading.needsGrading(one)));
+    public List<Result> grade(List<Result> submissions, int threads, Watcher watcher) {
+        grader.resources().expect(submissions.stream().filter(grading::needsGrading));
         ProgressCount count = new ProgressCount(watcher);
         return Parallel.map(submissions, threads,
-                one -> count.tell(one.orTrouble(() -> grading.grade(one, isAnew))));
+                one -> count.tell(one.orTrouble(() -> grading.grade(one))));
     }
 
     /**
@@ -164,6 +165,17 @@ public final class ClassGrading {
      * @throws StoreException if the store fails; what is in it by then stays
      */
     public List<Result> gradeByWorkers(List<Result> submissions, Watcher watcher) throws InterruptedException {
+        return gradeByWorkers(submissions, watcher, _ -> true);
+    }
+
+    /**
+     * The same, but it waits only as long as that is worthwhile.
+     *
+     * @param keepsWaiting gets the time since the last result
+     * @return the results, in which the submissions that are still queued have the status {@link Status#RECEIVED}
+     */
+    public List<Result> gradeByWorkers(List<Result> submissions, Watcher watcher, Predicate<Duration> keepsWaiting)
+            throws InterruptedException {
         GradingQueue queue = new GradingQueue(store, List.of(kind()));
         List<Result> results = new ArrayList<>();
         ProgressCount count = new ProgressCount(watcher);
@@ -174,17 +186,20 @@ public final class ClassGrading {
                 queue.add(job);
                 queued.computeIfAbsent(job, _ -> new ArrayList<>()).add(one);
             } else {
-                results.add(count.tell(one.orTrouble(() -> grading.grade(one, false))));
+                results.add(count.tell(one.orTrouble(() -> grading.grade(one))));
             }
         }
-        while (!queued.isEmpty()) {
+        long lastResultNanos = System.nanoTime();
+        while (!queued.isEmpty() && keepsWaiting.test(Duration.ofNanos(System.nanoTime() - lastResultNanos))) {
             Thread.sleep(POLL_MILLIS);
             // A worker stores the score before its job leaves the queue.
             Set<GradingQueue.Job> open = queue.open();
             for (GradingQueue.Job job : queued.keySet().stream().filter(one -> !open.contains(one)).toList()) {
                 queued.remove(job).forEach(one -> results.add(count.tell(grading.file(one, job.key()))));
+                lastResultNanos = System.nanoTime();
             }
         }
+        queued.values().forEach(results::addAll);
         return results;
     }
 

@@ -52,6 +52,7 @@ public final class GradingQueue {
         this.client = SchedulerClient.Builder.create(
                         store.source(),
                         kinds.stream().map(kind -> task(kind, job -> {})).toList().toArray(OneTimeTask[]::new))
+                .enablePriority()
                 .build();
     }
 
@@ -102,10 +103,24 @@ public final class GradingQueue {
                 .execute((instance, context) -> grade.accept(new Job(kind, instance.getId())));
     }
 
+    /** Workers take the jobs of the higher priority first, and otherwise the oldest. */
+    public enum Priority {
+        /** An update or a regrade, which may have hundreds of jobs. */
+        BATCH,
+        /** A student waits for this one result. */
+        PROMPT
+    }
+
     /** Puts something of these kinds into the queue, unless it is there. */
     public void add(Job job) {
+        add(job, Priority.BATCH);
+    }
+
+    /** The same with a priority. A job that is there keeps its own. */
+    public void add(Job job, Priority priority) {
         store.retrying(() -> client.scheduleIfNotExists(
-                task(job.kind(), one -> {}).instance(job.submission()), Instant.now()));
+                task(job.kind(), one -> {}).instanceBuilder(job.submission()).priority(priority.ordinal()).build(),
+                Instant.now()));
     }
 
     /** What waits or is being graded of these kinds. What has failed too often is not in it. */
@@ -151,6 +166,7 @@ public final class GradingQueue {
         List<OneTimeTask<Void>> tasks = kinds.stream().map(kind -> task(kind, job -> patiently(grade, job))).toList();
         Scheduler scheduler = Scheduler.create(store.source(), tasks.toArray(OneTimeTask[]::new))
                 .threads(atOnce)
+                .enablePriority()
                 .pollingInterval(LOOK)
                 .heartbeatInterval(heartbeat)
                 .missedHeartbeatsLimit(MISSED_HEARTBEATS)

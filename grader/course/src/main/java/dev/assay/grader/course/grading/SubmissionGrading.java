@@ -10,14 +10,18 @@ import dev.assay.grader.core.score.Scorecard;
 import dev.assay.grader.course.ProcessEnd;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
+import dev.assay.grader.course.model.DesignVersion;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.GradeKey;
 import dev.assay.grader.course.model.Receipt;
+import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.model.Upload;
+import dev.assay.grader.course.model.UploadIdentity;
 import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.store.DesignAnswers;
 import dev.assay.grader.course.store.History;
 import dev.assay.grader.input.intake.DiskFailure;
 import dev.assay.grader.input.intake.Intake;
@@ -32,6 +36,7 @@ import dev.assay.grader.sandbox.examine.Outcome;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -43,6 +48,7 @@ final class SubmissionGrading {
     private final ClassStore store;
     private final GradeInputs identity;
     private final Intake intake;
+    private final String resources;
 
     SubmissionGrading(Assignment assignment, Grader grader, ClassStore store) {
         this.name = assignment.name();
@@ -50,7 +56,9 @@ final class SubmissionGrading {
         this.grader = grader;
         this.store = store;
         this.identity = grader.identity(lab);
-        this.intake = store.keepingTexts(grader.intake(lab));
+        Optional<String> published = store.history().setting(name, Setting.PUBLISHED_RESOURCES);
+        this.resources = published.map(SubmissionGrading::seal).orElse("");
+        this.intake = store.keepingTexts(grader.intake(lab)).acceptingResources(Set.copyOf(Setting.words(published)));
     }
 
     /** What a grade that is made now depends on beside the submission. */
@@ -73,7 +81,8 @@ final class SubmissionGrading {
         Optional<String> files = intake.fingerprint(upload.path());
         Optional<String> setting = files.map(
                 all -> History.UPLOAD + seal(all + upload.stored("").isMarkedLate() + upload.student().id()));
-        String rules = identity.labKey() + identity.graderVersion() + identity.jdk() + intake.expected().assigned() + setting.orElse("");
+        String rules = identity.labKey() + identity.graderVersion() + identity.jdk() + intake.expected().assigned() + resources
+                + setting.orElse("");
         String[] known = setting.flatMap(key -> store.history().setting(name, key)).orElse("").split("\n", 3);
         if (known.length == 3 && known[0].equals(seal(rules + known[1] + "\n" + known[2]))) {
             Receipt receipt = Receipt.of(new Fact("", Fact.Kind.RECEIPT, known[1]));
@@ -103,13 +112,31 @@ final class SubmissionGrading {
             Submission stored = upload.stored(
                     sources.isPresent() ? sources.get().digest() : scoreUnreadable(upload, received.report().upload()));
             String leftOut = store.leftOutFiles().keep(stored.account(), received.report().leftOut());
+            Receipt receipt = Receipt.of(stored, received.report(), leftOut);
+            keepWritings(upload, stored, receipt.identity());
             return new Result(upload.student(), stored, Status.RECEIVED, sources.map(SubmissionGrading::notes).orElse(""),
-                    Optional.of(Receipt.of(stored, received.report(), leftOut)));
+                    Optional.of(receipt));
         } catch (Rejected gone) {
             DiskFailure.throwIfCauseOf(gone);
             ProcessEnd.stopIfNear();
             return Result.unreceived(upload, Status.MISSING, gone.getMessage());
         }
+    }
+
+    /** Markers read an upload's design answer and documents. Commits have no hash, and their answers are stored later. */
+    private void keepWritings(Upload upload, Submission stored, UploadIdentity identity) throws Rejected {
+        if (identity.hash().isEmpty()) {
+            return;
+        }
+        Intake.Writings found = intake.writings(upload.path());
+        DesignAnswers answers = store.designAnswers();
+        Map<String, String> digests = Map.of(
+                identity.hash(), answers.keep(found.design()),
+                DesignVersion.originOfDocuments(identity), found.others().files().isEmpty() ? "" : answers.keep(found.others()));
+        answers.add(name, digests.keySet().stream()
+                .filter(origin -> !digests.get(origin).isEmpty())
+                .map(origin -> new DesignVersion(stored.account(), origin, Optional.empty(), digests.get(origin)))
+                .toList());
     }
 
     /** An upload without sources gets its score at once. Returns the digest under which that is stored. */
@@ -131,12 +158,8 @@ final class SubmissionGrading {
                         .isEmpty();
     }
 
-    /**
-     * Grades a submission unless the store has its score, and makes that score count.
-     *
-     * @param isAnew whether it is graded although the store has its score, and compared with that
-     */
-    Result grade(Result received, boolean isAnew) {
+    /** Grades a submission unless the store has its score, and makes that score count. */
+    Result grade(Result received) {
         if (received.status() != Status.RECEIVED) {
             return received;
         }
@@ -145,7 +168,7 @@ final class SubmissionGrading {
             return file(received, store.keyOfUnreadable(digest).orElseThrow());
         }
         GradeKey key = new GradeKey(digest, identity);
-        if (!isAnew && !needsGrading(received)) {
+        if (!needsGrading(received)) {
             file(received, key);
             return received.with(Status.KNOWN, received.message());
         }

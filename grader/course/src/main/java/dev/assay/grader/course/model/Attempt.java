@@ -62,6 +62,11 @@ public record Attempt(
                 && !identity().design().equals(earlier.identity().design());
     }
 
+    /** Whether it was uploaded to the course's server, which shows the student its result. */
+    public boolean isServerUpload() {
+        return provenance.run().is(Source.Role.UPLOADS);
+    }
+
     /** Whether its upload has a design answer, and nothing that could be code. */
     public boolean isDesignAlone() {
         return !graded().wasRead()

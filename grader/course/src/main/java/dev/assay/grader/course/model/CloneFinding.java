@@ -1,9 +1,11 @@
 package dev.assay.grader.course.model;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Something in a student's clone that is not among its attempts, or a part of its history that was not read.
@@ -23,6 +25,8 @@ public record CloneFinding(Kind kind, String sources, Instant time, String name)
         UNCOMMITTED,
         /** The last commit of a clone whose edited files a roster's row names. The name is the digest of those files. */
         COMMITTED,
+        /** A row that cannot be read any more, although its repository is there. The name is the row's origin. */
+        LOST,
         /** A commit that was left out, because the clone has too many attempts. */
         TOO_MANY_ATTEMPTS,
         /**
@@ -32,7 +36,7 @@ public record CloneFinding(Kind kind, String sources, Instant time, String name)
         SHALLOW,
         /** The commits before this time were not read, because there are too many. */
         TOO_MANY_COMMITS,
-        /** Git could not list the commits or all the branches before this time. */
+        /** Git could not read the commits, their files or all the branches before this time. */
         UNREADABLE
     }
 
@@ -48,6 +52,23 @@ public record CloneFinding(Kind kind, String sources, Instant time, String name)
         return kind.compareTo(Kind.SHALLOW) >= 0;
     }
 
+    /** Whether other deadlines could make a reading keep other commits. */
+    public boolean dependsOnDeadlines() {
+        return kind == Kind.BRANCH || kind == Kind.UPSTREAM || kind == Kind.TOO_MANY_ATTEMPTS;
+    }
+
+    /** Whether fetching objects could settle it, even if no ref changes. */
+    public boolean mayLackObjects() {
+        return kind == Kind.LOST || kind == Kind.SHALLOW || kind == Kind.UNREADABLE;
+    }
+
+    /** The findings that some facts state. */
+    public static Stream<CloneFinding> among(List<Fact> facts) {
+        return facts.stream()
+                .filter(fact -> fact.kind() == Fact.Kind.UNMERGED_BRANCHES)
+                .flatMap(fact -> fact.value().lines().map(CloneFinding::parse));
+    }
+
     /** The form in which a {@link Fact} stores it. */
     public String line() {
         return String.join(" ", kind.name(), sources, time.toString(), name.replaceAll("\\R", " "));
@@ -61,9 +82,9 @@ public record CloneFinding(Kind kind, String sources, Instant time, String name)
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Reads a {@link #line}. Schema 11 stored only branches, without a kind. */
+    /** Reads a {@link #line}. */
     public static CloneFinding parse(String line) {
-        String[] parts = (Character.isUpperCase(line.charAt(0)) ? line : Kind.BRANCH + " " + line).split(" ", 4);
+        String[] parts = line.split(" ", 4);
         return new CloneFinding(Kind.valueOf(parts[0]), parts[1], Instant.parse(parts[2]), parts[3]);
     }
 }

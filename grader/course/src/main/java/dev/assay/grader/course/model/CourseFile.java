@@ -29,7 +29,6 @@ import java.util.TreeSet;
  * @param zone the time zone of times without an offset
  * @param dateOrder how to read ambiguous dates in rosters and worksheets
  * @param isFullFeedback whether students see the values of hidden failures
- * @param requiresDeclaredRubrics whether manual points count only in labs that declare their items
  * @param classLists exports of the class list, which are imported when they change
  * @param packs the lab packs that commands load after those of {@code --labs}
  * @param labs the assignments by name, in the order of the file. The gradebook calls that name a lab id; see
@@ -45,13 +44,13 @@ public record CourseFile(
         Optional<DateOrder> dateOrder,
         Optional<Path> courseKey,
         boolean isFullFeedback,
-        boolean requiresDeclaredRubrics,
         List<Path> classLists,
         List<Path> packs,
         Policy policy,
         Map<String, LabSettings> labs,
         Map<String, StudentSettings> students,
-        Map<String, Publication> publications) {
+        Map<String, Publication> publications,
+        ServerSettings server) {
 
     /** The name under which commands look for it in the working directory. */
     public static final String NAME = "course.json";
@@ -84,9 +83,10 @@ public record CourseFile(
      * @param column the title of the assignment in Canvas
      * @param repositoryPrefix what precedes the account in the names of git repositories
      * @param submissions downloads and rosters
-     * @param items what the rubric gives points for; empty if the titles of its columns decide
+     * @param items what markers give points for; see {@link RubricItem#declared}
      * @param caps the limits on the grade, in the order of the file
      * @param github where on GitHub its submissions are; empty if they are not there
+     * @param uploads the field of that name; {@link CourseFile#uploads} says whether the assignment accepts uploads
      * @param hasGradingFields whether the entry says how its work is collected or marked, so that its name is no typo
      */
     public record LabSettings(
@@ -108,6 +108,7 @@ public record CourseFile(
             List<RubricItem> items,
             List<Cap> caps,
             Optional<GitHubSettings> github,
+            Optional<UploadSettings> uploads,
             boolean hasGradingFields) {
         /** For a lab that no course file lists. */
         public static final LabSettings DEFAULT = new LabSettings(
@@ -128,6 +129,7 @@ public record CourseFile(
                 List.of(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty(),
                 false);
 
@@ -158,6 +160,7 @@ public record CourseFile(
                     items,
                     otherCaps,
                     github,
+                    uploads,
                     hasGradingFields);
         }
 
@@ -182,7 +185,11 @@ public record CourseFile(
 
         /** Whether {@code class update} has a place to read submissions from. */
         public boolean namesSubmissions() {
-            return !submissions.isEmpty() || github.isPresent();
+            return !submissions.isEmpty() || github.isPresent() || uploads.isPresent();
+        }
+
+        private boolean wantsUploads() {
+            return uploads.isPresent() || !namesSubmissions();
         }
     }
 
@@ -212,9 +219,24 @@ public record CourseFile(
         }
     }
 
-    /** Whether the course requires a declared rubric, and this lab has none. */
-    public boolean lacksDeclaration(String labId) {
-        return requiresDeclaredRubrics && !RubricItem.areDeclared(labs.getOrDefault(labId, LabSettings.DEFAULT).items);
+    /**
+     * The settings of an assignment's uploads; empty if it accepts none. It accepts them if it has the field
+     * {@code uploads}, or names no other source, unless there is an {@link #objectionToUploads}.
+     */
+    public Optional<UploadSettings> uploads(String name) {
+        return lab(name)
+                .filter(lab -> lab.wantsUploads() && !policy.lateIn(name).isLeftToCanvas())
+                .map(lab -> lab.uploads().orElse(UploadSettings.DEFAULT));
+    }
+
+    /** A message with the remedy if an assignment would accept uploads whose lateness nobody deducts; else empty. */
+    public Optional<String> objectionToUploads(String name) {
+        if (lab(name).filter(LabSettings::wantsUploads).isEmpty()
+                || !policy.lateIn(name).isLeftToCanvas()) {
+            return Optional.empty();
+        }
+        return Optional.of("accepts uploads, but \"late\" is \"canvas\", and Canvas cannot tell when an upload"
+                + " arrived; state the late rule, or name its \"submissions\" and leave out \"uploads\"");
     }
 
     /** What a lab is worth, in hundredths of a point. */

@@ -2,10 +2,11 @@ package dev.assay.grader.course.model;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Something that an instructor has decided. Decisions never change stored submissions or scores. They are applied when
+ * Something that staff have decided, or a student has requested. Decisions never change stored submissions or scores. They are applied when
  * the database is read, so all except {@link Erased} can be undone. Accounts are keys, and points are hundredths.
  */
 public sealed interface Decision {
@@ -95,7 +96,7 @@ public sealed interface Decision {
     record Drop(String account) implements Decision {}
 
     /**
-     * Manual points from {@code class points}.
+     * Manual points that were stored without a rubric, which was possible until version 0.12.0.
      *
      * @param recipient an account, or the name of a group
      */
@@ -116,6 +117,77 @@ public sealed interface Decision {
      * @param isConfirmed whether the regrade gave the same result
      */
     record Disputed(String labId, String account, String testId, boolean isConfirmed) implements Decision {}
+
+    /** Something that a marker or a student has entered in the browser about the work of an account. */
+    sealed interface Review extends Decision {
+        /** The assignment. */
+        String labId();
+
+        /** For a mark, the account that submitted the marked attempt. Otherwise the student who asked. */
+        String account();
+    }
+
+    /** Fills or clears one slot of a student's marks for one piece of work. */
+    sealed interface Marking extends Review {
+        /** What the marker was reading. */
+        MarkedWork work();
+
+        /** Names the item or the comment. A later mark in the same slot replaces this one. */
+        String slot();
+
+        /** The points or the text, as a marker would enter them; empty if they were removed. */
+        String value();
+
+        /** Whether it removes the points or the comment. */
+        default boolean isCleared() {
+            return value().isEmpty();
+        }
+    }
+
+    /** Points for a rubric item, which are negative for a deduction; empty to remove them. */
+    record ItemPoints(String labId, String account, MarkedWork work, String item, Optional<Integer> points)
+            implements Marking {
+        @Override
+        public String slot() {
+            return slotOf(item);
+        }
+
+        /** The slot of the item with this name. */
+        public static String slotOf(String name) {
+            return "item " + name.toLowerCase(Locale.ROOT);
+        }
+
+        @Override
+        public String value() {
+            return points.map(StoredScore::points).orElse("");
+        }
+    }
+
+    /** A comment, whose text is stored as the reason of its entry. An empty text deletes the comment with this id. */
+    record Comment(String labId, String account, MarkedWork work, String id, LineComment content) implements Marking {
+        @Override
+        public String slot() {
+            return "comment " + id;
+        }
+
+        @Override
+        public String value() {
+            return content.text();
+        }
+    }
+
+    /** Students see a lab's marks and comments from the browser, including those that are entered later. */
+    record Publish(String labId) implements Decision {}
+
+    /**
+     * A student asks for a regrade. Their text is the reason of its entry.
+     *
+     * @param subject a test's id, or the name of a rubric item
+     */
+    record Request(String labId, String account, boolean isAboutTest, String subject) implements Review {}
+
+    /** Staff answer the request with this number. Their text is the reason of its entry. */
+    record Answer(String labId, String account, long request) implements Review {}
 
     /** An earlier entry no longer applies. */
     record Undo(long entry) implements Decision {}

@@ -11,6 +11,11 @@ import java.util.List;
  */
 public record Fact(String account, Kind kind, String value) {
 
+    /** {@linkplain Identifier#bounded Bounds} the account. */
+    public Fact {
+        account = Identifier.bounded(account);
+    }
+
     /** What a fact is about. The names are stored. */
     public enum Kind {
         /** The student's name. Every account in a run has this fact. */

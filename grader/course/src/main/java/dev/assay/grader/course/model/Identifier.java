@@ -1,5 +1,7 @@
 package dev.assay.grader.course.model;
 
+import dev.assay.grader.input.io.Sha256;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +14,10 @@ import java.util.regex.Pattern;
  * @param value the id, address, name or number
  */
 public record Identifier(Kind kind, String scope, String value) {
+    /** The most characters in the key of an account. With the other columns, it then fits into PostgreSQL's indexes. */
+    public static final int MAX_KEY_CHARS = 600;
+
+    private static final int KEPT_CODE_POINTS = 100;
     private static final Pattern ACCOUNT = Pattern.compile("(canvas|github):(.+)");
     private static final Pattern MOODLE = Pattern.compile("moodle:([^:]*):(\\d+)(?::[^:]*)?");
     private static final Pattern FILE = Pattern.compile("file:([^:]*):(.+)");
@@ -49,6 +55,15 @@ public record Identifier(Kind kind, String scope, String value) {
         }
         Kind kind = isAddress(text) ? Kind.EMAIL : text.contains(" ") ? Kind.NAME : Kind.ID;
         return new Identifier(kind, "", text);
+    }
+
+    /** The key under which an account is stored. An overlong text, such as a remark in an id column, ends in its digest. */
+    public static String bounded(String account) {
+        if (account.length() <= MAX_KEY_CHARS) {
+            return account;
+        }
+        return account.substring(0, account.offsetByCodePoints(0, KEPT_CODE_POINTS)) + "..."
+                + Sha256.hex(account.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Whether a text is an e-mail address, and not a placeholder such as "n/a". */

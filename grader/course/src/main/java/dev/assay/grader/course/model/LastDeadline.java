@@ -39,9 +39,7 @@ public record LastDeadline(Policy policy, String name, Collection<ZonedDateTime>
     }
 
     private int freeDays(String studentId) {
-        LateRule rule = policy.lateIn(name);
-        int usable = Math.min(rule.maxFreeDays(), rule.maxDays());
-        return rule.isLeftToCanvas() ? 0 : Math.min(usable, policy.freeDaysOf(studentId));
+        return FreeDays.of(policy, studentId).usableIn(name);
     }
 
     private Optional<ZonedDateTime> latest(ToIntFunction<String> lateDays, Map<String, Instant> onPlatform) {

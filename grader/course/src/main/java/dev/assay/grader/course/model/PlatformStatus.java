@@ -8,7 +8,7 @@ public enum PlatformStatus {
     REOPENED(
             "The submission was reopened, and no new attempt was submitted.",
             "the submission was reopened; Moodle's download omits the earlier attempt, so grade an earlier"
-                    + " download or list it in a roster"),
+                    + " download or list it in a submission list"),
     ABSENT(
             "The submitted files were not in the download.",
             "submitted according to the worksheet, but not in the download; download all submissions again");

@@ -100,11 +100,6 @@ public record Policy(
         return lateByLab.getOrDefault(labId, late);
     }
 
-    /** A student's free late days for the whole course. */
-    public int freeDaysOf(String studentId) {
-        return freeDays + of(studentId).extraFreeDays();
-    }
-
     /** The same rules with other exceptions and checkpoints. */
     public Policy with(Map<String, Exceptions> exceptions, Set<String> shared) {
         return new Policy(attempts, freeDays, late, lateByLab, zeroIfMissing, sections, due, exceptions, shared);

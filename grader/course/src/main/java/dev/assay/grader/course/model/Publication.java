@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param allowsOwn whether students may run the public tests on their own solution to an earlier lab
  * @param allowsEarlySolution whether the project is released while it gives away the solution to an open lab
  * @param fullFeedbackFrom when full feedback no longer waits for the last attempt
+ * @param requestsUntil the last moment for a regrade request; empty if the assignment takes none
  */
 public record Publication(
         Optional<ZonedDateTime> release,
@@ -21,4 +22,5 @@ public record Publication(
         boolean hasStressTests,
         boolean allowsOwn,
         boolean allowsEarlySolution,
-        Optional<ZonedDateTime> fullFeedbackFrom) {}
+        Optional<ZonedDateTime> fullFeedbackFrom,
+        Optional<ZonedDateTime> requestsUntil) {}

@@ -109,6 +109,11 @@ public record Receipt(
                 submission.digest(), timeOf(submission), doubts, unwritten, notes, leftOut, known, copies, isStarter);
     }
 
+    /** The same findings, with other classes as unwritten. */
+    public Receipt withUnwritten(List<String> classes) {
+        return new Receipt(digest, time, doubts, classes, notes, leftOut, identity, copies, isStarter);
+    }
+
     /** The fact that stores it. */
     public Fact fact(String account) {
         return new Fact(account, Fact.Kind.RECEIPT, JSON.toJson(this));

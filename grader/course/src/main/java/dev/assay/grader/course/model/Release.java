@@ -10,8 +10,8 @@ import java.util.Set;
  * @param recordedAtMillis since 1970
  * @param points hundredths of a point out of {@code maxPoints}; 0 if the student had no grade
  * @param acceptance the evidence of the accepted fall that it rests on; empty text if there is none
- * @param isInherited whether it was released before the upgrade to schema 12
- * @param spared the evidence of the cases that were open at that upgrade, and withheld nothing before it
+ * @param checklist the number of its line in {@link Setting#CHECKLISTS}, from 1; 0 if it has passed all of today's checks
+ * @param spared the evidence of the cases that do not withhold the grade while it is unchanged; needs a checklist
  */
 public record Release(
         int number,
@@ -20,7 +20,7 @@ public record Release(
         int maxPoints,
         Basis basis,
         String acceptance,
-        boolean isInherited,
+        int checklist,
         Set<String> spared) {
     /**
      * What the grade depended on, apart from the student's own work and exceptions. Names are digests, so that erasing
@@ -56,6 +56,11 @@ public record Release(
 
     /** The same release, after a change that has left the grade as it was. */
     public Release on(Basis current) {
-        return new Release(number, recordedAtMillis, points, maxPoints, current, acceptance, isInherited, spared);
+        return new Release(number, recordedAtMillis, points, maxPoints, current, acceptance, checklist, spared);
+    }
+
+    /** The same release, which was checked only for the causes in a checklist, and is spared from these cases. */
+    public Release sparing(int checks, Set<String> cases) {
+        return new Release(number, recordedAtMillis, points, maxPoints, basis, acceptance, checks, cases);
     }
 }

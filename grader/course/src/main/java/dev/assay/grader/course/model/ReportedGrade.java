@@ -9,18 +9,12 @@ import java.util.function.UnaryOperator;
  *
  * @param value the points, "excused", or "-" if there are none
  * @param inputs by the topic of each step
- * @param isUnreleased whether it has always been withheld or absent; false if an earlier release stored it
+ * @param isUnreleased whether it has always been withheld or absent
  * @param testScore the points of the attempt that counts, by its {@link Attempt#fingerprint}; empty if there is none
  * @param upload that attempt's {@link Attempt#upload}; empty if it is unknown
  */
 public record ReportedGrade(
         String value, Map<String, Input> inputs, boolean isUnreleased, Map<String, Integer> testScore, String upload) {
-    /** Earlier releases stored no test score and no upload. */
-    public ReportedGrade {
-        testScore = testScore == null ? Map.of() : testScore;
-        upload = upload == null ? "" : upload;
-    }
-
     /** A released grade without a test score. */
     public ReportedGrade(String value, Map<String, Input> inputs) {
         this(value, inputs, false, Map.of(), "");

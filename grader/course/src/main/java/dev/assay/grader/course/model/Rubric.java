@@ -38,11 +38,11 @@ public record Rubric(List<String> files, List<Row> rows, List<Flaw> flaws) {
         public enum Kind {
             /** The cell or its row cannot be read. */
             INVALID,
-            /** A number that does not count, but may be points. */
+            /** A cell in a column that is not declared, and may have points. */
             UNCOUNTED,
-            /** A total that is counted as an item, or that differs from the sum of the items. */
+            /** A total that is not declared, and does not agree with the items. */
             TOTAL,
-            /** The first number in a column that clearly has no points, such as a maximum. */
+            /** The first cell of a column that has no points, for which a proposed declaration has "ignore". */
             IGNORED
         }
     }

@@ -1,14 +1,13 @@
 package dev.assay.grader.course.model;
 
+import com.google.gson.Gson;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An entry of a lab's {@code items} in the course file.
+ * Something that markers give points for, as an entry of a lab's {@code items} in the course file declares it.
  *
  * @param name a column's title, or a value in the column {@code item}; case does not matter
  * @param min hundredths of a point, like {@code max}; for a deduction, both limit the amount that is subtracted
@@ -23,14 +22,12 @@ public record RubricItem(String name, Kind kind, int min, int max, boolean isOpt
                     + "|^late(?:ness| submission)?$|plagiar|(?:mistakes|violations|(?:style|compiler?) errors)$|^errors$"
                     + "|^missing (?:javadoc|comments|files?|tests|readme)|[(\\[](?:max\\.? |up to )?[-−]\\d");
 
-    private static final Pattern MAXIMUM =
-            Pattern.compile("(?i)(?:[(\\[/]|out of|max|\\b(?=\\d+ *p))\\D{0,8}\\d[^(\\[/]*$");
-    private static final Pattern UNIT = Pattern.compile("(?i)(?<!\\p{L})(?:pts|points|marks|score)\\W*$");
-
-    /** What the course file says about an item. */
+    /** How an item counts. The names are stored. */
     public enum Kind {
-        /** Only its name is given, so its numbers are added as they are. */
+        /** The course file gives only its name, which declares nothing. */
         LISTED,
+        /** A {@linkplain Setting#RUBRIC_ITEMS stored} item. Its numbers are added, and a blank cell is unmarked. */
+        AS_WRITTEN,
         POINTS,
         /** Its numbers are subtracted, whatever their sign. */
         DEDUCTION,
@@ -47,29 +44,33 @@ public record RubricItem(String name, Kind kind, int min, int max, boolean isOpt
         return items.stream().filter(item -> item.name.equalsIgnoreCase(name)).findFirst();
     }
 
-    /** Whether the items are a complete declaration, and more than a list of names. */
+    /** Whether the items are a declaration, and more than a list of names. */
     public static boolean areDeclared(List<RubricItem> items) {
         return items.stream().anyMatch(item -> item.kind != Kind.LISTED);
     }
 
-    /** Whether a name is a reason to doubt that its points are meant to be added. */
+    /**
+     * The items that count in a lab. The course file takes precedence.
+     *
+     * @param stated the lab's {@code items} in the course file
+     * @param stored the value of the lab's {@link Setting#RUBRIC_ITEMS}
+     */
+    public static List<RubricItem> declared(List<RubricItem> stated, Optional<String> stored) {
+        List<RubricItem> own = areDeclared(stated) ? stated : List.of();
+        Stream<RubricItem> others = stored.stream()
+                .flatMap(json -> Stream.of(new Gson().fromJson(json, RubricItem[].class)))
+                .filter(item -> find(own, item.name).isEmpty());
+        return Stream.concat(own.stream(), others).toList();
+    }
+
+    /** The value to store as {@link Setting#RUBRIC_ITEMS}. */
+    public static String toJson(List<RubricItem> items) {
+        return new Gson().toJson(items);
+    }
+
+    /** Whether a name suggests a deduction. This improves a proposed declaration, and never decides how points count. */
     public static boolean soundsLikeDeduction(String name) {
         return DEDUCTION.matcher(name.replace('_', ' ')).find();
-    }
-
-    /** The pairs of names that differ only in spaces, punctuation, a unit, or a maximum that one of them states. */
-    public static Stream<String> spelledTwice(List<String> names) {
-        Map<String, String> first = names.stream().collect(Collectors.toMap(RubricItem::key, one -> one, (a, _) -> a));
-        return names.stream()
-                .flatMap(name -> Stream.of(name, MAXIMUM.matcher(name).replaceFirst(""))
-                        .map(spelling -> first.getOrDefault(key(spelling), name))
-                        .filter(other -> !other.equals(name))
-                        .map(other -> other + " and " + name));
-    }
-
-    /** Keeps "1.1" apart from "11". */
-    private static String key(String name) {
-        return Names.letters(UNIT.matcher(name).replaceFirst("").replace('.', 'x'));
     }
 
     /** What a cell adds to the grade. */

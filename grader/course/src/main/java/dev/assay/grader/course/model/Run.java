@@ -7,8 +7,8 @@ import java.util.Optional;
  * One stored reading of a source.
  *
  * @param revision the number of the revision that it is part of; 0 if none
- * @param startedAt empty for what a build before 0.1.0 stored
- * @param isFinished false only for an interrupted run of version 0.1.0
+ * @param startedAt empty if it is unknown
+ * @param isFinished false if it was stored only in part, which only a converted database can have
  * @param submissions how many submissions it delivered
  */
 public record Run(
@@ -20,7 +20,12 @@ public record Run(
 
     /** Whether it read submissions from a place that the course file names. */
     public boolean hasCourseSubmissions() {
-        return is(Source.Role.ROSTER) || is(Source.Role.DOWNLOAD) || is(Source.Role.PUSHES);
+        return is(Source.Role.ROSTER) || is(Source.Role.DOWNLOAD) || onlyAdds();
+    }
+
+    /** Whether it has only what was new, so that it says nothing about the submissions of earlier runs. */
+    public boolean onlyAdds() {
+        return is(Source.Role.PUSHES) || is(Source.Role.UPLOADS);
     }
 
     /** Whether its source has a role. */

@@ -24,29 +24,23 @@ public record Setting(String labId, String name) {
     /** The {@linkplain Cap#namesIn names} that caps may use, a line each, so that a command need not load the lab. */
     public static final String CAP_NAMES = "cap names";
 
+    /** The {@linkplain RubricItem#toJson items} that count as declared, although the course file does not have them. */
+    public static final String RUBRIC_ITEMS = "rubric items";
+
+    /** The names of the lab's rubric files that markers have not delivered yet, a line each. */
+    public static final String AWAITED_RUBRICS = "awaited rubrics";
+
     /** Set while the lab has goals, so that its submissions are read with the students' tests. */
     public static final String TAKES_TESTS = "takes tests";
 
-    /** Set once an update has listed the grades that differ from those of version 0.6.0 because of free late days. */
-    public static final String FREE_DAYS_COMPARED = "free days compared";
-
-    /** The number of the last run before the upgrade to schema 10; absent if there was none. */
-    public static final String LAST_RUN_OF_SCHEMA_9 = "last run of schema 9";
-
-    /** The number of the last run before the upgrade to schema 11; absent if there was none. */
-    public static final String LAST_RUN_OF_SCHEMA_10 = "last run of schema 10";
-
-    /** The number of the last action before the upgrade to schema 11; absent if there was none. */
-    public static final String LAST_ACTION_OF_SCHEMA_10 = "last action of schema 10";
-
-    /** The number of the last run before the upgrade to schema 12; absent if there was none. */
-    public static final String LAST_RUN_OF_SCHEMA_11 = "last run of schema 11";
-
-    /** Set from the upgrade to schema 12 until the grades that were released before it have been recorded. */
-    public static final String INHERITS_RELEASES = "inherits releases";
+    /** A line for each {@link Checklist} that a release refers to. */
+    public static final String CHECKLISTS = "checklists";
 
     /** The classes that students have to write, as {@link #words}. Uploads are read again when they change. */
     public static final String ASSIGNED_CLASSES = "assigned classes";
+
+    /** The versions of the lab's resources that students may have been given, as {@link #words}. */
+    public static final String PUBLISHED_RESOURCES = "published resources";
 
     /** A line for each repair that has not been read: its account, which is empty if unknown, a tab, and the reason. */
     public static final String UNREAD_REPAIRS = "problem with repairs";
@@ -54,13 +48,16 @@ public record Setting(String labId, String name) {
     /** The evidence of the notes that were open at the last update, separated by spaces. */
     public static final String SHOWN_NOTES = "shown notes";
 
-    /** The test scores that a regrade of version 0.10.0 has lowered, as {@link #words} of the form FINGERPRINT=HUNDREDTHS. */
+    /** The digests of the problems' cases and the remarks that updates have printed and that still apply, as {@link #words}. */
+    public static final String SHOWN_IN_FULL = "shown in full";
+
+    /** Earlier test scores that staff may keep although no fall is open, as {@link #words} of the form FINGERPRINT=HUNDREDTHS. */
     public static final String EARLIER_SCORES = "earlier scores";
 
     /** When the last complete listing of a lab's repositories on GitHub began, as an ISO instant. */
     public static final String GITHUB_READ = "github read";
 
-    /** The date that version 0.6.0 gave a lab's downloads, as an ISO instant. It is only read, so that its zeros stay. */
+    /** A date up to which a lab's downloads are complete, as an ISO instant. Only converted databases have it. */
     public static final String FILES_SAVED = "files saved";
 
     /** When an update last found all of a lab's downloads and rosters read, as an ISO instant. */

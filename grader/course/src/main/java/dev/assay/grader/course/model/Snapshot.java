@@ -17,6 +17,7 @@ import java.util.Set;
  * @param facts by the number of the run that stated them
  * @param labs by id
  * @param releases by lab id and then by account
+ * @param uploads what the course's server has recorded besides runs
  * @param loadedAt when it was read, which decides whether a deadline has passed
  */
 public record Snapshot(
@@ -31,7 +32,24 @@ public record Snapshot(
         Map<Long, List<Fact>> facts,
         Map<String, Lab> labs,
         Map<String, Map<String, List<Release>>> releases,
+        Uploads uploads,
         Instant loadedAt) {
+    /** The same data, as if it had been read at another time. */
+    public Snapshot at(Instant time) {
+        return new Snapshot(
+                history, revisions, origins, course, rubrics, settings, students, runs, facts, labs, releases, uploads,
+                time);
+    }
+
+    /**
+     * What the course's server has recorded besides runs.
+     *
+     * @param unfiled the students' uploads for all labs that are in no run yet, without trials
+     * @param outages those that have ended
+     * @param receivedUntil when the server last worked; empty if it has never run
+     */
+    public record Uploads(List<ServerUpload> unfiled, List<Outage> outages, Optional<Instant> receivedUntil) {}
+
     /**
      * What earlier revisions say about the latest ones.
      *
@@ -56,7 +74,7 @@ public record Snapshot(
      * What was submitted for one lab.
      *
      * @param grades the one that counts for each graded submission
-     * @param markedLatest how databases before schema 5 marked the last of a student's submissions without a time
+     * @param markedLatest which of a student's submissions is the last, where neither times nor ordinals tell
      * @param loweredScores the scores that regrades have lowered, oldest first, by the digest of their sources
      */
     public record Lab(
@@ -65,5 +83,6 @@ public record Snapshot(
             Set<Submission.Key> markedLatest,
             List<Push.Repository> repositories,
             List<Push> pushes,
-            Map<String, List<LoweredScore>> loweredScores) {}
+            Map<String, List<LoweredScore>> loweredScores,
+            List<DesignVersion> designVersions) {}
 }

@@ -18,12 +18,14 @@ public record Source(String labId, Role role, String name, String zone, Digests 
 
     /** What a file is in the course. The names are stored. */
     public enum Role {
-        /** It was named on the command line, and adds to what is there. */
+        /** It was named on the command line, which was possible until version 0.12.0. It adds to what is there. */
         COMMAND,
         /** A download that the course file names. Its attempts accumulate. */
         DOWNLOAD,
         /** The new pushes that one update found on GitHub. They accumulate, and their times are GitHub's. */
         PUSHES,
+        /** Uploads that the course's server has accepted. They accumulate, and their times are the server's. */
+        UPLOADS,
         /** The course file itself. This and the following roles count in their latest {@link Revision}. */
         COURSE,
         CLASS_LIST,

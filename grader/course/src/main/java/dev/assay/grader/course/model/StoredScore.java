@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +44,13 @@ public record StoredScore(
             String labTitle, boolean isGraded, int score, int max, List<Test> tests, Optional<String> problem,
             boolean isMetered) {
         this(labTitle, isGraded, score, max, tests, problem, isMetered, !isMetered, List.of(), false);
+    }
+
+    /** The same score with each test result replaced. */
+    public StoredScore withTests(UnaryOperator<Test> replacement) {
+        List<Test> replaced = tests.stream().map(replacement).toList();
+        return new StoredScore(
+                labTitle, isGraded, score, max, replaced, problem, isMetered, isImported, refusedClasses, isMisread);
     }
 
     /** A score of which only the total is known, in hundredths of a point. */
@@ -86,18 +94,36 @@ public record StoredScore(
         return passing(Test::wasStoppedByMachine);
     }
 
+    /** The score that JUnit gives, which believes the student's {@code equals} and checkers. */
+    public StoredScore withTrust() {
+        return withPassed(Test::isDistrusted);
+    }
+
+    /** The tests that passed, but lost their points because a method that they trust accepts something wrong. */
+    public List<Test> distrustedTests() {
+        return tests.stream().filter(Test::isDistrusted).toList();
+    }
+
     /** The most that it could be if Assay had stopped no test and no call, and had read every character. */
     public StoredScore upperBound() {
-        return testsWithUnsupportedCalls().isEmpty() && !isMisread ? withoutRefusals().withoutMachineLimits() : assumed(max);
+        return testsWithUnsupportedCalls().isEmpty() && !isMisread
+                ? withoutRefusals().withoutMachineLimits().withTrust()
+                : assumed(max);
     }
 
     /** The score if these tests had passed, and so had those that waited for another. */
     private StoredScore passing(Predicate<Test> isStopped) {
-        if (tests.stream().noneMatch(isStopped)) {
+        return tests.stream().noneMatch(isStopped)
+                ? this
+                : withPassed(isStopped.or(test -> test.status().equals("skipped") && test.rule().isEmpty()));
+    }
+
+    private StoredScore withPassed(Predicate<Test> passes) {
+        if (tests.stream().noneMatch(passes)) {
             return this;
         }
         List<Test> best = tests.stream()
-                .map(test -> isStopped.test(test) || (test.status().equals("skipped") && test.rule().isEmpty())
+                .map(test -> passes.test(test)
                         ? new Test(test.id(), test.title(), "passed", test.max(), test.max(), Optional.empty(), Optional.empty(), false)
                         : test)
                 .toList();
@@ -175,6 +201,10 @@ public record StoredScore(
         /** Whether it cost points, or would have, if it had any. */
         public boolean hasFailed() {
             return status.equals("failed") || status.equals("spent");
+        }
+
+        private boolean isDistrusted() {
+            return rule.equals(Optional.of(Scorecard.TRUSTED_METHOD));
         }
 
         private boolean wasStoppedByMachine() {

@@ -18,9 +18,15 @@ public record Submission(
     public static final String NOT_RECEIVED = UNREAD + "waiting";
 
     private static final int SHOWN_DIGITS = 12;
+    private static final String SERVER_ORIGIN = "upload:";
 
     /** Stored as the time of a repair's score. No source gives a time before 1970 with milliseconds. */
     private static final Optional<Instant> REPAIR_TIME = Optional.of(Instant.ofEpochMilli(-2));
+
+    /** {@linkplain Identifier#bounded Bounds} the account. */
+    public Submission {
+        account = Identifier.bounded(account);
+    }
 
     /** Identifies a submission in a lab, whichever run has delivered it. */
     public record Key(String account, String digest, Optional<Instant> submittedAt) {
@@ -43,6 +49,18 @@ public record Submission(
     /** The same for an account that may have no upload. */
     public static Submission ofCopy(String account, String sources) {
         return new Submission(account, sources, REPAIR_TIME, "", 0, 0);
+    }
+
+    /** The origin of the {@link ServerUpload} with this id. */
+    public static String originOfUpload(String id) {
+        return SERVER_ORIGIN + id;
+    }
+
+    /** The id of the {@link ServerUpload} that it was filed from; empty if it came in another way. */
+    public Optional<String> uploadId() {
+        return line == 0 && origin.startsWith(SERVER_ORIGIN)
+                ? Optional.of(origin.substring(SERVER_ORIGIN.length()))
+                : Optional.empty();
     }
 
     /** The same submission under another digest. */

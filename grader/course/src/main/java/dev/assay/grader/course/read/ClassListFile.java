@@ -44,6 +44,8 @@ public final class ClassListFile {
             Pattern.compile("[*\\u2020\\u2021\\u00B9].*|[(\\[#].* .*|.*:(?: .*)?|.* \\d+[-./]\\d+[-./]\\d.*"
                     + "|\\d+[.)]? [Ss]tudents?|(?:\\S+ ){6}.*|.* (?:by|the|of|is|are|was|has|for|from|on|in|to) .*");
 
+    private static final int MAX_TITLE_ROWS = 10;
+
     private final DelimitedTable table;
     private final List<Integer> ids = new ArrayList<>();
     private final int canvas;
@@ -103,9 +105,6 @@ public final class ClassListFile {
         int titled = list.table.column("section", "sections", "section name");
         int section = titled < 0 && groupsAreSections ? list.table.column("groups", "gruppen") : titled;
         List<Fact> facts = list.facts(isGroups, section, isListed, doubts, say);
-        if (source.role() == Source.Role.COMMAND && doubts.firstError().isPresent()) {
-            throw new UnusableDataException(doubts.firstError().get());
-        }
         if (facts.isEmpty() && !isGroups) {
             throw new UnusableDataException("%s has only a header; add a row for each student".formatted(file));
         }
@@ -117,15 +116,52 @@ public final class ClassListFile {
     private static ClassListFile open(Path file) throws IOException, UnusableDataException {
         DelimitedTable table = DelimitedTable.read(file);
         boolean isWorksheet = MoodleWorksheet.isOne(file);
-        return table.fromHeader(rest -> new ClassListFile(rest, isWorksheet).identifiesStudents())
+        return table.fromHeader(rest -> new ClassListFile(rest, isWorksheet).isHeaded(isWorksheet))
                 .map(rest -> new ClassListFile(rest, isWorksheet))
                 .orElseThrow(() -> new UnusableDataException(
                         "%s has no column that identifies students; add a column named student, email, github or canvas"
                                 .formatted(file)));
     }
 
-    private boolean identifiesStudents() {
-        return !ids.isEmpty() || email >= 0 || canvas >= 0 || github >= 0;
+    /**
+     * Whether the first row is the header. A title such as "ID,CS101" also names a column of ids, but has only a label
+     * and a value, and a row with more known titles follows it.
+     */
+    private boolean isHeaded(boolean isWorksheet) {
+        List<CsvRow> rows = table.rows();
+        boolean mayBeLabel = knownTitles() == 1
+                && rows.getFirst().values().stream()
+                                .filter(cell -> !cell.isBlank())
+                                .count()
+                        <= 2;
+        return mayBeHeader()
+                && IntStream.range(1, mayBeLabel ? Math.min(rows.size(), MAX_TITLE_ROWS) : 1)
+                        .mapToObj(row -> new ClassListFile(table.from(row), isWorksheet))
+                        .noneMatch(below -> below.mayBeHeader() && below.knownTitles() > 1);
+    }
+
+    /** No column's title is an email address. */
+    private boolean mayBeHeader() {
+        boolean identifiesStudents = !ids.isEmpty() || email >= 0 || canvas >= 0 || github >= 0;
+        return identifiesStudents
+                && table.rows().getFirst().values().stream().map(String::strip).noneMatch(Identifier::isAddress);
+    }
+
+    private long knownTitles() {
+        return Stream.concat(
+                        ids.stream(),
+                        Stream.of(
+                                canvas,
+                                github,
+                                email,
+                                name,
+                                firstName,
+                                lastName,
+                                group,
+                                table.column("section", "role")))
+                .filter(column -> column >= 0)
+                .distinct()
+                .count();
     }
 
     /**

@@ -9,7 +9,9 @@ import dev.assay.grader.course.model.DateOrder;
 import dev.assay.grader.course.model.GitHubSettings;
 import dev.assay.grader.course.model.Publication;
 import dev.assay.grader.course.model.RubricItem;
+import dev.assay.grader.course.model.ServerSettings;
 import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.UploadSettings;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.input.io.JsonValue;
 import dev.assay.grader.input.io.Resources;
@@ -127,7 +129,7 @@ public final class CourseJson {
                 "dateOrder",
                 "courseKey",
                 "feedback",
-                "requireDeclaredRubrics",
+                "requireDeclaredRubrics", // It has no effect, but stored course files have it.
                 "classList",
                 "howToSubmit",
                 "packs",
@@ -136,6 +138,7 @@ public final class CourseJson {
                 "missing",
                 "sections",
                 "labs",
+                "server",
                 "students");
         Optional<ZoneId> zone = all.get("timeZone").optional().map(CourseJson::zone);
         Map<String, CourseFile.LabSettings> labs =
@@ -159,7 +162,7 @@ public final class CourseJson {
             }
         }
         Optional<String> howToSubmit = text(all, "howToSubmit");
-        return new CourseFile(
+        CourseFile course = new CourseFile(
                 file,
                 text(all, "title"),
                 text(all, "store")
@@ -173,13 +176,23 @@ public final class CourseJson {
                         .optional()
                         .map(level -> level.oneOf("standard", "full").equals("full"))
                         .orElse(false),
-                flag(all, "requireDeclaredRubrics"),
                 paths(file, all, "classList"),
                 paths(file, all, "packs"),
                 PolicyJson.rules(all, due, zone, "grade", "accounts", "dropped", "withhold"),
                 labs,
                 PolicyJson.map(all.get("students"), CourseJson::student),
-                PolicyJson.map(all.get("labs"), lab -> publication(lab, zone, howToSubmit)));
+                PolicyJson.map(all.get("labs"), lab -> publication(lab, zone, howToSubmit)),
+                all.get("server")
+                        .optional()
+                        .map(server -> ServerJson.read(server, labs.keySet()))
+                        .orElse(ServerSettings.NONE));
+        // A course that never runs a server may list an assignment before it names that assignment's download.
+        labs.forEach((name, lab) -> {
+            if (lab.uploads().isPresent() || all.get("server").optional().isPresent()) {
+                course.objectionToUploads(name).ifPresent(all.get("labs").get(name)::reject);
+            }
+        });
+        return course;
     }
 
     private static CourseFile.LabSettings settings(
@@ -201,6 +214,7 @@ public final class CourseJson {
                 "allowOwn",
                 "allowEarlySolution",
                 "fullFeedbackFrom",
+                "requestsUntil",
                 "overrides",
                 "groups",
                 "testPoints",
@@ -209,6 +223,7 @@ public final class CourseJson {
                 "repositoryPrefix",
                 "submissions",
                 "github",
+                "uploads",
                 "worksheet",
                 "rubric",
                 "items",
@@ -234,6 +249,10 @@ public final class CourseJson {
             lab.get("worksheet").reject("needs exactly one Moodle download in submissions");
         }
         Optional<GitHubSettings> github = lab.get("github").optional().map(CourseJson::github);
+        Optional<UploadSettings> uploads = lab.get("uploads").optional().map(CourseJson::uploads);
+        if (uploads.isPresent() && worksheet.isPresent() && zone.isEmpty()) {
+            lab.get("uploads").reject("needs the course's timeZone, to compare the times of uploads with Moodle's");
+        }
         List<RubricItem> items = items(lab);
         Optional<String> labId = lab.get("lab").optional().map(json -> json.string(NOT_BLANK, "a lab's id"));
         Map<String, ZonedDateTime> sectionDue = sectionDue(lab, zone, sections);
@@ -262,6 +281,7 @@ public final class CourseJson {
                         .map(all -> all.list(json -> cap(json, items, maxPoints.orElse(LabManifest.MAX_POINTS))))
                         .orElse(List.of()),
                 github,
+                uploads,
                 maxPoints.isPresent()
                         || labId.isPresent()
                         || steps.isPresent()
@@ -269,6 +289,7 @@ public final class CourseJson {
                         || !submissions.isEmpty()
                         || !rubric.isEmpty()
                         || github.isPresent()
+                        || uploads.isPresent()
                         || RubricItem.areDeclared(items));
     }
 
@@ -430,6 +451,14 @@ public final class CourseJson {
                 json.get("comments").optional().map(JsonValue::bool).orElse(true));
     }
 
+    private static UploadSettings uploads(JsonValue json) {
+        return new UploadSettings(json.only("dailyLimit")
+                .get("dailyLimit")
+                .optional()
+                .map(limit -> limit.intValue(1, MAX_DAILY_LIMIT))
+                .orElse(UploadSettings.DEFAULT.dailyLimit()));
+    }
+
     private static Publication publication(JsonValue lab, Optional<ZoneId> zone, Optional<String> courseHowToSubmit) {
         return new Publication(
                 lab.get("release").optional().map(json -> release(json, zone)),
@@ -438,7 +467,8 @@ public final class CourseJson {
                 lab.get("stressTests").optional().map(JsonValue::bool).orElse(true),
                 lab.get("allowOwn").optional().map(JsonValue::bool).orElse(false),
                 flag(lab, "allowEarlySolution"),
-                lab.get("fullFeedbackFrom").optional().map(json -> release(json, zone)));
+                lab.get("fullFeedbackFrom").optional().map(json -> release(json, zone)),
+                lab.get("requestsUntil").optional().map(json -> PolicyJson.deadline(json, zone)));
     }
 
     /** Unlike a deadline, a release may be a date alone, which means the start of that day in the course's zone. */

@@ -27,8 +27,11 @@ public final class MoodleWorksheet {
     private static final Pattern MAXIMUM = Pattern.compile("\\d+[.,]\\d+");
     private static final int MIN_COLUMNS = 7;
 
-    /** From the lock flag: time of the submission, time of the grade, comments. */
-    private static final int COMMENTS_AFTER_LOCK = 3;
+    /** From the lock flag: time of the submission, any online texts, time of the grade. */
+    private static final int GRADE_TIME_AFTER_LOCK = 2;
+
+    /** A time as Moodle writes it in any language, such as "vendredi 9 octobre 2026, 17:00", or a dash for none. */
+    private static final Pattern CLOCK_TIME = Pattern.compile("-|(?=.{1,80}$).*\\d ?[:.h時时] ?\\d\\d.*");
 
     private static final Pattern TIME = Pattern.compile("-|.*\\d{4}.*");
     private static final Pattern WORDS = Pattern.compile("[\\p{L}\\p{M}]\\D*");
@@ -279,8 +282,11 @@ public final class MoodleWorksheet {
         if (isKnownLanguage) {
             return column("Feedback comments", "Feedback als Kommentar");
         }
-        // The time of the grade is last if there are no comments, and it is "-" or a date in every row.
-        int last = titles.size() - 1;
-        return last >= lock + COMMENTS_AFTER_LOCK && !allMatch(last, TIME) ? last : -1;
+        // The comments follow the time of the grade. Each marker's own comment may follow them.
+        return IntStream.range(lock + GRADE_TIME_AFTER_LOCK, titles.size() - 1)
+                .filter(column -> allMatch(column, CLOCK_TIME))
+                .map(column -> column + 1)
+                .findFirst()
+                .orElse(-1);
     }
 }

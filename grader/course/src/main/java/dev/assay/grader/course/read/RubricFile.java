@@ -1,7 +1,6 @@
 package dev.assay.grader.course.read;
 
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.model.Names;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.model.Rubric;
 import dev.assay.grader.course.model.Rubric.Flaw;
@@ -16,23 +15,23 @@ import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads manual points from a table that has either a row for each item or a column for each item. */
+/**
+ * Reads manual points from a table that has either a row for each item or a column for each item. Only the lab's
+ * declared items decide which columns count. Any other column that may have points becomes a flaw.
+ */
 public final class RubricFile {
     private static final BigDecimal MAX_POINTS = BigDecimal.valueOf(RubricItem.LIMIT, 2);
-    private static final int MAX_REASON_CHARS = 1_000;
+    private static final int MAX_REASON_CHARS = 100_000;
 
     private static final String[] RECIPIENT = Stream.of(
                     List.of(
@@ -52,25 +51,15 @@ public final class RubricFile {
             .toArray(String[]::new);
     private static final String[] REASON = {"reason", "comment", "comments", "feedback", "notes", "note"};
     private static final String[] ITEM = {"item", "rubric item", "criterion"};
-    private static final Pattern NO_ITEM = Pattern.compile(
-            "(?i)(?:(?:sub)?total|sum|summe|gesamt|max|maximum)\\b.*|.*\\b(?:name|id|total|number)|section|sid|lab|grader|ta|date|"
-                    + "|#|n[or]\\.?|row|days late|late days"
-                    + "|\\D*\\b(?:out of|possible|max|maximum)|(?:possible|available) (?:points|marks)|of|von|/|weight|attempts?|year|semester|timestamp"
-                    + "|status|submission time|lateness \\(.*|(?:view|submission) count");
 
-    private static final Pattern ID = Pattern.compile(
-            "(?i)(?:student|user|sis user|canvas|submission|group|team)? ?(?:id|number|n[or]\\.?)|student|group|team|sid|#|row|section|lab");
-    private static final Pattern RECORD_KEEPING = Pattern.compile(
-            "(?i)grader|ta|date|days late|late days|attempts?|year|semester|timestamp|percent|%|(?:view|submission) count");
-    private static final Pattern MAXIMUM =
-            Pattern.compile("(?i)\\b(?:max|maximum|out of|possible|available)\\b|^(?:of|von|/)$");
-    private static final Pattern TOTAL = Pattern.compile("(?i).*\\b(?:(?:sub)?total|sum|summe|gesamt)\\b.*");
-    private static final Pattern TOTAL_ROW =
-            Pattern.compile("(?i)(?:(?:grand |sub)?total(?: points| score| marks)?|overall|sum|summe|gesamt):?");
-    /** The further columns that {@code class answers} writes. */
-    private static final Pattern ANSWER = Pattern.compile("(?:response|expected|correct) \\d+|changed lines");
+    /** The columns that need no declaration: they say whose row it is, or are those that {@code class answers} adds. */
+    private static final Pattern RESERVED = Pattern.compile(
+            "(?i)(?:student|user|sis user|canvas|submission|group|team)? ?(?:id|number|n[or]\\.?)|sid|#|row|section|lab"
+                    + "|(?:first |last |full |student )?name|(?:response|expected|correct) \\d+|changed lines");
 
-    private static final Pattern RESULT = Pattern.compile("(?i)(?:final |overall )?(?:score|grade|result|percent|%)");
+    /** These need none as long as they have the sum of the items. */
+    private static final Pattern TOTAL = Pattern.compile(
+            "(?i).*\\b(?:(?:sub)?total|sum|summe|gesamt)\\b.*|(?:final |overall )?(?:score|grade|result)");
 
     /** Points with a unit, such as "80%", "4/5" or "2 pts". */
     private static final Pattern POINTS_AS_TEXT = Pattern.compile(
@@ -78,12 +67,6 @@ public final class RubricFile {
 
     private static final String NUMBER_AS_TITLE =
             "(?i)\\W*(?:max(?:imum)?|out of|von)?\\W*\\d[\\d.,-]* *(?:p|pts?|points?|marks?|punkte?|max)?\\W*";
-    private static final Pattern OVERALL =
-            Pattern.compile("(?i)(?:overall|final|gesamt\\p{L}+)(?: points| marks?)?(?: *[(/].*)?");
-    private static final Pattern GRADE_AS_TEXT =
-            Pattern.compile("(?i)|\\W?\\d+(?![-./:]\\d+[-./:])\\W.*|[a-f][+-]?|pass|fail|pending|to ?do|absent");
-
-    private static final Pattern WEIGHT = Pattern.compile("(?i)\\b(?:weight(?:s|ing)?|factor|multiplier|gewicht)\\b");
 
     private final DelimitedTable table;
     private final String name;
@@ -104,9 +87,9 @@ public final class RubricFile {
      * Reads a file. A cell that is invalid or doubtful becomes a flaw, and does not affect other rows.
      *
      * @param name what explanations call the file
-     * @param labId the lab of rows that name none; empty if each row must name one
+     * @param labId the lab of rows that name none
      * @param labs the ids of the labs that may be named
-     * @param items empty to choose the columns by their titles
+     * @param items the lab's {@linkplain RubricItem#declared declared} items
      * @param say gets the summary rows that were skipped
      * @throws UnusableDataException if it has no header
      */
@@ -115,9 +98,13 @@ public final class RubricFile {
             throws IOException, UnusableDataException {
         DelimitedTable all = DelimitedTable.read(file);
         Function<DelimitedTable, RubricFile> open = table -> new RubricFile(table, name, items).withHeadings(all);
-        RubricFile rubric = all.fromHeader(table -> table.column(RECIPIENT) >= 0
-                        && !open.apply(table).pointColumns().isEmpty())
-                .map(open)
+        Optional<DelimitedTable> headed = all.fromHeader(table -> table.column(RECIPIENT) >= 0
+                && !open.apply(table).pointColumns().isEmpty());
+        if (headed.isEmpty()) {
+            headed = all.fromHeader(
+                    table -> table.column(RECIPIENT) >= 0 && open.apply(table).hasUndeclaredItems());
+        }
+        RubricFile rubric = headed.map(open)
                 .orElseThrow(() -> new UnusableDataException(
                         "%s: its header must name the columns student, item, points and reason, or student and one column for each of the lab's items"
                                 .formatted(name)));
@@ -125,16 +112,9 @@ public final class RubricFile {
         rubric.requireOneHeader();
         List<Integer> counted = rubric.pointColumns();
         List<Line> lines = rubric.readRows(labId, labs, counted);
-        if (items.isEmpty() && rubric.table.column(ITEM) >= 0) {
-            rubric.separateTotalRows();
-        }
-        for (int column = 0; column < rubric.table.rows().getFirst().size(); column++) {
-            if (items.isEmpty()
-                    || (RubricItem.areDeclared(items)
-                            && RubricItem.find(items, rubric.title(column)).isEmpty())) {
-                rubric.checkColumn(column, counted, lines);
-            }
-        }
+        rubric.undeclaredColumns()
+                .filter(column -> !counted.contains(column) && !lines.isEmpty())
+                .forEach(column -> rubric.checkUndeclared(column, lines, counted.isEmpty()));
         return new Rubric(List.of(name), rubric.rows, rubric.flaws);
     }
 
@@ -142,7 +122,6 @@ public final class RubricFile {
     private RubricFile withHeadings(DelimitedTable all) {
         CsvRow header = table.rows().getFirst();
         List<String> cells = new ArrayList<>(header.values());
-        List<Integer> counted = new RubricFile(table, name, List.of()).pointColumns();
         IntPredicate isNumber = at -> at < cells.size() && cells.get(at).matches(NUMBER_AS_TITLE);
         for (CsvRow row : table.column(ITEM) < 0 ? all.rowsAbove(table).reversed() : List.<CsvRow>of()) {
             String heading = "";
@@ -154,7 +133,10 @@ public final class RubricFile {
                 if (isOpen && isNumber.test(at) && !isMerged && !heading.matches(NUMBER_AS_TITLE)) {
                     boolean isNegative = title(at).matches("\\D*[-−]\\d.*") && !RubricItem.soundsLikeDeduction(heading);
                     cells.set(at, isNegative ? heading + " deduction" : heading);
-                } else if (isOpen && counted.contains(at) && RubricItem.soundsLikeDeduction(heading)) {
+                } else if (isOpen
+                        && !isReserved(at)
+                        && !isTotal(title(at))
+                        && RubricItem.soundsLikeDeduction(heading)) {
                     cells.set(at, title(at) + " deduction");
                 }
             }
@@ -178,132 +160,112 @@ public final class RubricFile {
         }
     }
 
-    /** With a row for each item, a student's total is a row too. It does not count, and is doubted if it is not the sum. */
-    private void separateTotalRows() {
-        record Owner(String labId, String recipient) {}
-        Predicate<Rubric.Row> isTotal = row -> TOTAL_ROW.matcher(row.item()).matches();
-        Map<Owner, Integer> sums = rows.stream()
-                .filter(isTotal.negate())
-                .collect(Collectors.groupingBy(
-                        row -> new Owner(row.labId(), row.recipient()),
-                        Collectors.summingInt(row -> row.points().orElse(0))));
-        Predicate<Rubric.Row> sumsUp = isTotal.and(row -> sums.containsKey(new Owner(row.labId(), row.recipient())));
-        rows.stream()
-                .filter(sumsUp)
-                .forEach(row -> flaws.add(
-                        row.points().equals(Optional.of(sums.get(new Owner(row.labId(), row.recipient()))))
-                                ? new Flaw(Flaw.Kind.IGNORED, row, "does not count")
-                                : new Flaw(Flaw.Kind.TOTAL, row, "is not the sum of the items")));
-        rows.removeIf(sumsUp);
-    }
-
     private String title(int column) {
         return DelimitedTable.cell(table.rows().getFirst(), column);
     }
 
-    private boolean hasListedColumns() {
-        return !items.isEmpty()
-                && table.column(ITEM) < 0
+    /** The name of a column's item. A column "points" has the unnamed item, if that is declared. */
+    private String item(int column) {
+        boolean isUnnamed = title(column).equalsIgnoreCase("points")
+                && RubricItem.find(items, "points").isEmpty()
+                && RubricItem.find(items, Rubric.UNNAMED_ITEM).isPresent();
+        return isUnnamed ? Rubric.UNNAMED_ITEM : title(column);
+    }
+
+    /** Whether each item has its own column. Otherwise, a single column has all points. */
+    private boolean hasItemColumns() {
+        return table.column(ITEM) < 0
                 && (table.column("points") < 0
-                        || table.column(items.stream().map(RubricItem::name).toArray(String[]::new)) >= 0);
+                        || table.column(items.stream().map(RubricItem::name).toList()) >= 0);
     }
 
-    /** Looks for a reason to doubt that a column which nobody has declared counts, or does not count. */
-    private void checkColumn(int column, List<Integer> counted, List<Line> all) {
-        String title = title(column);
-        List<Line> lines = all.stream()
-                .filter(line -> number(line.row(), column).isPresent())
+    private List<Integer> pointColumns() {
+        if (!hasItemColumns()) {
+            int column = table.column("points", "score");
+            return column < 0 ? List.of() : List.of(column);
+        }
+        return columns()
+                .filter(column -> RubricItem.find(items, item(column))
+                        .filter(item -> item.kind() != RubricItem.Kind.IGNORED)
+                        .isPresent())
                 .toList();
-        if (lines.isEmpty() && !counted.contains(column) && !isNoItem(column)) {
-            all.stream()
-                    .filter(line -> POINTS_AS_TEXT
-                            .matcher(DelimitedTable.value(line.row(), column))
-                            .matches())
-                    .forEach(line ->
-                            addFlaw(Flaw.Kind.UNCOUNTED, line, column, "has points as text, and does not count"));
-            if (items.isEmpty() && !all.isEmpty() && isCandidate(column) && table.column("points", "item") < 0) {
-                addFlaw(Flaw.Kind.IGNORED, all.getFirst(), column, "has only text, and does not count");
-            }
-        }
-        if (lines.isEmpty()
-                || column == table.column(RECIPIENT)
-                || column == table.column(ITEM)
-                || (table.column(ITEM) >= 0 && ANSWER.matcher(title).matches())) {
-            return;
-        }
-        Predicate<Line> isSum = line -> points(line.row(), column)
-                .filter(points -> Math.abs(points - sumWithout(title, line))
-                        < line.cells().size())
-                .isPresent();
-        if (counted.contains(column)) {
-            List<Line> sums = lines.stream().filter(isSum).toList();
-            // A total may be adjusted by hand. Equal rows, and sums of a single number, can be a coincidence.
-            long telling = sums.stream()
-                    .map(line -> line.cells().stream()
-                            .map(cell -> cell.points().orElse(0))
-                            .toList())
-                    .filter(points -> points.size() - Collections.frequency(points, 0) > 2)
-                    .distinct()
-                    .count();
-            Predicate<Line> reachesSum =
-                    line -> points(line.row(), column).orElse(0) >= Math.max(1, sumWithout(title, line));
-            if ((counted.size() > 2 && lines.size() > 2 && sums.size() == lines.size())
-                    || (telling > 1 && 2 * sums.size() >= lines.size())
-                    || (counted.size() > 1
-                            && OVERALL.matcher(title).matches()
-                            && lines.stream().anyMatch(reachesSum))) {
-                for (Line line : lines) {
-                    String differs = "differs from the sum in row " + line.row().number();
-                    addFlaw(Flaw.Kind.TOTAL, line, column, isSum.test(line) ? "counts, but is the sum" : differs);
-                }
-            }
-            return;
-        }
-        boolean isTotal =
-                TOTAL.matcher(title).matches() || RESULT.matcher(title).matches();
-        String words = title.replace('_', ' ');
-        if (ID.matcher(words).matches()
+    }
+
+    private Stream<Integer> columns() {
+        return IntStream.range(0, table.rows().getFirst().size()).boxed();
+    }
+
+    private Stream<Integer> undeclaredColumns() {
+        return columns().filter(column -> RubricItem.find(items, item(column)).isEmpty() && !isReserved(column));
+    }
+
+    private boolean isReserved(int column) {
+        return column == table.column(ITEM)
                 || Stream.of(RECIPIENT).anyMatch(id -> table.column(id) == column)
-                || lines.stream().allMatch(line -> points(line.row(), column).isEmpty())
-                || (isTotal && lines.stream().allMatch(isSum))
-                || (items.isEmpty() && (RECORD_KEEPING.matcher(words).matches() || isMaximum(words, counted)))) {
-            addFlaw(Flaw.Kind.IGNORED, lines.getFirst(), column, "does not count");
-        } else if (isTotal) {
+                || RESERVED.matcher(title(column).replace('_', ' ')).matches();
+    }
+
+    /** Whether a column with this title is compared with the sum of the items, unless it is declared. */
+    public static boolean isTotal(String title) {
+        return TOTAL.matcher(title).matches();
+    }
+
+    private boolean hasUndeclaredItems() {
+        List<CsvRow> body = table.body();
+        return hasItemColumns()
+                && undeclaredColumns()
+                        .anyMatch(column ->
+                                isBlankItem(column, body) || body.stream().anyMatch(row -> mayBePoints(row, column)));
+    }
+
+    private boolean isBlankItem(int column, List<CsvRow> body) {
+        return column != table.column(REASON)
+                && !title(column).isEmpty()
+                && body.stream()
+                        .allMatch(row -> DelimitedTable.value(row, column).isEmpty());
+    }
+
+    private boolean mayBePoints(CsvRow row, int column) {
+        return points(row, column).isPresent()
+                || (column != table.column(REASON)
+                        && POINTS_AS_TEXT
+                                .matcher(DelimitedTable.value(row, column))
+                                .matches());
+    }
+
+    /**
+     * Adds a flaw for each cell that may have points, although its column does not count.
+     *
+     * @param isNewSheet whether no column counts yet, so that the proposed declaration should have all of them
+     */
+    private void checkUndeclared(int column, List<Line> all, boolean isNewSheet) {
+        List<Line> lines =
+                all.stream().filter(line -> mayBePoints(line.row(), column)).toList();
+        if (isTotal(title(column)) && !isNewSheet) {
             lines.stream()
-                    .filter(isSum.negate())
+                    .filter(line -> differsFromSum(line, column))
                     .forEach(line -> addFlaw(Flaw.Kind.TOTAL, line, column, "is not the sum of the items"));
-        } else {
-            lines.forEach(line -> addFlaw(Flaw.Kind.UNCOUNTED, line, column, "has numbers, but does not count"));
+        } else if (!lines.isEmpty()) {
+            lines.forEach(line -> addFlaw(Flaw.Kind.UNCOUNTED, line, column, "is not declared"));
+        } else if (isNewSheet
+                && column != table.column(REASON)
+                && !title(column).isEmpty()) {
+            boolean isBlank = isBlankItem(column, all.stream().map(Line::row).toList());
+            addFlaw(isBlank ? Flaw.Kind.UNCOUNTED : Flaw.Kind.IGNORED, all.getFirst(), column, "is not declared");
         }
     }
 
-    /** Whether a column explains or sums up the points. */
-    private boolean isNoItem(int column) {
-        return column == table.column(REASON)
-                || column == table.column(ITEM)
-                || Stream.of(TOTAL, RESULT, RECORD_KEEPING, ANSWER)
-                        .anyMatch(titles -> titles.matcher(title(column)).matches());
-    }
-
-    /** "Max points" and "Report max" are maximums, but "Max heap" is one only beside an item named "Heap". */
-    private boolean isMaximum(String title, List<Integer> counted) {
-        String rest = Names.letters(MAXIMUM.matcher(title)
-                .replaceAll("")
-                .replaceAll("(?i)\\b(?:points|pts|marks|score|grade|total)\\b", ""));
-        return MAXIMUM.matcher(title).find()
-                && counted.stream()
-                        .anyMatch(column -> Names.letters(title(column)).contains(rest));
-    }
-
-    private int sumWithout(String title, Line line) {
-        return line.cells().stream()
-                .filter(cell -> !cell.item().equals(title) && cell.points().isPresent())
-                .mapToInt(cell -> RubricItem.find(items, cell.item())
-                        .or(() -> Optional.of(RubricItem.named("", RubricItem.Kind.DEDUCTION))
-                                .filter(_ -> RubricItem.soundsLikeDeduction(cell.item())))
-                        .map(item -> item.effect(cell.points().get()))
-                        .orElse(cell.points().get()))
-                .sum();
+    /** Each item may have been rounded by a hundredth of a point. */
+    private boolean differsFromSum(Line line, int column) {
+        int sum = 0;
+        for (Rubric.Row cell : line.cells()) {
+            int written = cell.points().orElse(0);
+            sum += RubricItem.find(items, cell.item())
+                    .map(item -> item.effect(written))
+                    .orElse(written);
+        }
+        return Math.abs(points(line.row(), column).orElse(sum) - sum)
+                >= line.cells().size();
     }
 
     private void addFlaw(Flaw.Kind kind, Line line, int column, String text) {
@@ -335,117 +297,22 @@ public final class RubricFile {
                         .intValueExact());
     }
 
-    private List<Integer> pointColumns() {
-        if (hasListedColumns()) {
-            return IntStream.range(0, table.rows().getFirst().size())
-                    .filter(column -> RubricItem.find(items, title(column))
-                            .filter(item -> item.kind() != RubricItem.Kind.IGNORED)
-                            .isPresent())
-                    .boxed()
-                    .toList();
-        }
-        if (table.column("points") >= 0 || table.column(ITEM) >= 0) {
-            return Stream.of(table.column("points", "score"))
-                    .filter(column -> column >= 0)
-                    .toList();
-        }
-        CsvRow header = table.rows().getFirst();
-        List<Integer> columns = IntStream.range(0, header.size())
-                .boxed()
-                .filter(this::isCandidate)
-                .filter(column -> header.size() == 2 || !hasOnlyRemarks(column))
-                .toList();
-        // Beside other items, a score is their total.
-        return columns.stream()
-                .filter(column -> columns.size() == 1
-                        || !RESULT.matcher(DelimitedTable.cell(header, column)).matches())
-                .toList();
-    }
-
-    private boolean isCandidate(int column) {
-        return Stream.concat(Stream.of(RECIPIENT), Stream.of(REASON)).noneMatch(other -> table.column(other) == column)
-                && !NO_ITEM.matcher(title(column).replace('_', ' ')).matches();
-    }
-
-    /** Adds a flaw for each deduction or weight above the first student or in a row of maximums, and removes such rows. */
-    private void doubtSubheaders(List<CsvRow> body, String labId, List<Integer> columns) {
-        boolean isBelowStudents = false;
-        for (CsvRow row : table.rows().subList(1, table.rows().size())) {
-            String who = cellOr(row, table.column(RECIPIENT), row.text(table.column("group", "team")));
-            boolean hasWeights =
-                    WEIGHT.matcher(who.isEmpty() ? row.text(0) : who).find();
-            if (body.contains(row)
-                    && !who.isEmpty()
-                    && !hasWeights
-                    && !MAXIMUM.matcher(who).matches()) {
-                isBelowStudents = true;
-                continue;
-            }
-            if (isBelowStudents && !hasWeights && !MAXIMUM.matcher(who).find()) {
-                continue;
-            }
-            long firstRemoved = isBelowStudents ? row.number() : 0;
-            // A footer concerns all students, as the header does.
-            Place place = new Place(name, (isBelowStudents ? table.rows().getFirst() : row).number());
-            String subject = isBelowStudents ? "row " + row.number() : "it";
-            for (int column : columns) {
-                int value = points(row, column).orElse(RubricItem.soundsLikeDeduction(row.text(column)) ? -1 : 100);
-                boolean isDeduction = value < 0
-                        && body.stream().anyMatch(one -> points(one, column).orElse(0) > 0);
-                if (isDeduction || (hasWeights ? value != 100 : who.isEmpty() && value > 0 && value < 100)) {
-                    Optional<Integer> points = isDeduction ? Optional.of(value) : Optional.empty();
-                    String text = "%s may be a second header row, with \"%s\" for %s; %s, and delete the row"
-                            .formatted(
-                                    subject,
-                                    row.text(column),
-                                    title(column),
-                                    isDeduction ? "declare the items" : "apply the weights");
-                    Rubric.Row cell = new Rubric.Row(labId, "", title(column), points, "", place);
-                    flaws.add(new Flaw(Flaw.Kind.INVALID, cell, text));
-                    body.removeIf(one -> one.number() >= firstRemoved && one.number() <= row.number());
-                }
-            }
-        }
-    }
-
-    /** An empty column has no remarks: it may be an item that has not been graded yet. */
-    private boolean hasOnlyRemarks(int column) {
-        List<String> texts = table.body().stream()
-                .map(row -> DelimitedTable.value(row, column))
-                .toList();
-        return !RubricItem.soundsLikeDeduction(title(column))
-                && !texts.stream().allMatch(GRADE_AS_TEXT.asMatchPredicate())
-                && texts.stream().noneMatch(POINTS_AS_TEXT.asMatchPredicate().or(text -> text.matches("#\\D.*")))
-                && table.body().stream().noneMatch(row -> number(row, column).isPresent());
-    }
-
     private List<Line> readRows(String labId, Collection<String> labs, List<Integer> columns) {
         int recipient = table.column(RECIPIENT);
         int group = table.column("group", "team");
         int reason = columns.contains(table.column(REASON)) ? -1 : table.column(REASON);
         int item = table.column(ITEM);
         int lab = table.column("lab");
-        boolean hasItemColumns = hasListedColumns() || (item < 0 && table.column("points") < 0);
+        boolean hasItemColumns = hasItemColumns();
         int width = table.rows().getFirst().size();
         List<Line> lines = new ArrayList<>();
-        String lastItem = "";
-        List<CsvRow> body = new ArrayList<>(table.body());
-        if (hasItemColumns && !RubricItem.areDeclared(items)) {
-            doubtSubheaders(body, labId, columns);
-        }
-        for (CsvRow row : body) {
-            lastItem = cellOr(row, item, lastItem);
+        for (CsvRow row : table.body()) {
             String rowLab = cellOr(row, lab, labId);
-            String why = DelimitedTable.cell(row, reason);
+            String why = DelimitedTable.lines(row, reason);
             String error = "";
             if (!labs.contains(rowLab)) {
-                error = "\"%s\" is not a lab; use --lab, or add a column named lab".formatted(rowLab);
+                error = "\"%s\" is not an assignment of the course file".formatted(rowLab);
                 rowLab = labId;
-            } else if (RubricItem.soundsLikeDeduction(lastItem)
-                    && DelimitedTable.cell(row, item).isEmpty()
-                    && points(row, columns.getFirst()).orElse(0) > 0) {
-                error = "it names no item, and may belong to \"%s\" above it; name the item in each row"
-                        .formatted(lastItem);
             } else if (why.length() > MAX_REASON_CHARS) {
                 error = "the reason has more than %d characters".formatted(MAX_REASON_CHARS);
             } else if (IntStream.range(width, row.size())
@@ -453,7 +320,7 @@ public final class RubricFile {
                 // A comma in the last column's text is harmless, but a decimal comma has split a number.
                 if (reason == width - 1 && !why.matches("\\d*")) {
                     why = IntStream.range(reason, row.size())
-                            .mapToObj(column -> DelimitedTable.cell(row, column))
+                            .mapToObj(column -> DelimitedTable.lines(row, column))
                             .collect(Collectors.joining(", "));
                 } else {
                     error =
@@ -464,7 +331,7 @@ public final class RubricFile {
             Rubric.Row owner = new Rubric.Row(rowLab, who, "", Optional.empty(), why, new Place(name, row.number()));
             List<Rubric.Row> cells = new ArrayList<>();
             for (int column : columns) {
-                String title = hasItemColumns ? title(column) : cellOr(row, item, Rubric.UNNAMED_ITEM);
+                String title = hasItemColumns ? item(column) : cellOr(row, item, Rubric.UNNAMED_ITEM);
                 Rubric.Row cell = cell(owner, title, points(row, column));
                 String text = DelimitedTable.value(row, column);
                 if (!error.isEmpty()) {

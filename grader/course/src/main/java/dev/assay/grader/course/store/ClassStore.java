@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,8 +37,10 @@ public final class ClassStore implements AutoCloseable {
     private final History history;
     private final SnapshotLoader snapshots;
     private volatile Runnable afterLastWrite = () -> {};
+    private long writesAtCheckpoint;
 
-    ClassStore(StoreDatabase database) {
+    /** The store in a database that has today's tables. Closing the store closes the database. */
+    public ClassStore(StoreDatabase database) {
         this.database = database;
         this.history = new History(database);
         this.readings = new Readings(database);
@@ -45,13 +48,21 @@ public final class ClassStore implements AutoCloseable {
     }
 
     /**
-     * Opens a store; makes it where there is none, and brings one of an older Assay up to date.
+     * Opens a store; makes it where there is none. Commands use {@code Conversion.open}, which also takes an older one.
      *
      * @param place a file, or {@code postgresql://HOST/DATABASE?user=...&password=...}
-     * @throws StoreException if it cannot be opened, or a newer Assay has made it
+     * @throws StoreException if it cannot be opened, or another version of Assay has made it
      */
     public static ClassStore open(String place) {
-        return new ClassStore(StoreDatabase.open(place));
+        StoreDatabase database = StoreDatabase.open(place);
+        if (database.version() < StoreDatabase.VERSION) {
+            database.close();
+            throw new StoreException(
+                    "the grade database %s has not been converted; run `assay class update`"
+                            .formatted(StoreDatabase.shown(place)),
+                    null);
+        }
+        return new ClassStore(database);
     }
 
     /** The file of the SQLite database at a place; empty for a server. */
@@ -69,7 +80,7 @@ public final class ClassStore implements AutoCloseable {
         database.beforeWrite(action);
     }
 
-    /** Sets what runs when this store closes after a write, while it can still be read. */
+    /** Sets what runs at each {@link #checkpoint} that follows a write, while the store can still be read. */
     public void afterLastWrite(Runnable action) {
         afterLastWrite = action;
     }
@@ -84,6 +95,16 @@ public final class ClassStore implements AutoCloseable {
         return all.size() < 2
                 ? all.stream().findFirst()
                 : all.stream().min(Comparator.comparing(json -> StoredScore.read(json).dependsOnMachine()));
+    }
+
+    /** How long a grade took on the machine that made it; zero if it is not stored. */
+    public Duration gradingTime(GradeKey key) {
+        GradeInputs inputs = key.identity();
+        return database.query(
+                        "select coalesce(max(millis), 0) from grade where submission = ? and lab_digest = ? and grader = ? and jdk = ?",
+                        row -> Duration.ofMillis(row.getLong(1)),
+                        key.submission(), inputs.labKey(), inputs.graderVersion(), inputs.jdk())
+                .getFirst();
     }
 
     /** A grade that need not be made again, because every machine would give the same one. */
@@ -123,10 +144,10 @@ public final class ClassStore implements AutoCloseable {
     public boolean keep(GradeKey key, byte[] scoreJson, StoredGrade.Cost cost, Map<String, String> chains) {
         GradeInputs identity = key.identity();
         // Before the grade: who finds one finds all of it.
-        chains.forEach((test, chain) -> database.update(
+        chains.forEach((test, chain) -> database.updateAside(
                 "insert into failure values (?, ?, ?, ?, ?, ?) on conflict do nothing",
                 key.submission(), identity.labKey(), identity.graderVersion(), identity.jdk(), test, chain));
-        database.update(
+        database.updateAside(
                 "insert into grade values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing",
                 key.submission(), identity.labKey(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson),
                 scoreJson, cost.millis(), cost.fuel());
@@ -137,7 +158,7 @@ public final class ClassStore implements AutoCloseable {
     /** Keeps sources, so that they can be graded again. */
     public void keep(SubmittedSources submission) {
         if (!hasSources(submission.digest())) {
-            database.update(
+            database.updateAside(
                     "insert into submission values (?, ?) on conflict do nothing",
                     submission.digest(),
                     Zips.pack(
@@ -217,7 +238,12 @@ public final class ClassStore implements AutoCloseable {
         return snapshots.load();
     }
 
-    /** Counts the writes through this object, so that the holder of a snapshot can tell that it is out of date. */
+    /** A number that changes whenever any process writes something that a {@link #snapshot} shows, except a heartbeat. */
+    public long changes() {
+        return ChangeCount.ANY.read(database);
+    }
+
+    /** Counts the writes through this object. */
     public long writes() {
         return database.writes();
     }
@@ -237,7 +263,7 @@ public final class ClassStore implements AutoCloseable {
         return !database.query("select 1 from submission where digest = ?", row -> 1, digest).isEmpty();
     }
 
-    /** The same intake, which gives an unchanged file the text that an earlier version of Assay has stored for it. */
+    /** The same intake, which gives an unchanged file whose encoding was guessed the text that is stored for it. */
     public Intake keepingTexts(Intake intake) {
         return intake.keepingTexts(new EarlierTexts(database)::has);
     }
@@ -256,6 +282,16 @@ public final class ClassStore implements AutoCloseable {
     /** The uploaded files that were not graded. */
     public LeftOutFiles leftOutFiles() {
         return new LeftOutFiles(database);
+    }
+
+    /** The students' design answers. */
+    public DesignAnswers designAnswers() {
+        return new DesignAnswers(database);
+    }
+
+    /** The links, sessions, tokens and identities with which people sign in to the course's server. */
+    public Credentials credentials() {
+        return new Credentials(database);
     }
 
     /** The traces of failures. */
@@ -281,6 +317,11 @@ public final class ClassStore implements AutoCloseable {
     /** The runs and revisions. */
     public Readings readings() {
         return readings;
+    }
+
+    /** What the course's server has accepted. */
+    public UploadRows uploads() {
+        return new UploadRows(database);
     }
 
     /** The repositories and pushes on GitHub. */
@@ -324,12 +365,24 @@ public final class ClassStore implements AutoCloseable {
                 .map(json -> new Gson().fromJson(json, Similarity.class));
     }
 
+    /**
+     * Makes damage to the history that has been written so far detectable, and also its loss. Closing does this too, so
+     * only a process that stays running has to call it. It does nothing unless this object has written since the last one.
+     */
+    public synchronized void checkpoint() {
+        long writes = writes();
+        if (writes != writesAtCheckpoint) {
+            HistoryChecksum.extend(database);
+            afterLastWrite.run();
+            writesAtCheckpoint = writes;
+        }
+    }
+
     @Override
     public void close() {
         try (database) {
-            if (writes() > 0 && !database.isClosed()) {
-                HistoryChecksum.extend(database);
-                afterLastWrite.run();
+            if (!database.isClosed()) {
+                checkpoint();
             }
         }
     }

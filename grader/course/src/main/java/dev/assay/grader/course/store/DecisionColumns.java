@@ -1,6 +1,8 @@
 package dev.assay.grader.course.store;
 
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.LineComment;
+import dev.assay.grader.course.model.MarkedWork;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.model.Share;
 import java.time.Instant;
@@ -23,6 +25,10 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
                 submission.digest() + (submission.upload().isEmpty() ? "" : "@" + submission.upload()),
                 StoreDatabase.millis(submission.storedAt()),
                 value.toString());
+    }
+
+    private static DecisionColumns review(String kind, Decision.Review review, String subject, String value) {
+        return new DecisionColumns(kind, review.labId(), review.account(), subject, NONE, value);
     }
 
     static DecisionColumns of(Decision decision) {
@@ -64,6 +70,23 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
             case Decision.Disputed one ->
                 new DecisionColumns(
                         "DISPUTE", one.labId(), one.account(), one.testId(), NONE, Boolean.toString(one.isConfirmed()));
+            case Decision.ItemPoints one ->
+                review(
+                        "ITEM",
+                        one,
+                        one.item(),
+                        one.work().text() + "\n"
+                                + one.points().map(String::valueOf).orElse(""));
+            case Decision.Comment one ->
+                review(
+                        "COMMENT",
+                        one,
+                        one.id(),
+                        one.work().text() + "\n" + one.content().line() + "\n"
+                                + one.content().path());
+            case Decision.Publish one -> new DecisionColumns("PUBLISH", one.labId(), "", "", NONE, "");
+            case Decision.Request one -> review("REQUEST", one, one.subject(), one.isAboutTest() ? "test" : "item");
+            case Decision.Answer one -> review("ANSWER", one, "", Long.toString(one.request()));
             case Decision.Undo one -> plain("UNDO", "", one.entry());
             case Decision.Erased _ -> plain("ERASE", "", "");
         };
@@ -118,6 +141,20 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
             }
             case "ACCEPT" -> new Decision.Accept(subject, List.of(value.split(" ", -1)));
             case "DISPUTE" -> new Decision.Disputed(lab, account, subject, Boolean.parseBoolean(value));
+            case "ITEM" -> {
+                String[] parts = value.split("\n", 2);
+                Optional<String> points = Optional.of(parts[1]).filter(text -> !text.isEmpty());
+                yield new Decision.ItemPoints(
+                        lab, account, MarkedWork.parse(parts[0]), subject, points.map(Integer::valueOf));
+            }
+            case "COMMENT" -> {
+                String[] parts = value.split("\n", 3);
+                LineComment content = new LineComment(parts[2], Integer.parseInt(parts[1]), reason);
+                yield new Decision.Comment(lab, account, MarkedWork.parse(parts[0]), subject, content);
+            }
+            case "PUBLISH" -> new Decision.Publish(lab);
+            case "REQUEST" -> new Decision.Request(lab, account, value.equals("test"), subject);
+            case "ANSWER" -> new Decision.Answer(lab, account, Long.parseLong(value));
             case "UNDO" -> new Decision.Undo(Long.parseLong(value));
             case "ERASE" -> new Decision.Erased();
             default -> throw new StoreException("the grade database has an action of the unknown kind " + kind, null);

@@ -4,7 +4,7 @@ import dev.assay.grader.input.io.Sha256;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The source files that were stored before schema 12. They are only unpacked once an undecodable file is submitted. */
+/** The source files whose encoding may have been guessed. They are only unpacked once an undecodable file is submitted. */
 final class EarlierTexts {
     private final StoreDatabase database;
     private Set<String> digests;

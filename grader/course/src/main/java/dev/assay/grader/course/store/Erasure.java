@@ -16,6 +16,7 @@ import dev.assay.grader.course.people.Mentions;
 import dev.assay.grader.course.read.CourseJson;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
 public final class Erasure {
     private static final List<String> BY_STUDENT = List.of("handin", "latest", "correction");
     private static final List<String> BY_ACCOUNT = List.of(
+            "credential",
+            "identity",
             "fact",
             "delivery",
             "delivery_place",
@@ -35,6 +38,8 @@ public final class Erasure {
             "github_pusher",
             "github_branch",
             "left_out",
+            "design_version",
+            "upload",
             "lowered_account",
             "released_grade");
     private static final List<String> BY_SUBMISSION = List.of("grade", "failure", "recordings", "lowered_score");
@@ -45,6 +50,8 @@ public final class Erasure {
             "action",
             "submission",
             "earlier_submission",
+            "upload_archive",
+            "design_answer",
             "revision",
             "setting",
             "reported_grade");
@@ -65,6 +72,8 @@ public final class Erasure {
      * @param accounts the keys of all accounts that the student ever had
      * @param isStudent whether a text in the course file or a rubric names the student
      * @param groups the names of a lab's groups
+     * @param teammates the account of one teammate for each lab that has one, who keeps the uploads to the server
+     * @param partners the account of one other member for each lab with a group, who keeps its marks and design answers
      */
     public record Request(
             String studentId,
@@ -72,7 +81,9 @@ public final class Erasure {
             Mentions mentions,
             Predicate<String> isStudent,
             Function<String, Set<String>> groups,
-            List<Handover> handovers) {}
+            List<Handover> handovers,
+            Map<String, String> teammates,
+            Map<String, String> partners) {}
 
     /**
      * A submission of the erased student that the teammate with this account keeps.
@@ -97,6 +108,10 @@ public final class Erasure {
                 request.handovers().stream().map(Erasure::handOver).toList());
         request.handovers().forEach(one -> batches.addAll(handOverRepairs(one)));
         request.handovers().forEach(one -> batches.add(handOverLeftOutFiles(one)));
+        batches.addAll(handOverUploads());
+        batches.addAll(handOverMarks());
+        batches.add(new StoreDatabase.Batch(
+                "delete from upload_archive where id in (select id from upload where account = ?)", keys));
         batches.add(new StoreDatabase.Batch("delete from student where id = ?", keys));
         BY_STUDENT.forEach(
                 table -> batches.add(new StoreDatabase.Batch("delete from " + table + " where student = ?", keys)));
@@ -125,8 +140,8 @@ public final class Erasure {
         batches.add(StoreDatabase.Batch.of("delete from setting where name like ?", History.UPLOAD + "%"));
         // This also removes sources and grades that no submission refers to any longer, and so may be this student's.
         String unused =
-                " not in (select submission from handin union select submission from delivery) and %s not in (select task_instance from"
-                        + " scheduled_tasks)";
+                " not in (select submission from handin union select submission from delivery union select source_digest"
+                        + " from upload) and %s not in (select task_instance from scheduled_tasks)";
         BY_SUBMISSION.forEach(table -> batches.add(
                 StoreDatabase.Batch.of("delete from " + table + " where submission" + unused.formatted("submission"))));
         // A spare copy or a branch that has not been graded is referred to only by its receipt or finding.
@@ -144,8 +159,10 @@ public final class Erasure {
                 Setting.audit("")));
         batches.add(StoreDatabase.Batch.of(
                 "delete from earlier_submission where digest not in (select digest from submission)"));
+        batches.add(StoreDatabase.Batch.of(
+                "delete from design_answer where digest not in (select digest from design_version)"));
         batches.add(withoutSimilarity());
-        batches.add(HistoryChecksum.reset());
+        batches.addAll(HistoryChecksum.reset());
         database.transaction(batches);
     }
 
@@ -165,6 +182,7 @@ public final class Erasure {
                         "value",
                         "kind like '%POINTS'",
                         value -> value.replaceFirst("(?s):.*", "") + redact.apply(value.replaceFirst("^[^:]*", ""))),
+                rewrite("upload", "reason", "true", redact),
                 rewrite("correction", "reason", "true", redact),
                 rewrite("setting", "value", "name like 'problem %'", redact),
                 rewrite(
@@ -219,6 +237,39 @@ public final class Erasure {
                 StoreDatabase.millis(one.submission().submittedAt()));
     }
 
+    /** An attempt without a score disappears with its delivery, so its upload is filed again for the teammate. */
+    private List<StoreDatabase.Batch> handOverUploads() {
+        List<StoreDatabase.Batch> batches = new ArrayList<>();
+        request.teammates().forEach((labId, teammate) -> {
+            for (String account : request.accounts()) {
+                batches.add(StoreDatabase.Batch.of("""
+                        update upload set run = 0, submission = '' where lab = ? and account = ? and not exists (
+                            select 1 from handin h
+                            where h.lab = upload.lab and h.student = upload.account and h.submission = upload.submission)""", labId, account));
+                batches.add(StoreDatabase.Batch.of(
+                        "update upload set account = ?, idempotency_key = null where lab = ? and account = ?",
+                        teammate,
+                        labId,
+                        account));
+            }
+        });
+        return batches;
+    }
+
+    private List<StoreDatabase.Batch> handOverMarks() {
+        List<StoreDatabase.Batch> batches = new ArrayList<>();
+        request.partners().forEach((labId, partner) -> {
+            for (String account : request.accounts()) {
+                Stream.of(
+                                "update action set account = ? where kind in ('ITEM', 'COMMENT') and account = ? and lab = ?",
+                                "insert into design_version select lab, ?, origin, committed_at, ordinal, digest"
+                                        + " from design_version where account = ? and lab = ? on conflict do nothing")
+                        .forEach(sql -> batches.add(StoreDatabase.Batch.of(sql, partner, account, labId)));
+            }
+        });
+        return batches;
+    }
+
     private static StoreDatabase.Batch handOverLeftOutFiles(Handover one) {
         return StoreDatabase.Batch.of(
                 "insert into left_out select ?, digest, files from left_out where account = ? and digest = ?"
@@ -232,7 +283,7 @@ public final class Erasure {
     private static List<StoreDatabase.Batch> handOverRepairs(Handover one) {
         return Stream.of(
                         "insert into fact select run, ?, kind, value from fact where kind = 'RECEIPT' and account = ?"
-                                + " and run in (select id from run where lab = ?) on conflict do nothing",
+                                + " and run in (select id from run where lab = ?)",
                         "update action set account = ? where kind = 'REPAIR' and account = ? and lab = ?")
                 .map(sql -> StoreDatabase.Batch.of(
                         sql, one.teammate(), one.submission().account(), one.labId()))

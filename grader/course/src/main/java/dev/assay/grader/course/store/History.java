@@ -3,6 +3,7 @@ package dev.assay.grader.course.store;
 import dev.assay.grader.core.score.GradeInputs;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.UnreadTests;
 import java.time.Instant;
@@ -37,8 +38,23 @@ public final class History {
 
     /** All entries, oldest first, including undone ones. */
     public List<Entry> entries() {
+        return entriesAfter(0);
+    }
+
+    /** The same after the entry with this number. */
+    public List<Entry> entriesAfter(long number) {
+        return entries("id > ?", number);
+    }
+
+    /** The entry with this number, even if it is undone. */
+    public Optional<Entry> entry(long number) {
+        return entries("id = ?", number).stream().findFirst();
+    }
+
+    private List<Entry> entries(String condition, long number) {
         return database.query(
-                "select id, recorded_at, reason, kind, lab, account, subject, submitted_at, value from action order by id",
+                "select id, recorded_at, reason, kind, lab, account, subject, submitted_at, value from action"
+                        + " where " + condition + " order by id",
                 row -> new Entry(
                         row.getLong(1),
                         Instant.ofEpochMilli(row.getLong(2)),
@@ -50,7 +66,19 @@ public final class History {
                                         row.getString(7),
                                         row.getLong(8),
                                         row.getString(9))
-                                .decision(row.getString(3))));
+                                .decision(row.getString(3))),
+                number);
+    }
+
+    /** Who has recorded an action; empty if that is not known. */
+    public Optional<String> authorOf(Entry action) {
+        return database
+                .query(
+                        "select name from author where appended_to = 'action' and id <= ? order by id desc limit 1",
+                        row -> row.getString(1),
+                        action.number())
+                .stream()
+                .findFirst();
     }
 
     /** The tables whose rows have authors. */
@@ -60,7 +88,7 @@ public final class History {
         RUN
     }
 
-    /** The user account that stored each range of rows, by the first row's number. Rows from before schema 12 have none. */
+    /** The user account that stored each range of rows, by the first row's number. Rows before the first range have none. */
     public NavigableMap<Long, String> authors(Log log) {
         NavigableMap<Long, String> authors = new TreeMap<>();
         database.forEach(
@@ -77,16 +105,21 @@ public final class History {
 
     /** Appends all entries or none, and returns the first of their consecutive numbers. */
     public long addAll(List<Entry> entries) {
-        return append(_ -> entries);
+        return append(_ -> entries, false);
+    }
+
+    /** The same for what a page reports as saved. It returns only once the entries are on the disk. */
+    public long addDurably(List<Entry> entries) {
+        return append(_ -> entries, true);
     }
 
     /** Appends an entry together with its undo, so that it is kept without ever counting, and returns its number. */
     public long addUndone(Entry entry, String undoReason) {
-        return append(first -> List.of(entry, Entry.of(new Decision.Undo(first), undoReason)));
+        return append(first -> List.of(entry, Entry.of(new Decision.Undo(first), undoReason)), false);
     }
 
-    private long append(LongFunction<List<Entry>> entries) {
-        return database.append("action", first -> {
+    private long append(LongFunction<List<Entry>> entries, boolean isDurable) {
+        return database.append("action", isDurable, first -> {
             List<List<Object>> rows = new ArrayList<>();
             for (Entry entry : entries.apply(first)) {
                 DecisionColumns columns = DecisionColumns.of(entry.decision());
@@ -169,7 +202,8 @@ public final class History {
         database.transaction(List.of(new StoreDatabase.Batch(
                 UPSERT,
                 values.entrySet().stream()
-                        .map(one -> List.<Object>of(labId, EXPORTED + one.getKey(), String.join(" ", one.getValue())))
+                        .map(one -> List.<Object>of(
+                                labId, EXPORTED + Identifier.bounded(one.getKey()), String.join(" ", one.getValue())))
                         .toList())));
     }
 }

@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
  *
  * @param lastIds the last id that it covers, for each of {@link #TABLES}
  */
-record HistoryChecksum(List<Long> lastIds, long sum) {
+public record HistoryChecksum(List<Long> lastIds, long sum) {
     static final String SETTING = "history checksum";
 
     private record Table(String name, String id, String columns) {}
@@ -55,7 +55,7 @@ record HistoryChecksum(List<Long> lastIds, long sum) {
                         .getFirst())
                 .toList();
         if (!lastIds.equals(before.lastIds)) {
-            database.update(
+            database.updateAside(
                     History.UPSERT + " where setting.value = ?",
                     "",
                     SETTING,
@@ -65,12 +65,22 @@ record HistoryChecksum(List<Long> lastIds, long sum) {
         }
     }
 
-    /** The statement for a transaction that rewrites rows. */
-    static StoreDatabase.Batch reset() {
-        return StoreDatabase.Batch.of(History.UPSERT, "", SETTING, "reset by " + UUID.randomUUID());
+    /** Verifies the checksum, runs a change that may rewrite covered rows, and then covers all rows again. */
+    public static void rewriting(StoreDatabase database, Runnable change) {
+        verify(database);
+        change.run();
+        database.transaction(reset());
+        extend(database);
     }
 
-    static String stored(StoreDatabase database) {
+    /** The statements for a transaction that rewrites rows. */
+    static List<StoreDatabase.Batch> reset() {
+        return List.of(
+                StoreDatabase.Batch.of(History.UPSERT, "", SETTING, "reset by " + UUID.randomUUID()),
+                ChangeCount.REWRITES.increment());
+    }
+
+    private static String stored(StoreDatabase database) {
         return new History(database).setting("", SETTING).orElse("");
     }
 

@@ -1,6 +1,7 @@
 package dev.assay.grader.course.store;
 
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.input.io.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,7 @@ public final class LeftOutFiles {
                 .getBytes(StandardCharsets.UTF_8));
         database.update(
                 "insert into left_out values (?, ?, ?) on conflict do nothing",
-                account,
+                Identifier.bounded(account),
                 digest,
                 Zips.pack(files.keySet(), name -> name, files::get));
         return digest;

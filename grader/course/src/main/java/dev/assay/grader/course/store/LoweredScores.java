@@ -38,10 +38,6 @@ record LoweredScores(StoreDatabase database) {
 
     /** A lab's lowered scores, oldest first, by the digest of their sources. */
     Map<String, List<LoweredScore>> of(String labId, Map<String, StoredScore> parsedByDigest) {
-        if (database.version() < Releases.FIRST_VERSION) {
-            // A backup is checked without being upgraded.
-            return Map.of();
-        }
         Map<String, SortedMap<Integer, LoweredScore>> numbered = new HashMap<>();
         database.forEach(
                 """

@@ -58,6 +58,8 @@ record OriginLoader(Readings readings, List<Revision> revisions, List<Run> runs)
     /** An earlier course file in which the assignments and set grades have their current names. */
     private static CourseFile withNames(Map<String, String> currentNames, String text) {
         JsonObject json = JsonParser.parseString(text).getAsJsonObject();
+        // Markers' duties name assignments too, and no grade depends on them.
+        json.remove("server");
         List<JsonElement> byName = new ArrayList<>();
         if (json.get("labs") instanceof JsonObject labs) {
             // A former name may be in use again, which would make this version invalid.

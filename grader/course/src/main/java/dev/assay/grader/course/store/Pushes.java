@@ -150,7 +150,7 @@ public final class Pushes {
                     one.commit(),
                     one.pushedAt().toEpochMilli())));
             batches.addAll(own);
-            batches.addAll(new Readings(database).inserts(number, 0, reading));
+            batches.addAll(Readings.standalone(number, 0, reading));
             return batches;
         });
     }

@@ -11,17 +11,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
 /** The runs and revisions of a grade database. */
 public final class Readings {
     private final StoreDatabase database;
-    private NavigableMap<Long, RunContents> loaded = new TreeMap<>();
-    private String stateOfLoaded = "";
+    private LoadedRuns loaded = LoadedRuns.NONE;
+    private long writesOfLoaded = -1;
 
     Readings(StoreDatabase database) {
         this.database = database;
@@ -29,25 +27,7 @@ public final class Readings {
 
     /** All runs, oldest first, including withdrawn and replaced ones. */
     public List<Run> runs() {
-        NavigableMap<Long, RunContents> all = contents();
-        return database.query(
-                """
-                select id, lab, coalesce(role, 'COMMAND'), source, zone, coalesce(files, ''), coalesce(worksheet, ''),
-                    coalesce(options, ''), coalesce(revision, 0), started_at, finished
-                from run left join run_source on run_source.run = run.id where id <= ? order by id""",
-                row -> new Run(
-                        row.getLong(1),
-                        new Source(
-                                row.getString(2),
-                                Source.Role.valueOf(row.getString(3)),
-                                row.getString(4),
-                                row.getString(5),
-                                new Source.Digests(row.getString(6), row.getString(7), row.getString(8))),
-                        row.getLong(9),
-                        StoreDatabase.time(row.getLong(10)),
-                        row.getInt(11) == 1,
-                        all.get(row.getLong(1)).rows().size()),
-                all.isEmpty() ? 0 : all.lastKey());
+        return current().runs();
     }
 
     /** All revisions, oldest first. */
@@ -63,7 +43,8 @@ public final class Readings {
                         row.getInt(6) == 1));
     }
 
-    String content(Revision revision) {
+    /** The course file or the rubric as JSON; empty for the other roles. */
+    public String content(Revision revision) {
         return database.query("select content from revision where id = ?", row -> row.getString(1), revision.number())
                 .getFirst();
     }
@@ -100,7 +81,7 @@ public final class Readings {
     public long add(Reading reading, List<Run> earlier, List<Submission> corrected) {
         return database.append("run", next -> {
             List<StoreDatabase.Batch> batches = new ArrayList<>(inserts(next, 0, reading));
-            Map<Long, RunContents> all = contents();
+            Map<Long, RunContents> all = current().contents();
             Set<Long> runs = new TreeSet<>(); // An inherited row is stored in one of the bases.
             for (Run run : earlier) {
                 for (long one = run.number(); one > 0; one = all.get(one).base()) {
@@ -117,79 +98,72 @@ public final class Readings {
         });
     }
 
+    /** Stores readings that add to the earlier ones, all or none. */
+    public void addAll(List<Reading> readings) {
+        database.append("run", first -> {
+            List<StoreDatabase.Batch> batches = new ArrayList<>();
+            for (int i = 0; i < readings.size(); i++) {
+                batches.addAll(inserts(first + i, 0, readings.get(i)));
+            }
+            return batches;
+        });
+    }
+
     /** What a run says about accounts. */
     public List<Fact> facts(Run run) {
-        return contents().get(run.number()).facts();
+        return having(run).contents().get(run.number()).facts();
     }
 
     /** The rows of a run, without those that a later run has corrected, unless that run is withdrawn. */
     public List<Submission> rows(Run run, Set<Long> withdrawn) {
-        return deliveries(run).stream()
+        return having(run).deliveries(run).stream()
                 .filter(one -> !one.isReplaced(withdrawn))
                 .map(Delivery::submission)
                 .toList();
     }
 
-    List<Delivery> deliveries(Run run) {
-        return contents().get(run.number()).rows().stream()
-                .map(row -> new Delivery(run, row.submission(), row.ordinal(), row.replacedBy()))
-                .toList();
-    }
-
-    /** The runs are loaded again only after one has been added, or an erasure has reset the checksum. */
-    private synchronized NavigableMap<Long, RunContents> contents() {
-        String state = database.nextNumber("run") + " " + HistoryChecksum.stored(database);
-        if (!state.equals(stateOfLoaded)) {
-            NavigableMap<Long, RunContents> all = new TreeMap<>();
-            database.query("select id from run order by id", row -> row.getLong(1))
-                    .forEach(run -> all.put(run, RunContents.of(run, stored(run), all)));
-            loaded = all;
-            stateOfLoaded = state;
-        }
+    /** The runs as the database has them now. */
+    synchronized LoadedRuns current() {
+        long writes = database.writes();
+        loaded = loaded.refreshed(database);
+        writesOfLoaded = writes;
         return loaded;
     }
 
-    private RunContents.Stored stored(long run) {
-        return new RunContents.Stored(
-                database.query(
-                        "select account, kind, value from fact where run = ? order by account, kind, value",
-                        row -> new RunContents.Statement(row.getString(1), row.getString(2), row.getString(3)),
-                        run),
-                database.query(
-                        """
-                        select account, submission, submitted_at, origin, sequence, coalesce(line, 0), coalesce(ordinal, 0),
-                            replaced_by
-                        from delivery left join delivery_place using (run, account, submission, submitted_at)
-                        where run = ? order by ordinal, account, submitted_at, submission""",
-                        row -> new RunContents.Row(
-                                new Submission(
-                                        row.getString(1),
-                                        row.getString(2),
-                                        StoreDatabase.time(row.getLong(3)),
-                                        row.getString(4),
-                                        row.getLong(5),
-                                        row.getLong(6)),
-                                row.getInt(7),
-                                row.getLong(8)),
-                        run));
+    /** A loop over thousands of runs makes no query for each. Other processes' changes arrive with the next {@link #runs}. */
+    private synchronized LoadedRuns having(Run run) {
+        boolean isKnown =
+                writesOfLoaded == database.writes() && loaded.contents().containsKey(run.number());
+        return isKnown ? loaded : current();
     }
 
-    /** The number of the last reading of the same file, or 0. Rows from before schema 5 have no ordinal to refer to. */
+    /** The number of the last reading of the same file, or 0. Rows without an ordinal cannot be referred to. */
     private long baseFor(Source source) {
         Function<Source, List<Object>> file = one -> List.of(one.labId(), one.role(), one.name(), one.zone());
         return runs().reversed().stream()
                 .filter(one -> file.apply(one.source()).equals(file.apply(source)))
                 .findFirst()
-                .filter(one -> deliveries(one).stream().allMatch(row -> row.ordinal() > 0))
+                .filter(one -> having(one).deliveries(one).stream().allMatch(row -> row.ordinal() > 0))
                 .map(Run::number)
                 .orElse(0L);
     }
 
-    List<StoreDatabase.Batch> inserts(long run, long revision, Reading reading) {
+    private List<StoreDatabase.Batch> inserts(long run, long revision, Reading reading) {
         Source source = reading.source();
         // Pushes only add, and are looked up by their own rows.
         long base = source.role() == Source.Role.PUSHES ? 0 : baseFor(source);
-        var stored = (base == 0 ? RunContents.NONE : contents().get(base)).differenceTo(base, reading);
+        return base == 0
+                ? standalone(run, revision, reading)
+                : inserts(run, revision, source, current().contents().get(base).differenceTo(base, reading));
+    }
+
+    /** The statements for a run that inherits nothing from earlier ones. */
+    static List<StoreDatabase.Batch> standalone(long run, long revision, Reading reading) {
+        return inserts(run, revision, reading.source(), RunContents.NONE.differenceTo(0, reading));
+    }
+
+    private static List<StoreDatabase.Batch> inserts(
+            long run, long revision, Source source, RunContents.Stored stored) {
         List<List<Object>> deliveries = new ArrayList<>();
         List<List<Object>> places = new ArrayList<>();
         for (RunContents.Row one : stored.rows()) {
@@ -215,7 +189,7 @@ public final class Readings {
                         source.digests().worksheet(),
                         source.digests().options()),
                 new StoreDatabase.Batch(
-                        "insert into fact values (?, ?, ?, ?) on conflict do nothing",
+                        "insert into fact values (?, ?, ?, ?)",
                         stored.statements().stream()
                                 .map(one -> List.<Object>of(run, one.account(), one.kind(), one.value()))
                                 .toList()),

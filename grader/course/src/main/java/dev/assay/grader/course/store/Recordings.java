@@ -19,7 +19,7 @@ public final class Recordings {
     /** Stores a grade's traces, by the ids of their tests, unless it has some already. */
     public void keep(GradeKey key, SortedMap<String, TraceFile> traces) {
         if (!traces.isEmpty()) {
-            database.update(
+            database.updateAside(
                     "insert into recordings values (?, ?, ?, ?, ?) on conflict do nothing",
                     key.submission(),
                     key.identity().labKey(),

@@ -2,41 +2,40 @@ package dev.assay.grader.course.store;
 
 import com.google.gson.Gson;
 import dev.assay.grader.course.model.Release;
-import dev.assay.grader.course.model.Setting;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The record of released grades, against which a fall is noticed. */
 public final class Releases {
-    static final int FIRST_VERSION = 12;
+    private static final Gson GSON = new Gson();
 
     private final StoreDatabase database;
-    private final Gson gson = new Gson();
 
     Releases(StoreDatabase database) {
         this.database = database;
     }
 
-    /** By lab id and then by account, oldest first. */
-    Map<String, Map<String, List<Release>>> all() {
-        // A backup is checked without being upgraded.
-        if (database.version() < FIRST_VERSION) {
-            return Map.of();
-        }
+    static Release parse(String json) {
+        return GSON.fromJson(json, Release.class);
+    }
+
+    /** By lab id and then by account, oldest first. The function does what {@link #parse} does. */
+    Map<String, Map<String, List<Release>>> all(Function<String, Release> parser) {
         Map<String, Map<String, List<Release>>> all = new HashMap<>();
         database.query(
                         "select lab, account, grade from released_grade order by number",
                         row -> List.of(row.getString(1), row.getString(2), row.getString(3)))
                 .forEach(row -> all.computeIfAbsent(row.get(0), _ -> new HashMap<>())
                         .computeIfAbsent(row.get(1), _ -> new ArrayList<>())
-                        .add(gson.fromJson(row.get(2), Release.class)));
+                        .add(parser.apply(row.get(2))));
         return Collections.unmodifiableMap(all);
     }
 
-    /** Stores all rows or none, each in place of one with the same number. This also completes an upgrade. */
+    /** Stores all rows or none, each in place of one with the same number. */
     public void write(List<Release.Row> rows) {
         database.transaction(List.of(
                 new StoreDatabase.Batch(
@@ -54,8 +53,7 @@ public final class Releases {
                                         row.labId(),
                                         row.account(),
                                         row.release().number(),
-                                        gson.toJson(row.release())))
-                                .toList()),
-                StoreDatabase.Batch.of("delete from setting where name = ?", Setting.INHERITS_RELEASES)));
+                                        GSON.toJson(row.release())))
+                                .toList())));
     }
 }

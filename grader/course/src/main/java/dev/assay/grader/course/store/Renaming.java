@@ -13,6 +13,7 @@ public final class Renaming {
     private static final Map<String, String> KEYS = Map.ofEntries(
             Map.entry("handin", "student, submission, submitted_at"),
             Map.entry("latest", "student"),
+            Map.entry("design_version", "account, origin, committed_at"),
             Map.entry("correction", "student, corrected_at"),
             Map.entry("similarity", "1"),
             Map.entry("setting", "name"),
@@ -26,7 +27,7 @@ public final class Renaming {
             Map.entry("released_grade", "account, number"));
 
     private static final List<String> TABLES = Stream.concat(
-                    Stream.of("run", "action", "revision"),
+                    Stream.of("run", "action", "revision", "upload"),
                     KEYS.keySet().stream().sorted())
             .toList();
 
@@ -54,6 +55,10 @@ public final class Renaming {
                 "\"lab\":\"" + from + '"',
                 "\"lab\":\"" + to + '"',
                 from));
+        // Both uploads stay if they share an idempotency key, and the later one answers a retry.
+        batches.add(Batch.of("""
+                update upload set idempotency_key = null where lab = ?
+                and (account, idempotency_key) in (select account, idempotency_key from upload where lab = ?)""", from, to));
         for (String table : TABLES) {
             if (KEYS.containsKey(table)) {
                 batches.add(Batch.of(
@@ -65,7 +70,7 @@ public final class Renaming {
             batches.add(Batch.of("update " + table + " set lab = ? where lab = ?", to, from));
         }
         batches.add(Batch.of(History.UPSERT, to, Setting.FORMERLY + from, from));
-        batches.add(HistoryChecksum.reset());
+        batches.addAll(HistoryChecksum.reset());
         database.transaction(batches);
     }
 }

@@ -31,7 +31,7 @@ public final class ReportedGrades {
         database.transaction(List.of(
                 StoreDatabase.Batch.of("delete from reported_grade"),
                 new StoreDatabase.Batch(
-                        "insert into reported_grade values (?, ?, ?) on conflict do nothing",
+                        "insert into reported_grade values (?, ?, ?)",
                         grades.entrySet().stream()
                                 .map(one -> List.<Object>of(
                                         one.getKey().labId(), one.getKey().studentId(), gson.toJson(one.getValue())))

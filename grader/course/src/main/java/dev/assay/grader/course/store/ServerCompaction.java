@@ -21,7 +21,7 @@ record ServerCompaction(StoreDatabase database) {
         List<String> remains = new ArrayList<>();
         try {
             Rewrite data = rewrite(tables);
-            data.tables().forEach(table -> database.update("analyze " + table));
+            data.tables().forEach(table -> database.updateAside("analyze " + table));
             tables.stream().filter(table -> rows(table) == 0).forEach(table -> clearStatistics(table, remains));
             if (data.tables().size() < tables.size()) {
                 remains.add("deleted rows in PostgreSQL's files and statistics, because this role may not vacuum the"
@@ -49,7 +49,7 @@ record ServerCompaction(StoreDatabase database) {
         long transaction = number("select txid_current() % 4294967296");
         List<Long> oldFiles = tables.stream().map(this::file).toList();
         for (int attempt = 1; ; attempt++) {
-            database.update("vacuum full " + String.join(", ", tables));
+            database.updateAside("vacuum full " + String.join(", ", tables));
             List<String> rewritten = tables.stream()
                     .filter(table -> !oldFiles.contains(file(table)))
                     .toList();
@@ -78,7 +78,7 @@ record ServerCompaction(StoreDatabase database) {
         }
         String statement = "ALTER TABLE %s %s".formatted(table, String.join(", ", changes));
         try {
-            database.update(statement);
+            database.updateAside(statement);
         } catch (StoreException e) {
             remains.add("PostgreSQL's statistics of an emptied table (%s); as its owner, run `%s`"
                     .formatted(e.getCause().getMessage(), statement));

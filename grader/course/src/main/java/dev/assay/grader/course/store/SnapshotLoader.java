@@ -6,6 +6,7 @@ import dev.assay.grader.course.model.Delivery;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.GradeKey;
+import dev.assay.grader.course.model.Release;
 import dev.assay.grader.course.model.Revision;
 import dev.assay.grader.course.model.Rubric;
 import dev.assay.grader.course.model.Run;
@@ -18,35 +19,47 @@ import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.read.CourseJson;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** Reads a {@link Snapshot}. A score never changes, so each is parsed only once. */
+/** Reads a {@link Snapshot}. It keeps the runs, scores and releases that it has parsed, and so reads little the next time. */
 final class SnapshotLoader {
     private final StoreDatabase database;
     private final History history;
     private final Readings readings;
-    private final Map<GradeId, StoredGrade> grades = new HashMap<>();
+    private final ParsedGrades grades;
     private final Map<String, StoredScore> loweredScores = new HashMap<>();
 
+    private Map<String, Release> releasesByJson = Map.of();
     private List<Revision> revisionsOfOrigins;
+    private long rewritesOfOrigins;
     private Snapshot.Origins origins;
 
-    private record GradeId(GradeKey key, String digest) {}
+    /** A row of the table {@code handin}. */
+    private record Handin(String labId, Submission.Key key, ParsedGrades.Id grade, boolean isMarkedLatest) {}
 
     SnapshotLoader(StoreDatabase database, History history, Readings readings) {
         this.database = database;
         this.history = history;
         this.readings = readings;
+        grades = new ParsedGrades(database);
     }
 
-    synchronized Snapshot load() {
+    /** Reads in one transaction, so that an upload that is being filed is either unfiled or in a run. */
+    Snapshot load() {
+        // Otherwise another thread could load runs that are newer than the transaction.
+        synchronized (readings) {
+            return database.reading(this::read);
+        }
+    }
+
+    private Snapshot read() {
         List<Entry> entries = history.entries();
         record Field(String labId, Source.Role role) {}
         Map<Field, Revision> latest = new LinkedHashMap<>();
@@ -66,16 +79,16 @@ final class SnapshotLoader {
                 "select lab, name, value from setting where name not like '%s%%' and name not like '%s%%'"
                         .formatted(History.EXPORTED, History.UPLOAD),
                 row -> settings.put(new Setting(row.getString(1), row.getString(2)), row.getString(3)));
-        List<Run> runs = readings.runs();
-        if (!revisions.equals(revisionsOfOrigins)) {
+        LoadedRuns loaded = readings.current();
+        List<Run> runs = loaded.runs();
+        if (!revisions.equals(revisionsOfOrigins) || loaded.rewrites() != rewritesOfOrigins) {
             origins = new OriginLoader(readings, revisions, runs).load(course);
             revisionsOfOrigins = revisions;
+            rewritesOfOrigins = loaded.rewrites();
         }
         Map<Long, List<Fact>> facts = new HashMap<>();
-        runs.forEach(run -> facts.put(run.number(), readings.facts(run)));
-        Map<String, Snapshot.Lab> labs = new TreeMap<>();
-        database.query("select lab from handin union select lab from run where lab <> ''", row -> row.getString(1))
-                .forEach(id -> labs.put(id, lab(id, runs)));
+        runs.forEach(run ->
+                facts.put(run.number(), loaded.contents().get(run.number()).facts()));
         List<Student> students = database.query(
                 "select id, name, email from student",
                 row -> new Student(row.getString(1), row.getString(2), row.getString(3)));
@@ -89,64 +102,66 @@ final class SnapshotLoader {
                 students,
                 runs,
                 facts,
-                labs,
-                new Releases(database).all(),
+                labs(loaded),
+                releases(),
+                new UploadRows(database).forSnapshot(),
                 Instant.now());
     }
 
-    private Snapshot.Lab lab(String labId, List<Run> runs) {
-        List<Delivery> deliveries = runs.stream()
-                .filter(run -> run.labId().equals(labId))
-                .flatMap(run -> readings.deliveries(run).stream())
-                .toList();
-        Map<String, Map<String, String>> chains = new HashMap<>();
-        database.forEach(
-                """
-                select distinct f.submission, f.test, f.chain from handin h
-                join failure f using (submission, lab_digest, grader, jdk) where h.lab = ?""",
-                row -> chains.computeIfAbsent(row.getString(1), _ -> new HashMap<>())
-                        .put(row.getString(2), row.getString(3)),
-                labId);
-        Map<Submission.Key, StoredGrade> counting = new LinkedHashMap<>();
-        Set<Submission.Key> markedLatest = new HashSet<>();
-        Map<GradeInputs, GradeInputs> inputs = new HashMap<>();
-        database.forEach(
-                """
+    private Map<String, Map<String, List<Release>>> releases() {
+        Map<String, Release> parsed = new HashMap<>();
+        Map<String, Release> before = releasesByJson;
+        var releases = new Releases(database)
+                .all(json -> parsed.computeIfAbsent(
+                        json, _ -> before.containsKey(json) ? before.get(json) : Releases.parse(json)));
+        releasesByJson = parsed;
+        return releases;
+    }
+
+    private Map<String, Snapshot.Lab> labs(LoadedRuns loaded) {
+        List<Handin> all = handins();
+        grades.keepOnly(all.stream().map(Handin::grade).toList());
+        Map<String, List<Handin>> handins = all.stream().collect(Collectors.groupingBy(Handin::labId));
+        Map<String, List<Delivery>> deliveries = new HashMap<>();
+        handins.keySet().forEach(labId -> deliveries.put(labId, new ArrayList<>()));
+        for (Run run : loaded.runs()) {
+            if (!run.labId().isEmpty()) {
+                deliveries.computeIfAbsent(run.labId(), _ -> new ArrayList<>()).addAll(loaded.deliveries(run));
+            }
+        }
+        Map<String, Snapshot.Lab> labs = new TreeMap<>();
+        deliveries.forEach((id, own) -> labs.put(id, lab(id, own, handins.getOrDefault(id, List.of()))));
+        return labs;
+    }
+
+    private List<Handin> handins() {
+        Map<List<String>, GradeInputs> inputs = new HashMap<>();
+        return database.query("""
                 select h.student, h.submission, h.submitted_at, h.lab_digest, h.grader, h.jdk, h.score_digest,
-                    g.score_json, g.millis, g.fuel, l.submission
-                from handin h left join grade g using (submission, lab_digest, grader, jdk, score_digest)
-                left join latest l on l.lab = h.lab and l.student = h.student and l.submission = h.submission
-                where h.lab = ?""",
-                row -> {
-                    Submission.Key key =
-                            new Submission.Key(row.getString(1), row.getString(2), StoreDatabase.time(row.getLong(3)));
-                    GradeInputs identity = inputs.computeIfAbsent(
-                            GradeInputs.ofKey(row.getString(4), row.getString(5), row.getString(6)), same -> same);
-                    GradeId id = new GradeId(new GradeKey(key.digest(), identity), row.getString(7));
-                    if (!grades.containsKey(id)) {
-                        byte[] json = StoreCheck.score(database, row);
-                        grades.put(
-                                id,
-                                new StoredGrade(
-                                        id.key(),
-                                        id.digest(),
-                                        StoredScore.read(json),
-                                        new StoredGrade.Cost(row.getLong(9), row.getLong(10)),
-                                        Map.copyOf(chains.getOrDefault(key.digest(), Map.of()))));
-                    }
-                    counting.put(key, grades.get(id));
-                    if (row.getString(11) != null) {
-                        markedLatest.add(key);
-                    }
-                },
-                labId);
+                    l.submission, h.lab
+                from handin h left join latest l on l.lab = h.lab and l.student = h.student and l.submission = h.submission
+                order by h.lab, h.student, h.submission, h.submitted_at""", row -> {
+            Submission.Key key =
+                    new Submission.Key(row.getString(1), row.getString(2), StoreDatabase.time(row.getLong(3)));
+            GradeInputs identity = inputs.computeIfAbsent(
+                    List.of(row.getString(4), row.getString(5), row.getString(6)),
+                    columns -> GradeInputs.ofKey(columns.get(0), columns.get(1), columns.get(2)));
+            var grade = new ParsedGrades.Id(new GradeKey(key.digest(), identity), row.getString(7));
+            return new Handin(row.getString(9), key, grade, row.getString(8) != null);
+        });
+    }
+
+    private Snapshot.Lab lab(String labId, List<Delivery> deliveries, List<Handin> handins) {
+        Map<Submission.Key, StoredGrade> counting = new LinkedHashMap<>();
+        handins.forEach(one -> counting.put(one.key(), grades.get(one.grade())));
         Pushes pushes = new Pushes(database);
         return new Snapshot.Lab(
-                deliveries,
+                List.copyOf(deliveries),
                 counting,
-                markedLatest,
+                handins.stream().filter(Handin::isMarkedLatest).map(Handin::key).collect(Collectors.toSet()),
                 pushes.repositories(labId),
                 pushes.all(labId),
-                new LoweredScores(database).of(labId, loweredScores));
+                new LoweredScores(database).of(labId, loweredScores),
+                new DesignAnswers(database).versions(labId));
     }
 }

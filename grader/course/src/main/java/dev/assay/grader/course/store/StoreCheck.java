@@ -12,13 +12,10 @@ public final class StoreCheck {
             + " To start again without its corrections and earlier attempts, move away what is left of it and run"
             + " `assay class update --start-over`.";
 
-    private static final int FIRST_VERSION_WITH_REVISIONS = 5;
-    private static final int FIRST_VERSION_WITH_SNAPSHOT_TABLES = 7;
-
     private StoreCheck() {}
 
     /**
-     * Checks the structure and the history. Scores, sources and traces are checked whenever they are read.
+     * Checks the structure and the history. Scores, sources, uploads and traces are checked whenever they are read.
      *
      * @param place see {@link ClassStore#open}
      * @return its position; empty if it is missing or has none yet
@@ -40,7 +37,7 @@ public final class StoreCheck {
                 throw database.damaged(finding.replace('\n', ' '));
             }
         }
-        if (database.version() < FIRST_VERSION_WITH_REVISIONS) {
+        if (!database.hasTable("revision")) {
             return Optional.empty();
         }
         HistoryChecksum.verify(database);
@@ -48,7 +45,7 @@ public final class StoreCheck {
     }
 
     /**
-     * Also checks every score, submission and trace.
+     * Also checks every score, submission, upload and trace.
      *
      * @return the number of scores
      * @throws StoreException if the database is missing, empty or damaged, or cannot be read
@@ -64,12 +61,36 @@ public final class StoreCheck {
             ClassStore store = new ClassStore(database);
             database.query("select digest from submission", row -> row.getString(1))
                     .forEach(store::submission);
-            if (database.version() >= FIRST_VERSION_WITH_SNAPSHOT_TABLES) {
+            if (database.hasTable("recordings")) {
                 database.forEach("select traces from recordings", row -> Zips.unpack(row.getBytes(1)));
+            }
+            if (database.version() == StoreDatabase.VERSION) {
+                database.query("select id from upload", row -> row.getString(1)).forEach(store.uploads()::archive);
                 store.snapshot();
+            } else {
+                database.forEach("""
+                        select score_digest, score_json
+                        from handin left join grade using (submission, lab_digest, grader, jdk, score_digest)
+                        where score_json is null""", row -> score(database, row));
             }
             return database.query("select score_digest, score_json from grade", row -> score(database, row).length)
                     .size();
+        }
+    }
+
+    /**
+     * Whether anything has been graded into a database; false if it is missing.
+     *
+     * @throws StoreException if it cannot be read
+     */
+    public static boolean hasScores(String place) {
+        Optional<StoreDatabase> existing = StoreDatabase.openUnchanged(place);
+        if (existing.isEmpty()) {
+            return false;
+        }
+        try (StoreDatabase database = existing.get()) {
+            return database.version() > 0
+                    && !database.query("select 1 from grade limit 1", _ -> true).isEmpty();
         }
     }
 

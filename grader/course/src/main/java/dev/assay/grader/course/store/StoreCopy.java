@@ -11,6 +11,9 @@ import java.util.Optional;
 
 /** Copies a grade database of any version into a SQLite file, so that a dry run can change the copy. */
 public final class StoreCopy {
+    /** Without a limit, PostgreSQL's driver holds a whole table of uploads in memory. */
+    private static final int ROWS_PER_FETCH = 50;
+
     private StoreCopy() {}
 
     /**
@@ -29,7 +32,7 @@ public final class StoreCopy {
             try (Connection original = existing.get();
                     StoreDatabase database = StoreDatabase.open(file.toString());
                     Connection copy = database.source().getConnection()) {
-                database.update("delete from assay_store");
+                database.updateAside("delete from assay_store");
                 List<String> tables = database.query(
                         "select name from sqlite_master where type = 'table' and name not in ('recordings', 'scheduled_tasks')",
                         row -> row.getString(1));
@@ -49,15 +52,22 @@ public final class StoreCopy {
                     }
                 }
                 copy.commit();
+                // No server grades what a dry run queues in the copy.
+                new UploadRows(database).stop();
             }
         } catch (SQLException e) {
             throw new StoreException("cannot make a temporary copy of the grade database: " + e.getMessage(), e);
         }
     }
 
+    private static ResultSet inPortions(PreparedStatement select) throws SQLException {
+        select.setFetchSize(ROWS_PER_FETCH);
+        return select.executeQuery();
+    }
+
     private static void copyRows(String table, Connection original, Connection copy) throws SQLException {
         try (PreparedStatement select = original.prepareStatement("select * from " + table);
-                ResultSet rows = select.executeQuery()) {
+                ResultSet rows = inPortions(select)) {
             int columns = rows.getMetaData().getColumnCount();
             try (PreparedStatement insert =
                     copy.prepareStatement("insert into " + table + " values (?" + ", ?".repeat(columns - 1) + ")")) {

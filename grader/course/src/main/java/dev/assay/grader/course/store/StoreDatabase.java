@@ -17,12 +17,15 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -33,12 +36,13 @@ import org.sqlite.SQLiteException;
 import org.sqlite.SQLiteJDBCLoader;
 
 /**
- * The database that a class store lies in: a file (SQLite), or a PostgreSQL server by its URL. Opens it, brings its
- * tables to the version of this Assay, and runs statements, which both understand.
+ * The database that a class store lies in: a file (SQLite), or a PostgreSQL server by its URL. Opens it, and runs
+ * statements, which both understand. Outside this package, only the conversion of older databases uses it.
  */
-final class StoreDatabase implements AutoCloseable {
+public final class StoreDatabase implements AutoCloseable {
     /** Rises whenever store.sql or the meaning of a stored value changes, so that earlier programs refuse the database. */
-    static final int VERSION = 12;
+    public static final int VERSION = 13;
+
     private static final String SQLITE = "jdbc:sqlite:";
     private static final String POSTGRES = "jdbc:postgresql:";
     private static final int PATIENCE_MILLIS = 30_000;
@@ -49,6 +53,9 @@ final class StoreDatabase implements AutoCloseable {
     private static final Pattern NETWORK_FILE_SYSTEM = Pattern.compile("(?i)nfs\\d?|cifs|smb.*|afs|fuse\\.sshfs|lustre");
     /** Names the lock of a PostgreSQL database under which its tables are made: "assay" in ASCII. */
     private static final long PREPARING = 0x61_73_73_61_79L;
+    /** Overrides a PostgreSQL server's setting for one transaction, unless that setting already waits for the disk. */
+    private static final String FLUSHED_COMMIT =
+            "select set_config('synchronous_commit', 'on', true) where current_setting('synchronous_commit') = 'off'";
 
     private final String place;
     private final HikariDataSource connections;
@@ -56,19 +63,26 @@ final class StoreDatabase implements AutoCloseable {
     private final AtomicLong writes = new AtomicLong();
     private volatile Runnable beforeWrite = () -> {};
 
-    private StoreDatabase(String place, HikariDataSource connections, Optional<Path> file) {
+    /** The connection of the {@linkplain #atomically transaction} that all statements belong to; empty if there is none. */
+    private final Optional<Connection> pinned;
+
+    /** The connection of the calling thread's {@linkplain #reading read transaction}. */
+    private final ScopedValue<Connection> reader = ScopedValue.newInstance();
+
+    private StoreDatabase(String place, HikariDataSource connections, Optional<Path> file, Optional<Connection> pinned) {
         this.file = file;
         this.place = place;
         this.connections = connections;
+        this.pinned = pinned;
     }
 
     /**
-     * Opens a database; makes it where there is none.
+     * Opens a database; makes it where there is none. One of an older {@link #version} stays as it is.
      *
      * @param place see {@link ClassStore#open}
      * @throws StoreException if it cannot be opened, or a newer Assay has made it
      */
-    static StoreDatabase open(String place) {
+    public static StoreDatabase open(String place) {
         return open(place, true);
     }
 
@@ -78,11 +92,11 @@ final class StoreDatabase implements AutoCloseable {
     }
 
     /** A place for messages: without the parts of a URL that may have a password. */
-    static String shown(String place) {
+    public static String shown(String place) {
         return place.replaceAll("\\?.*", "").replaceAll("//[^/]*@", "//");
     }
 
-    private static StoreDatabase open(String place, boolean upgrades) {
+    private static StoreDatabase open(String place, boolean creates) {
         String url = url(place);
         String shown = shown(place);
         HikariDataSource connections = null;
@@ -98,13 +112,14 @@ final class StoreDatabase implements AutoCloseable {
             few.setDataSource(url.startsWith(SQLITE) ? file(url) : server(url));
             few.setMinimumIdle(1);
             connections = new HikariDataSource(few);
-            prepare(connections, url.startsWith(SQLITE), upgrades);
-            return new StoreDatabase(shown, connections, file);
-        } catch (SQLException | IOException | HikariPool.PoolInitializationException e) {
+            StoreDatabase database = new StoreDatabase(shown, connections, file, Optional.empty());
+            database.prepare(creates);
+            return database;
+        } catch (SQLException | IOException | StoreException | HikariPool.PoolInitializationException e) {
             if (connections != null) {
                 connections.close();
             }
-            Throwable why = e instanceof HikariPool.PoolInitializationException ? e.getCause() : e;
+            Throwable why = e instanceof RuntimeException && e.getCause() != null ? e.getCause() : e;
             throw new StoreException("cannot open the grade database %s: %s".formatted(shown, explain(why)), e);
         }
     }
@@ -197,72 +212,83 @@ final class StoreDatabase implements AutoCloseable {
         return connections;
     }
 
-    private static void prepare(DataSource connections, boolean isFile, boolean upgrades) throws SQLException, IOException {
-        try (Connection connection = connections.getConnection();
-                Statement statement = connection.createStatement()) {
-            if (upgrades && isFile) {
+    private void prepare(boolean creates) throws SQLException {
+        if (creates && file.isPresent()) {
+            try (Connection connection = connections.getConnection();
+                    Statement statement = connection.createStatement()) {
                 letReadersRead(statement);
             }
-            // Reading the version first lets a role without the right to create tables open a current store.
-            if (upgrades && version(statement, isFile) < VERSION) {
-                statement.execute(isFile ? "begin immediate" : "begin");
-                if (!isFile) {
-                    // Who makes a table that another session is just making fails, whether or not it may be there.
-                    statement.execute("select pg_advisory_xact_lock(" + PREPARING + ")");
+        }
+        // Reading the version first lets a role without the right to create tables open a current store.
+        int version = version();
+        if (creates && version == 0) {
+            atomically(database -> {
+                if (database.version() == 0) {
+                    database.addTables();
+                    database.update("insert into assay_store values (?)", VERSION);
                 }
-                if (version(statement, isFile) < VERSION) {
-                    migrate(statement);
-                }
-                statement.execute("commit");
-            }
-            int version = version(statement, isFile);
-            if (version > VERSION) {
-                throw new SQLException(
-                        "it was created by a newer version of Assay (schema version %d); upgrade Assay to use it"
-                                .formatted(version));
-            }
+            });
+        } else if (version > VERSION) {
+            throw new SQLException(
+                    "it was created by a newer version of Assay (schema version %d); upgrade Assay to use it"
+                            .formatted(version));
         }
     }
 
     /** The schema version; 0 if there are no tables yet. */
-    int version() {
-        return use(() -> {
-            try (Connection connection = connections.getConnection();
-                    Statement statement = connection.createStatement()) {
-                return version(statement, file.isPresent());
-            }
-        });
+    public int version() {
+        return hasTable("assay_store")
+                ? query("select max(version) from assay_store", row -> row.getInt(1)).getFirst()
+                : 0;
     }
 
-    /** The version that a store says it has; 0 if it is new. */
-    private static int version(Statement statement, boolean isFile) throws SQLException {
-        try (ResultSet table = statement.executeQuery(
-                isFile
-                        ? "select 1 from sqlite_master where name = 'assay_store'"
-                        : "select 1 from pg_tables where tablename = 'assay_store'"
-                                + " and schemaname = any (current_schemas(false))")) {
-            if (!table.next()) {
-                return 0;
+    /** Whether the database has a table with this name. */
+    public boolean hasTable(String name) {
+        String sql = file.isPresent()
+                ? "select 1 from sqlite_master where name = ?"
+                : "select 1 from pg_tables where tablename = ? and schemaname = any (current_schemas(false))";
+        return !query(sql, _ -> true, name).isEmpty();
+    }
+
+    /** The file of a SQLite database; empty for a server. */
+    public Optional<Path> file() {
+        return file;
+    }
+
+    /** Adds those of today's tables that are missing. */
+    public void addTables() {
+        runScript(Resources.text(StoreDatabase.class, "store.sql"));
+    }
+
+    /** Runs statements that each end with a semicolon at the end of a line. */
+    public void runScript(String script) {
+        for (String one : script.replaceAll("(?m)^--.*\\n", "").split(";\\s*(\\n|$)")) {
+            if (!one.isBlank()) {
+                update(one);
             }
-        }
-        try (ResultSet version = statement.executeQuery("select max(version) from assay_store")) {
-            return version.next() ? version.getInt(1) : 0;
         }
     }
 
     /**
-     * Makes what is missing. Until now every version has only brought more tables, so no grade or decision is touched.
-     * It runs in one transaction.
+     * Runs a change of the schema in one transaction, after any other such change has ended. The change must use only
+     * the database that it is given, from one thread, and must not close it. Any exception rolls it back.
      */
-    private static void migrate(Statement statement) throws SQLException, IOException {
-        for (String one : schema().split(";\\s*(\\n|$)")) {
-            if (!one.isBlank()) {
-                statement.execute(one);
-            }
+    public void atomically(Consumer<StoreDatabase> change) {
+        try {
+            inTransaction(connection -> {
+                try (Statement statement = connection.createStatement()) {
+                    statement.execute(file.isPresent() ? "begin immediate" : "begin");
+                    if (file.isEmpty()) {
+                        // Who makes a table that another session is just making fails, whether or not it may be there.
+                        statement.execute("select pg_advisory_xact_lock(" + PREPARING + ")");
+                    }
+                    change.accept(new StoreDatabase(place, connections, file, Optional.of(connection)));
+                    return statement.execute("commit");
+                }
+            });
+        } catch (SQLException e) {
+            throw failure(e);
         }
-        statement.execute("insert into assay_store select " + VERSION
-                + " where not exists (select 1 from assay_store)");
-        statement.execute("update assay_store set version = " + VERSION + " where version < " + VERSION);
     }
 
     /**
@@ -283,12 +309,8 @@ final class StoreDatabase implements AutoCloseable {
         }
     }
 
-    private static String schema() throws IOException {
-        return Resources.text(StoreDatabase.class, "store.sql").replaceAll("(?m)^--.*\\n", "");
-    }
-
     /** Reads one row. */
-    interface Row<T> {
+    public interface Row<T> {
         T read(ResultSet row) throws SQLException;
     }
 
@@ -297,11 +319,90 @@ final class StoreDatabase implements AutoCloseable {
         T once() throws SQLException;
     }
 
+    private interface OnConnection<T> {
+        T run(Connection connection) throws SQLException;
+    }
+
+    /** Carries a failed query out of a read transaction, which can only be repeated as a whole. */
+    private static final class FailedRead extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        FailedRead(SQLException cause) {
+            super(cause);
+        }
+    }
+
+    /**
+     * Runs work whose queries all see the database as it was at the first of them, while others go on writing. The work
+     * must stay on the calling thread and must not write. It runs again if the connection is lost.
+     */
+    <T> T reading(Supplier<T> work) {
+        if (pinned.isPresent()) {
+            return work.get();
+        }
+        return use(() -> inTransaction(connection -> {
+            connection.setAutoCommit(false);
+            if (file.isEmpty()) {
+                // The driver would set the level for the session, which a pooler passes on to other clients.
+                execute("set transaction isolation level repeatable read, read only", connection);
+            }
+            try {
+                T result = ScopedValue.where(reader, connection).call(work::get);
+                connection.setAutoCommit(true); // This ends the transaction.
+                return result;
+            } catch (FailedRead e) {
+                throw (SQLException) e.getCause();
+            }
+        }));
+    }
+
+    private <T> T connected(OnConnection<T> work) {
+        if (reader.isBound()) {
+            try {
+                return work.run(reader.get());
+            } catch (SQLException e) {
+                throw new FailedRead(e);
+            }
+        }
+        return use(() -> {
+            if (pinned.isPresent()) {
+                return work.run(pinned.get());
+            }
+            try (Connection connection = connections.getConnection()) {
+                return work.run(connection);
+            }
+        });
+    }
+
+    /** Lends a connection to work that begins and commits a transaction. */
+    private <T> T inTransaction(OnConnection<T> work) throws SQLException {
+        Connection connection = connections.getConnection();
+        T result;
+        try {
+            result = work.run(connection);
+        } catch (SQLException | RuntimeException | Error e) {
+            // SQLite may have rolled back without the driver's knowledge. This connection would then commit each
+            // statement of the next transaction separately, so it is closed, which also rolls back.
+            connections.evictConnection(connection);
+            throw e;
+        }
+        connection.close();
+        return result;
+    }
+
+    private StoreException failure(Exception cause) {
+        return new StoreException(
+                "an operation on the grade database %s failed: %s".formatted(place, explain(cause)), cause);
+    }
+
     /** Does it again if it fails: a server may have been started anew since somebody last spoke with it. */
     <T> T use(Use<T> use) {
         try {
             return use.once();
         } catch (SQLException | SQLRuntimeException lost) {
+            if (pinned.isPresent()) {
+                throw failure(lost);
+            }
             if (file.isEmpty()) {
                 // The pool's other connections are lost too, and it hands out recently used ones unchecked.
                 connections.getHikariPoolMXBean().softEvictConnections();
@@ -310,17 +411,15 @@ final class StoreDatabase implements AutoCloseable {
                 return use.once();
             } catch (SQLException | SQLRuntimeException e) {
                 e.addSuppressed(lost);
-                throw new StoreException(
-                        "an operation on the grade database %s failed: %s".formatted(place, explain(e)), e);
+                throw failure(e);
             }
         }
     }
 
     /** The rows that a statement finds; {@code values} stand for its question marks. */
-    <T> List<T> query(String sql, Row<T> reader, Object... values) {
-        return use(() -> {
-            try (Connection connection = connections.getConnection();
-                    PreparedStatement statement = prepared(connection, sql, values);
+    public <T> List<T> query(String sql, Row<T> reader, Object... values) {
+        return connected(connection -> {
+            try (PreparedStatement statement = prepared(connection, sql, values);
                     ResultSet rows = statement.executeQuery()) {
                 List<T> found = new ArrayList<>();
                 while (rows.next()) {
@@ -332,11 +431,19 @@ final class StoreDatabase implements AutoCloseable {
     }
 
     /** Runs a statement that changes something. It may run twice, so it must not matter if it does. */
-    void update(String sql, Object... values) {
+    public void update(String sql, Object... values) {
+        if (pinned.isPresent()) {
+            updateAside(sql, values);
+        } else {
+            transaction(List.of(new Batch(sql, List.of(Arrays.asList(values)))));
+        }
+    }
+
+    /** Like {@link #update}, outside a transaction, for a change that is no reason to load a new snapshot. */
+    public void updateAside(String sql, Object... values) {
         beforeWrite.run();
-        use(() -> {
-            try (Connection connection = connections.getConnection();
-                    PreparedStatement statement = prepared(connection, sql, values)) {
+        connected(connection -> {
+            try (PreparedStatement statement = prepared(connection, sql, values)) {
                 return statement.executeUpdate();
             }
         });
@@ -368,34 +475,62 @@ final class StoreDatabase implements AutoCloseable {
 
     /** Runs all statements or none. */
     void transaction(List<Batch> batches) {
+        transaction(batches, false);
+    }
+
+    /** Like {@link #transaction}, but returns only once the changes are on the disk. Others may be lost in a power cut. */
+    void durableTransaction(List<Batch> batches) {
+        transaction(batches, true);
+    }
+
+    private void transaction(List<Batch> batches, boolean isDurable) {
         beforeWrite.run();
         use(() -> {
-            Connection connection = connections.getConnection();
-            try {
-                connection.setAutoCommit(false);
-                for (Batch batch : batches) {
-                    try (PreparedStatement statement = connection.prepareStatement(batch.sql())) {
-                        for (List<Object> row : batch.rows()) {
-                            for (int i = 0; i < row.size(); i++) {
-                                statement.setObject(i + 1, row.get(i));
-                            }
-                            statement.addBatch();
-                        }
-                        statement.executeBatch();
-                    }
+            if (pinned.isPresent()) {
+                execute(batches, pinned.get());
+                return true;
+            }
+            inTransaction(connection -> {
+                if (isDurable && file.isPresent()) {
+                    execute("pragma synchronous = full", connection);
                 }
+                connection.setAutoCommit(false);
+                if (isDurable && file.isEmpty()) {
+                    execute(FLUSHED_COMMIT, connection);
+                }
+                execute(batches, connection);
+                // Last, because every writer needs this row: the writer that has its lock then waits for no other.
+                execute(List.of(ChangeCount.ANY.increment()), connection);
                 connection.commit();
                 connection.setAutoCommit(true);
-            } catch (SQLException | RuntimeException | Error e) {
-                // SQLite may have rolled back without the driver's knowledge. This connection would then commit each
-                // statement of the next transaction separately, so it is closed, which also rolls back.
-                connections.evictConnection(connection);
-                throw e;
-            }
-            connection.close();
+                if (isDurable && file.isPresent()) {
+                    execute("pragma synchronous = normal", connection);
+                }
+                return true;
+            });
             return true;
         });
         writes.incrementAndGet();
+    }
+
+    private static void execute(String sql, Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private static void execute(List<Batch> batches, Connection connection) throws SQLException {
+        for (Batch batch : batches) {
+            try (PreparedStatement statement = connection.prepareStatement(batch.sql())) {
+                for (List<Object> row : batch.rows()) {
+                    for (int i = 0; i < row.size(); i++) {
+                        statement.setObject(i + 1, row.get(i));
+                    }
+                    statement.addBatch();
+                }
+                statement.executeBatch();
+            }
+        }
     }
 
     /**
@@ -406,15 +541,20 @@ final class StoreDatabase implements AutoCloseable {
      * @return the number that was used
      */
     long append(String table, LongFunction<List<Batch>> statements) {
+        return append(table, false, statements);
+    }
+
+    /** The same, if necessary in a {@linkplain #durableTransaction durable transaction}. */
+    long append(String table, boolean isDurable, LongFunction<List<Batch>> statements) {
         String token = UUID.randomUUID().toString();
         for (int tries = 1; ; tries++) {
             long number = nextNumber(table);
             List<Batch> batches = new ArrayList<>(List.of(Batch.of("insert into append_token values (?, ?)", token, number)));
             batches.addAll(statements.apply(number));
             batches.add(Batch.of(
-                    "insert into author values (?, ?, ?) on conflict do nothing", table, number, System.getProperty("user.name")));
+                    "insert into author values (?, ?, ?) on conflict do nothing", table, number, Author.current()));
             try {
-                transaction(batches);
+                transaction(batches, isDurable);
                 return number;
             } catch (StoreException e) {
                 List<Long> committed = query("select id from append_token where token = ?", row -> row.getLong(1), token);
@@ -442,7 +582,7 @@ final class StoreDatabase implements AutoCloseable {
         return query("select coalesce(max(id), 0) + 1 from " + table, row -> row.getLong(1)).getFirst();
     }
 
-    /** Counts the writes through this object, so that a cached snapshot can tell that it is out of date. */
+    /** Counts the writes through this object. */
     long writes() {
         return writes.get();
     }
@@ -456,7 +596,7 @@ final class StoreDatabase implements AutoCloseable {
         if (file.isEmpty()) {
             return new ServerCompaction(this).run(tables);
         }
-        update("vacuum");
+        updateAside("vacuum");
         if (query("pragma wal_checkpoint(truncate)", row -> row.getInt(1)).getFirst() != 0) {
             throw new StoreException(
                     ("the data is deleted, but a copy remains in %s-wal until all other commands close the grade"

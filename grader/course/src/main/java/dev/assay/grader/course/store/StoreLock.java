@@ -2,18 +2,25 @@ package dev.assay.grader.course.store;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Admits one process at a time to a grade database. The lock ends with its process, so a crash never leaves it behind. */
 public final class StoreLock implements AutoCloseable {
     private static final int POLL_MILLIS = 500;
+
+    /**
+     * The databases whose lock file this process has open. The operating system frees a process's lock as soon as that
+     * process closes any channel to the file, so a second attempt must fail without opening one.
+     */
+    private static final Map<Path, Object> CLAIMS = new ConcurrentHashMap<>();
 
     private final AutoCloseable holder;
 
@@ -25,7 +32,7 @@ public final class StoreLock implements AutoCloseable {
      * Takes the lock without waiting.
      *
      * @param place an existing database; see {@link ClassStore#open}
-     * @return empty if another process has it
+     * @return empty if this or another process has it
      * @throws StoreException if the database cannot be reached
      */
     public static Optional<StoreLock> tryTake(String place) {
@@ -48,12 +55,34 @@ public final class StoreLock implements AutoCloseable {
     }
 
     private static Optional<StoreLock> onFile(Path database) throws IOException {
-        FileChannel channel =
-                FileChannel.open(Path.of(database + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        Object claim = new Object();
+        if (CLAIMS.putIfAbsent(database, claim) != null) {
+            return Optional.empty();
+        }
+        boolean isTaken = false;
         try {
-            return new StoreLock(channel).keepIf(channel.tryLock() != null);
-        } catch (OverlappingFileLockException heldByThisProcess) {
-            return new StoreLock(channel).keepIf(false);
+            FileChannel channel =
+                    FileChannel.open(Path.of(database + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            try {
+                isTaken = channel.tryLock() != null;
+            } finally {
+                if (!isTaken) {
+                    channel.close();
+                }
+            }
+            return isTaken ? Optional.of(new StoreLock(() -> release(channel, database, claim))) : Optional.empty();
+        } finally {
+            if (!isTaken) {
+                CLAIMS.remove(database, claim);
+            }
+        }
+    }
+
+    private static void release(FileChannel channel, Path database, Object claim) throws IOException {
+        try {
+            channel.close();
+        } finally {
+            CLAIMS.remove(database, claim);
         }
     }
 

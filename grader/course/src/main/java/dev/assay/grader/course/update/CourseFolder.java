@@ -2,6 +2,7 @@ package dev.assay.grader.course.update;
 
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.convert.Conversion;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Place;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -77,12 +79,15 @@ public final class CourseFolder {
             List<Path> groups = lab.getValue().groups();
             recordProblem(
                     id, ProblemType.UNREAD_GROUPS, failure(groups, () -> recordLists(id, Source.Role.GROUPS, groups)));
-            recordProblem(
+            List<Path> awaited = awaitedRubrics(id, lab.getValue().rubric());
+            List<Path> rubric = lab.getValue().rubric().stream()
+                    .filter(file -> !awaited.contains(file))
+                    .toList();
+            recordIfChanged(
                     id,
-                    ProblemType.UNREAD_RUBRIC,
-                    failure(
-                            lab.getValue().rubric(),
-                            () -> recordRubric(id, lab.getValue().rubric())));
+                    Setting.AWAITED_RUBRICS,
+                    awaited.stream().map(this::name).collect(Collectors.joining("\n")));
+            recordProblem(id, ProblemType.UNREAD_RUBRIC, failure(rubric, () -> recordRubric(id, rubric)));
         }
     }
 
@@ -128,7 +133,7 @@ public final class CourseFolder {
         say.accept("renamed %s to %s, with its attempts and corrections".formatted(former, name));
     }
 
-    /** A database of an earlier release has no course file, but its grades already followed this one. */
+    /** A database can have grades from before its first course file, which then count as having followed that file. */
     public void recordFirstCourseFile() throws IOException {
         if (revisions("", Source.Role.COURSE).isEmpty()) {
             String text = courseText();
@@ -136,6 +141,7 @@ public final class CourseFolder {
                     .orElseThrow());
             book.store().readings().add(revisions.getLast(), text, List.of());
         }
+        Conversion.complete(book.store());
     }
 
     private String courseText() throws IOException {
@@ -193,7 +199,7 @@ public final class CourseFolder {
                     file,
                     Source.of(labId, role, name(file), Optional.empty()),
                     groupsAreSections,
-                    book::isListed,
+                    book.listedAccounts(),
                     say));
         }
         add(revision.get(), "", readings);
@@ -223,26 +229,57 @@ public final class CourseFolder {
         return true;
     }
 
-    private void recordRubric(String labId, List<Path> files) throws IOException, UnusableDataException {
-        List<RubricItem> items = new ArrayList<>(course.labs().get(labId).items());
-        boolean isDeclared = RubricItem.areDeclared(items);
-        List<String> names = items.stream().map(RubricItem::name).toList();
-        // One sheet may have the columns of several labs.
-        course.labs().values().stream()
-                .filter(other -> isDeclared && !Collections.disjoint(other.rubric(), files))
-                .flatMap(other -> other.items().stream())
+    /**
+     * The files that markers have not delivered yet. There are none while a file that was read before is gone, because
+     * a missing file may then be that one under a mistyped name.
+     */
+    private List<Path> awaitedRubrics(String labId, List<Path> files) {
+        List<Path> missing = files.stream()
+                .filter(file -> !Files.exists(TableFile.of(file).file()))
+                .toList();
+        if (missing.isEmpty() || revisions(labId, Source.Role.RUBRIC).isEmpty()) {
+            return missing;
+        }
+        List<String> present = files.stream()
+                .filter(file -> !missing.contains(file))
+                .map(this::name)
+                .toList();
+        Rubric last = book.ledger().rubrics().get(labId);
+        return present.containsAll(last.files()) ? missing : List.of();
+    }
+
+    private List<RubricItem> declaredItems(String labId) {
+        return RubricItem.declared(
+                course.labs().get(labId).items(), book.history().setting(labId, Setting.RUBRIC_ITEMS));
+    }
+
+    /** Adds the items of the other labs that share a sheet with this one, as ignored ones. */
+    private List<RubricItem> withSharedItems(List<RubricItem> own, List<Path> files) {
+        List<RubricItem> items = new ArrayList<>(own);
+        course.labs().keySet().stream()
+                .filter(other -> RubricItem.areDeclared(own)
+                        && !Collections.disjoint(course.labs().get(other).rubric(), files))
+                .flatMap(other -> course.labs().get(other).items().stream())
                 .filter(item -> RubricItem.find(items, item.name()).isEmpty())
                 .forEachOrdered(item -> items.add(RubricItem.named(item.name(), RubricItem.Kind.IGNORED)));
-        // A course that opts in reads its files again, because an earlier release may have misread them.
-        boolean isPlain = items.isEmpty() && (files.isEmpty() || !course.requiresDeclaredRubrics());
+        return items;
+    }
+
+    private void recordRubric(String labId, List<Path> files) throws IOException, UnusableDataException {
+        // Stored items never change, so only those of the course file are part of the digest.
+        List<RubricItem> stated = withSharedItems(course.labs().get(labId).items(), files);
+        List<?> declaration = RubricItem.areDeclared(stated)
+                ? stated
+                : stated.stream().map(RubricItem::name).toList();
         Optional<Revision> revision = changed(
                 labId,
                 Source.Role.RUBRIC,
-                isPlain ? digest(files) : digest(digest(files) + (isDeclared ? items : names)),
+                stated.isEmpty() ? digest(files) : digest(digest(files) + declaration),
                 files);
         if (revision.isEmpty()) {
             return;
         }
+        List<RubricItem> items = withSharedItems(declaredItems(labId), files);
         List<Rubric.Row> rows = new ArrayList<>();
         List<Rubric.Flaw> flaws = new ArrayList<>();
         for (Path file : files) {
@@ -264,18 +301,6 @@ public final class CourseFolder {
                             say.accept("%s: the rows for %s do not count until that lab's rubric names this file"
                                     .formatted(name(file), other)));
         }
-        for (String item : names) {
-            if (!isDeclared
-                    && !rows.isEmpty()
-                    && Stream.concat(rows.stream(), flaws.stream().map(Rubric.Flaw::cell))
-                            .map(Rubric.Row::item)
-                            .noneMatch(item::equalsIgnoreCase)) {
-                throw UnusableDataException.withoutSubject(
-                        "has no column \"%s\", which the lab's items list".formatted(item));
-            }
-        }
-        // Earlier releases recorded this note as a setting.
-        clearProblem(labId, ProblemType.IGNORED_COLUMNS);
         add(revision.get(), new Rubric(files.stream().map(this::name).toList(), rows, flaws).toJson(), List.of());
     }
 
@@ -350,8 +375,12 @@ public final class CourseFolder {
 
     /** @param detail empty if the problem is gone */
     void recordProblem(String labId, ProblemType type, String detail) {
-        if (!book.history().setting(labId, type.setting()).orElse("").equals(detail)) {
-            book.history().record(labId, type.setting(), detail);
+        recordIfChanged(labId, type.setting(), detail);
+    }
+
+    private void recordIfChanged(String labId, String setting, String value) {
+        if (!book.history().setting(labId, setting).orElse("").equals(value)) {
+            book.history().record(labId, setting, value);
         }
     }
 

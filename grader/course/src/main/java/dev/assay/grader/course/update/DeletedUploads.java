@@ -2,6 +2,9 @@ package dev.assay.grader.course.update;
 
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
+import dev.assay.grader.course.model.CloneFinding;
+import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.course.model.Reading;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.Submission;
@@ -9,7 +12,9 @@ import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.course.read.submissions.ContentDigest;
 import dev.assay.grader.course.store.Readings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,34 +22,75 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Lets a roster's row keep its stored code after the instructor has deleted the upload. */
+/**
+ * Lets a row of a submission list keep its stored code after the instructor has deleted the upload. A row that cannot be
+ * read although its upload is still there, such as one whose tag is gone, keeps its code too, but is put in doubt.
+ */
 final class DeletedUploads {
+    private static final String GIT = "git:";
+
     private DeletedUploads() {}
 
     /**
-     * The rows to store for a roster.
+     * The reading to store for a submission list.
      *
-     * @param received the result of each upload, in the same order
+     * @param found the result of each upload, in the same order
+     * @param read the reading with the rows as they were found
      * @param runs the lab's earlier runs
      */
-    static List<Submission> restore(List<Upload> uploads, List<Result> received, List<Run> runs, Readings readings)
+    static Reading restore(
+            Path list, List<Upload> uploads, List<Result> found, Reading read, List<Run> runs, Readings readings)
             throws IOException {
         Map<String, List<Submission>> stored = storedByOrigin(runs, readings);
+        Set<String> lostBefore = lostOrigins(read.source().ofSameFile(runs), readings);
+        List<Fact> facts = new ArrayList<>(read.facts());
         List<Submission> rows = new ArrayList<>();
         for (int i = 0; i < uploads.size(); i++) {
-            Submission row = received.get(i).submission();
+            Submission row = found.get(i).submission();
             List<Submission> earlier = stored.getOrDefault(row.origin(), List.of());
-            boolean isDeleted = !earlier.isEmpty()
-                    && (received.get(i).status() == Status.MISSING
-                            || isEmptied(uploads.get(i).path()));
-            rows.addAll(isDeleted ? withStoredCode(row, earlier) : List.of(row));
+            String path = uploads.get(i).path();
+            boolean isUnreadable = found.get(i).status() == Status.MISSING;
+            if (earlier.isEmpty() || !(isUnreadable || isEmptied(path))) {
+                rows.add(row);
+                continue;
+            }
+            rows.addAll(withStoredCode(row, earlier));
+            // Deleting the clone afterwards does not settle the doubt.
+            if (lostBefore.contains(row.origin()) || !isDeleted(path, list)) {
+                var lost =
+                        new CloneFinding(CloneFinding.Kind.LOST, rows.getLast().digest(), Instant.EPOCH, row.origin());
+                facts.add(new Fact(row.account(), Fact.Kind.UNMERGED_BRANCHES, lost.line()));
+            }
         }
-        return rows;
+        return new Reading(read.source(), facts, rows);
     }
 
     private static boolean isEmptied(String upload) throws IOException {
-        return !upload.startsWith("git:") && ContentDigest.isEmpty(Path.of(upload));
+        return !upload.startsWith(GIT) && ContentDigest.isEmpty(Path.of(upload));
+    }
+
+    /** A repository around the list itself is the course's own, and says nothing about a student's clone. */
+    private static boolean isDeleted(String upload, Path list) throws IOException {
+        if (!upload.startsWith(GIT)) {
+            return isEmptied(upload);
+        }
+        String folder = upload.substring(GIT.length()).replaceFirst("@[^@]*$", "");
+        Path own = list.toAbsolutePath().normalize();
+        Path path = own.resolveSibling(folder).normalize();
+        return ContentDigest.isEmpty(path)
+                && Stream.iterate(path, top -> top != null && !own.startsWith(top), Path::getParent)
+                        .noneMatch(top -> Files.exists(top.resolve(".git")));
+    }
+
+    private static Set<String> lostOrigins(List<Run> runsOfList, Readings readings) {
+        return runsOfList.reversed().stream()
+                .limit(1)
+                .flatMap(run -> CloneFinding.among(readings.facts(run)))
+                .filter(finding -> finding.kind() == CloneFinding.Kind.LOST)
+                .map(CloneFinding::name)
+                .collect(Collectors.toSet());
     }
 
     /** The rows of the latest revision that received each path. */

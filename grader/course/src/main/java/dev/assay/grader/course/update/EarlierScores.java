@@ -17,7 +17,7 @@ public record EarlierScores(Gradebook book) {
 
     /**
      * The points to keep, in hundredths. They are those of the lab's open falls. If there is none, they are those that
-     * version 0.10.0 offered, for the attempts that still have fewer and have not been lowered or corrected since.
+     * {@link Setting#EARLIER_SCORES} has, for the attempts that still have fewer and have not been lowered or corrected since.
      */
     public Map<Attempt, Integer> offered(String labId, Term term) {
         Map<String, Integer> scores = new HashMap<>();

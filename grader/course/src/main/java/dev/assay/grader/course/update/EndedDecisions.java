@@ -19,8 +19,9 @@ public record EndedDecisions(Gradebook book, String labId) {
     /** A sentence for each such upload that has been graded since {@code before}. */
     public List<String> since(Ledger before) {
         List<String> sentences = new ArrayList<>();
+        Ledger now = book.ledger();
         before.submissions(labId).forEach((student, earlier) -> {
-            for (Attempt next : book.ledger().submissions(labId).getOrDefault(student, List.of())) {
+            for (Attempt next : now.submissions(labId).getOrDefault(student, List.of())) {
                 if (next.receipt().isEmpty() || earlier.stream().anyMatch(one -> isSame(one, next))) {
                     continue;
                 }

@@ -3,6 +3,7 @@ package dev.assay.grader.course.update;
 import dev.assay.grader.core.score.Scorecard;
 import dev.assay.grader.course.calculate.ScoreDoubts;
 import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.input.intake.Wording;
 import dev.assay.grader.input.lab.LabManifest;
@@ -43,15 +44,18 @@ public final class ForbiddenCalls {
         return lines.stream().map(Wording::oneLine).toList();
     }
 
-    /** One line for each forbidden call that tests reached in a lab's counted attempts, where no problem lists the classes. */
+    /**
+     * One line for each forbidden call that tests reached in a lab's counted attempts, where no problem lists the
+     * classes. Students for whom the lab is open can still remove theirs.
+     */
     public static List<String> of(Gradebook book, Term term, String labId) {
         ForbiddenCalls calls = new ForbiddenCalls();
+        Ledger ledger = book.ledger();
         term.marks().stream()
-                .filter(mark -> mark.labId().equals(labId))
+                .filter(mark -> mark.labId().equals(labId) && !term.isOpen(mark))
                 .flatMap(mark -> mark.attempt().stream())
                 .filter(attempt -> areIn(attempt.score()))
-                .filter(attempt ->
-                        attempt.score().isMetered() || ScoreDoubts.predatesChecks(book.ledger(), labId, attempt))
+                .filter(attempt -> attempt.score().isMetered() || ScoreDoubts.areChecksWaived(ledger, labId, attempt))
                 .forEach(attempt -> calls.add(
                         attempt.student().id(), ScoreJson.read(book.store().scoreJson(attempt.grade()))));
         return calls.lines();

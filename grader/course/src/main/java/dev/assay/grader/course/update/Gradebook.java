@@ -2,38 +2,39 @@ package dev.assay.grader.course.update;
 
 import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.calculate.GradeChanges;
+import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.convert.Conversion;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Release;
 import dev.assay.grader.course.model.ReportedGrade;
-import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Share;
 import dev.assay.grader.course.model.Similarity;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.store.History;
-import dev.assay.grader.course.store.StoreCopy;
 import dev.assay.grader.course.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** A grade database in terms of people. It connects the store with the calculation, and is what commands open. */
 public final class Gradebook implements AutoCloseable {
     private final ClassStore store;
     private final TemporaryFolder temporary;
     private Ledger ledger;
-    private long writesOfLedger = -1;
+    private long changesOfLedger = -1;
     private final Map<List<Set<String>>, Term> terms = new HashMap<>();
 
     /** Closing the gradebook closes the store. */
@@ -44,41 +45,21 @@ public final class Gradebook implements AutoCloseable {
     private Gradebook(ClassStore store, TemporaryFolder temporary) {
         this.store = store;
         this.temporary = temporary;
-        // This must precede the reading of the course's files, whose changes would pass for released grades.
-        if (inheritsReleases()) {
-            ledger().course()
-                    .ifPresent(course ->
-                            inheritReleases(Term.of(ledger(), course.labs().keySet())));
-        }
     }
 
-    private boolean inheritsReleases() {
-        return history().setting("", Setting.INHERITS_RELEASES).isPresent();
-    }
-
-    /**
-     * Records the grades that were released before an upgrade, unless that has been done. Without a course file, only a
-     * command knows their policy, and it calls this before it changes anything.
-     */
-    public void inheritReleases(Term term) {
-        if (inheritsReleases()) {
-            store.releases().write(term.releases(List.of()));
-        }
-    }
-
-    /** Records each changed grade of these labs that is not withheld, so that a later fall is noticed. */
-    public void recordReleases(Term term, List<String> labIds) {
-        List<Release.Row> rows = term.releases(labIds);
-        if (!rows.isEmpty() || inheritsReleases()) {
+    /** Records each changed grade among these that is not withheld, so that a later fall is noticed. */
+    public void recordReleases(Term term, Predicate<Mark> isReleased) {
+        List<Release.Row> rows = term.releases(isReleased);
+        if (!rows.isEmpty()) {
             store.releases().write(rows);
         }
     }
 
-    /** Opens a {@linkplain StoreCopy copy} of a grade database, which is deleted when it is closed. */
+    /** Opens a {@linkplain Conversion#copy copy} of a grade database, which is deleted when it is closed. */
     public static Gradebook copyOf(String place) throws IOException {
         TemporaryFolder temporary = new TemporaryFolder();
         Path copy = temporary.folder().resolve("class.db");
-        StoreCopy.write(place, copy);
+        Conversion.copy(place, copy);
         return new Gradebook(ClassStore.open(copy.toString()), temporary);
     }
 
@@ -92,15 +73,23 @@ public final class Gradebook implements AutoCloseable {
         return store.history();
     }
 
-    /** Who has which attempts. It is cached until this store writes, so it may lack what other processes have written. */
+    /**
+     * Who has which attempts. It is cached until any process changes the database, which takes one query to find out.
+     * Call it before a loop and not inside: beside a busy server, every call may load a new one.
+     */
     public synchronized Ledger ledger() {
-        long writes = store.writes();
-        if (writes != writesOfLedger) {
+        long changes = store.changes();
+        if (changes != changesOfLedger) {
             ledger = new Ledger(store.snapshot());
-            writesOfLedger = writes;
+            changesOfLedger = changes;
             terms.clear();
         }
         return ledger;
+    }
+
+    /** A new ledger, for a process that stays running while deadlines pass. It is not cached. */
+    public Ledger ledgerAt(Instant now) {
+        return new Ledger(store.snapshot().at(now));
     }
 
     /** The {@linkplain Term#of(Ledger, Collection, Set) term} of the {@link #ledger}, which is cached with it. */
@@ -110,25 +99,37 @@ public final class Gradebook implements AutoCloseable {
                 List.of(Set.copyOf(installedLabs), students), _ -> Term.of(current, installedLabs, students));
     }
 
-    /** Records that the grades of these labs are being released, so that no later change counts as a first grade. */
-    public void noteReleased(Term term, List<String> labIds, Consumer<String> warn) {
+    /**
+     * Records that these grades are being released, so that no later change counts as a first grade. Call it
+     * before any grade leaves the program.
+     *
+     * @throws StoreException if there is something to record, and the database cannot be written
+     */
+    public void noteReleased(Term term, Predicate<Mark> isReleased) {
         Map<ReportedGrade.Key, ReportedGrade> shown = GradeChanges.of(term);
-        shown.keySet().removeIf(key -> !labIds.contains(key.labId()));
+        term.marks().stream()
+                .filter(isReleased.negate())
+                .forEach(mark -> shown.remove(
+                        new ReportedGrade.Key(mark.labId(), mark.student().id())));
         Map<ReportedGrade.Key, ReportedGrade> reported = store.reportedGrades().read();
         Map<ReportedGrade.Key, ReportedGrade> released = GradeChanges.withReleases(reported, shown);
         try {
             if (!released.equals(reported)) {
                 store.reportedGrades().write(released);
             }
-            recordReleases(term, labIds);
+            recordReleases(term, isReleased);
         } catch (StoreException readOnly) {
-            warn.accept("could not record that these grades are released: " + readOnly.getMessage());
+            throw new StoreException(
+                    "nothing was written, because the release of these grades could not be recorded, and a later fall"
+                            + " would go unnoticed: " + readOnly.getMessage(),
+                    readOnly);
         }
     }
 
-    /** Whether a class list has an account with exactly this key. */
-    public boolean isListed(String accountKey) {
-        return ledger().classList().owner(accountKey).stream()
+    /** Tests whether a class list now has an account with exactly a key. */
+    public Predicate<String> listedAccounts() {
+        ClassList people = ledger().classList();
+        return accountKey -> people.owner(accountKey).stream()
                 .flatMap(person -> person.accounts().stream())
                 .anyMatch(account -> account.isListed() && account.key().equals(accountKey));
     }
@@ -213,9 +214,10 @@ public final class Gradebook implements AutoCloseable {
 
     /** Which students have similar submissions; empty if nobody has compared them. */
     public Optional<Similarity> similarity(String labId) {
+        ClassList people = ledger().classList();
         return store.similarity(labId)
-                .map(stored -> stored.map(key -> Optional.of(
-                        ledger().classList().owner(key).map(Person::id).orElse(key))));
+                .map(stored -> stored.map(
+                        key -> Optional.of(people.owner(key).map(Person::id).orElse(key))));
     }
 
     @Override

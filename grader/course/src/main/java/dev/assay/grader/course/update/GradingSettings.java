@@ -76,7 +76,7 @@ public record GradingSettings(String overrides, String courseKey) {
     }
 
     /** Whether an earlier release has graded a lab, and so the store cannot tell under which course key. */
-    public static boolean isKeyUnknown(Gradebook book, String labId) {
+    private static boolean isKeyUnknown(Gradebook book, String labId) {
         return book.ledger().labs().contains(labId)
                 && book.history().setting(labId, COURSE_KEY).isEmpty();
     }

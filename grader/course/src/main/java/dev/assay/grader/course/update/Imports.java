@@ -4,7 +4,6 @@ import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.ledger.KnownUploads;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.grading.ClassGrading.Result;
-import dev.assay.grader.course.grading.ClassGrading.Status;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.DateOrder;
 import dev.assay.grader.course.model.Entry;
@@ -32,7 +31,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Reads a lab's downloads and rosters into the store, whether the course file or the command line names them.
+ * Reads a lab's downloads and submission lists into the store.
  *
  * @param receiver stores the sources of uploads; see {@code ClassGrading.receive}
  */
@@ -120,31 +119,6 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
                 .toList();
     }
 
-    /**
-     * What a source from the command line has added.
-     *
-     * @param work its submissions, after those that an interrupted run has left without a score
-     */
-    public record Added(RosterChanges changes, List<Result> work) {}
-
-    /** Stores a source that the command line names, without grading it. */
-    public Added add(UploadFinder finder, String name, Optional<ZoneId> zone) {
-        List<Result> own = receive(finder, name);
-        List<Submission> rows = own.stream()
-                .filter(one -> one.status() != Status.MISSING)
-                .map(Result::submission)
-                .toList();
-        RosterChanges changes = add(
-                book,
-                new Reading(Source.of(labId, Source.Role.COMMAND, name, zone), facts(finder, own), rows),
-                finder.isRoster());
-        Set<Submission> known = Set.copyOf(rows);
-        return new Added(
-                changes,
-                Stream.concat(ungraded().filter(one -> !known.contains(one.submission())), own.stream())
-                        .toList());
-    }
-
     /** How a source's times were read. A time that changes with these is a correction. */
     private static List<Object> timeRules(Source source) {
         return List.of(
@@ -159,17 +133,13 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
         return " with dates " + order.word();
     }
 
-    private Stream<Result> ungraded() {
-        return book.ledger().ungraded(labId).stream()
-                .filter(Submission::isReceived)
-                .map(Result::stored);
-    }
-
     /** The stored submissions without a score, or with one from other overrides or another key. */
     public List<Result> needingScore() {
         Ledger ledger = book.ledger();
         return Stream.concat(
-                        ungraded(),
+                        ledger.ungraded(labId).stream()
+                                .filter(Submission::isReceived)
+                                .map(Result::stored),
                         ledger.submissions(labId).values().stream()
                                 .flatMap(List::stream)
                                 .filter(one -> ledger.isOutdated(labId, one))
@@ -180,10 +150,11 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
 
     /**
      * Stores a reading that adds to the earlier ones, unless it only repeats the lab's last run.
+     * A changed entry is a new attempt, unless the time zone or the order of dates has changed.
      *
-     * @param isRoster whether the instructor wrote the source, so that a changed row is a correction. A changed entry in a platform's download is a new attempt, unless the time zone has changed
+     * @return the number of its run
      */
-    public static RosterChanges add(Gradebook book, Reading reading, boolean isRoster) {
+    public static long add(Gradebook book, Reading reading) {
         Readings readings = book.store().readings();
         Source source = reading.source();
         Set<Long> withdrawn = Entry.withdrawnRuns(book.history().entries());
@@ -196,20 +167,39 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
                     && last.source().equals(source)
                     && readings.rows(last, withdrawn).equals(reading.rows())
                     && Set.copyOf(reading.facts()).equals(Set.copyOf(readings.facts(last)))) {
-                return new RosterChanges(last.number(), List.of(), List.of());
+                return last.number();
             }
         }
         List<Run> comparable = source.ofSameFile(earlier).stream()
-                .filter(run -> isRoster || !timeRules(run.source()).equals(timeRules(source)))
+                .filter(run -> !timeRules(run.source()).equals(timeRules(source)))
                 .toList();
-        RosterChanges changes = RosterChanges.between(
-                comparable.stream()
-                        .flatMap(run -> readings.rows(run, withdrawn).stream())
-                        .toList(),
-                reading.rows());
-        return new RosterChanges(
-                readings.add(reading, comparable, changes.replaced()),
-                changes.replaced(),
-                isRoster ? changes.absent() : List.of());
+        List<Submission> corrected = comparable.stream()
+                .flatMap(run -> readings.rows(run, withdrawn).stream())
+                .distinct()
+                .filter(old -> isCorrected(old, reading.rows()))
+                .toList();
+        return readings.add(reading, comparable, corrected);
+    }
+
+    /** Whether a new reading of the same file has an earlier row at another time, with other sources, or as somebody else's. */
+    private static boolean isCorrected(Submission old, List<Submission> rows) {
+        List<Submission> own = rows.stream()
+                .filter(row -> row.isReceived() && row.account().equals(old.account()))
+                .toList();
+        if (!old.isReceived()
+                || own.isEmpty()
+                || own.stream().map(Submission::key).anyMatch(old.key()::equals)) {
+            return false;
+        }
+        boolean isReassigned = own.stream().noneMatch(row -> row.digest().equals(old.digest()))
+                && rows.stream()
+                        .anyMatch(row -> row.digest().equals(old.digest())
+                                && row.origin().equals(old.origin()));
+        boolean sharesSourcesOrTime = old.submittedAt().isPresent()
+                && own.stream()
+                        .filter(row -> row.submittedAt().isPresent())
+                        .anyMatch(row -> row.digest().equals(old.digest())
+                                || row.submittedAt().equals(old.submittedAt()));
+        return isReassigned || sharesSourcesOrTime;
     }
 }

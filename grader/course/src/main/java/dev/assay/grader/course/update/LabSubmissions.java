@@ -13,6 +13,7 @@ import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.Waiver;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.read.submissions.ContentDigest;
 import dev.assay.grader.course.read.submissions.Roster;
@@ -27,7 +28,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -80,14 +83,15 @@ public final class LabSubmissions {
                         String.join(" ", receiver.intake().expected().assigned()));
         if (compare(Optional.of(receiver)) && !hasMachineFailed) {
             examineEarlierClones(receiver);
-            if (course.policy().zeroIfMissing().contains(labId)) {
+            repeatOutdated(receiver);
+            if (!hasMachineFailed && course.policy().zeroIfMissing().contains(labId)) {
                 book.history().record(labId, Setting.FILES_CHECKED, now.toString());
             }
         }
         return !hasMachineFailed;
     }
 
-    /** Schema 11 stored few findings about clones. They are added without reading any attempt again, which could change it. */
+    /** Adds the findings that a run lacks about its clones, without reading any attempt again, which could change it. */
     private void examineEarlierClones(Imports imports) throws IOException, UnusableDataException {
         for (Path place : lab.submissions()) {
             String name = folder.name(place);
@@ -97,7 +101,7 @@ public final class LabSubmissions {
                     .filter(run ->
                             List.of(name, source.name()).contains(run.source().name()))
                     .findFirst();
-            boolean isEarlier = last.filter(run -> book.ledger().isAtMost(run.number(), Setting.LAST_RUN_OF_SCHEMA_11))
+            boolean isEarlier = last.filter(run -> book.ledger().isWaived(Waiver.CLONE_FINDINGS, run.number()))
                     .filter(run -> run.submissions() > 0)
                     .isPresent();
             if (isEarlier && ContentDigest.hasRepositories(place)) {
@@ -107,10 +111,42 @@ public final class LabSubmissions {
                     List<Fact> findings = finder.facts().stream()
                             .filter(fact -> fact.kind() == Fact.Kind.UNMERGED_BRANCHES)
                             .toList();
-                    Imports.add(book, new Reading(source, findings, List.of()), false);
+                    Imports.add(book, new Reading(source, findings, List.of()));
                 }
             }
         }
+    }
+
+    /** Reads unchanged files again if something else that their reading depended on has changed. */
+    private void repeatOutdated(Imports imports) {
+        Map<String, Path> places = new LinkedHashMap<>();
+        lab.submissions().forEach(place -> places.put(folder.name(place), place));
+        String failure = folder.failure(
+                List.of(course.file()),
+                () -> new Rereading(book, course, labId, runs)
+                        .repeat(places, (place, run) -> reread(place, run, imports)));
+        if (!failure.isEmpty()) {
+            folder.recordProblem(labId, ProblemType.UNREAD_SUBMISSIONS, failure);
+        }
+    }
+
+    /** Empty if this folder no longer has the files that the run has read, or if this machine fails to read them. */
+    private Optional<Reading> reread(Path place, Run run, Imports imports) throws IOException, UnusableDataException {
+        Optional<Path> worksheet = lab.worksheet().filter(_ -> run.is(Source.Role.DOWNLOAD));
+        boolean hasSameFiles = run.is(Source.Role.ROSTER)
+                ? !Roster.headed(place).body().isEmpty()
+                : exists(place)
+                        && worksheet.stream().allMatch(LabSubmissions::exists)
+                        && ContentDigest.of(place)
+                                .files()
+                                .equals(run.source().digests().files());
+        if (!hasSameFiles) {
+            return Optional.empty();
+        }
+        Optional<MoodleWorksheet> sheet =
+                worksheet.isPresent() ? Optional.of(MoodleWorksheet.read(worksheet.get())) : Optional.empty();
+        Reading reading = read(place, run.source().role(), sheet, imports);
+        return hasMachineFailed ? Optional.empty() : Optional.of(reading);
     }
 
     /** Records a problem if {@link #read} has work to do. */
@@ -208,8 +244,7 @@ public final class LabSubmissions {
                                             now),
                                     reading.facts(),
                                     reading.rows())
-                            : reading,
-                    false);
+                            : reading);
             if (isWhole) {
                 older.recordLatest(now.files());
             }
@@ -256,7 +291,7 @@ public final class LabSubmissions {
         }
         String tables = folder.digest(rosters);
         String plain = tables + " " + CourseFolder.digest(uploads.toString());
-        // Only a new reading replaces what `class grade` has imported from the same file.
+        // Only a new reading replaces what was imported from the same file without a course file.
         boolean mustReplace = receiver.isPresent() && rosters.stream().anyMatch(this::wasLastReadByCommand);
         if (!mustReplace
                 && book.ledger()
@@ -319,12 +354,19 @@ public final class LabSubmissions {
                 }
             }
             notes.notes().forEach(note -> say.accept(labId + ": " + note));
-            List<Submission> rows = role == Source.Role.ROSTER
+            Reading reading = new Reading(
+                    Source.of(labId, role, folder.name(place), course.zone()),
+                    Imports.facts(finder, all),
+                    all.stream().map(Result::submission).toList());
+            return role == Source.Role.ROSTER
                     ? DeletedUploads.restore(
-                            finder.uploads(), all, runs, book.store().readings())
-                    : all.stream().map(Result::submission).toList();
-            return new Reading(
-                    Source.of(labId, role, folder.name(place), course.zone()), Imports.facts(finder, all), rows);
+                            place,
+                            finder.uploads(),
+                            all,
+                            reading,
+                            runs,
+                            book.store().readings())
+                    : reading;
         }
     }
 }

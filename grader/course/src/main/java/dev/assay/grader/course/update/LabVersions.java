@@ -3,6 +3,7 @@ package dev.assay.grader.course.update;
 import dev.assay.grader.core.Grader;
 import dev.assay.grader.core.score.GradeInputs;
 import dev.assay.grader.course.calculate.SkeletonVersions;
+import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.input.lab.Lab;
@@ -53,8 +54,9 @@ public record LabVersions(Gradebook book, String labId) {
             return false;
         }
         // An earlier release did not record whether a regrade had changed the lab, or only its settings.
-        boolean areVersionsUnknown =
-                current().stream().anyMatch(score -> plain(score.labDigest()).isEmpty());
+        Ledger ledger = book.ledger();
+        boolean areVersionsUnknown = current().stream()
+                .anyMatch(score -> plain(ledger, score.labDigest()).isEmpty());
         if (areVersionsUnknown
                 && !GradingSettings.of(lab).differences(book, labId).isEmpty()) {
             return false;
@@ -64,7 +66,8 @@ public record LabVersions(Gradebook book, String labId) {
 
     /** The objection to a lab that is not loaded, and of which only the digest is known. */
     Optional<String> objectionTo(String labDigest) {
-        Predicate<GradeInputs> version = isOf(labDigest, plain(labDigest).orElse(labDigest));
+        Predicate<GradeInputs> version =
+                isOf(labDigest, plain(book.ledger(), labDigest).orElse(labDigest));
         return isReplaced(version) ? Optional.of(advice("lab", replacedAt(version))) : Optional.empty();
     }
 
@@ -144,21 +147,23 @@ public record LabVersions(Gradebook book, String labId) {
 
     private Predicate<GradeInputs> isOf(Lab lab, Grader grader) {
         GradeInputs own = grader.identity(lab);
-        return isOf(own.labDigest(), plainDigest(lab, grader)).and(score -> hasSkeleton(score, own));
+        Ledger ledger = book.ledger();
+        return isOf(own.labDigest(), plainDigest(lab, grader)).and(score -> hasSkeleton(ledger, score, own));
     }
 
     private Predicate<GradeInputs> isOf(String labDigest, String plainDigest) {
+        Ledger ledger = book.ledger();
         return score -> score.labDigest().equals(labDigest)
-                || plain(score.labDigest()).orElse(score.labDigest()).equals(plainDigest);
+                || plain(ledger, score.labDigest()).orElse(score.labDigest()).equals(plainDigest);
     }
 
-    private boolean hasSkeleton(GradeInputs score, GradeInputs lab) {
-        Optional<String> used = score.skeletonDigest().or(() -> book.ledger().setting(labId, SkeletonVersions.FIRST));
+    private boolean hasSkeleton(Ledger ledger, GradeInputs score, GradeInputs lab) {
+        Optional<String> used = score.skeletonDigest().or(() -> ledger.setting(labId, SkeletonVersions.FIRST));
         return used.isEmpty() || lab.skeletonDigest().isEmpty() || used.equals(lab.skeletonDigest());
     }
 
-    private Optional<String> plain(String labDigest) {
-        return book.ledger().setting(labId, PLAIN + labDigest);
+    private Optional<String> plain(Ledger ledger, String labDigest) {
+        return ledger.setting(labId, PLAIN + labDigest);
     }
 
     private static String plainDigest(Lab lab, Grader grader) {

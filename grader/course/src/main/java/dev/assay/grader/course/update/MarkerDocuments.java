@@ -1,14 +1,14 @@
 package dev.assay.grader.course.update;
 
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.DesignHistory;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
-import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Upload;
-import dev.assay.grader.course.read.submissions.UploadFinder;
+import dev.assay.grader.course.write.DesignAnswer;
 import dev.assay.grader.course.write.SkippedStudents;
 import dev.assay.grader.course.write.feedback.SafePaths;
 import dev.assay.grader.input.intake.Documents;
@@ -19,11 +19,7 @@ import dev.assay.grader.input.intake.SourceHistory;
 import dev.assay.grader.input.io.Bundle;
 import dev.assay.grader.input.io.Readers;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,66 +29,59 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Copies documents and design answers into markers' folders. They are not stored, so it reads the uploads again. */
+/** Copies design answers into markers' folders, and other documents, for which it reads the uploads again. */
 public record MarkerDocuments(Gradebook book, Term term, String labId, Optional<CourseFile> course, Pushes pushes) {
     private static final Intake INTAKE = new Intake();
     private static final int MAX_BRANCHES = 20;
-    private static final Documents NONE = new Documents("", new TreeMap<>(), 0);
+    private static final Documents NONE = new Documents("", new TreeMap<>(), new TreeMap<>());
+    private static final String NOTES = "NOTES.txt";
 
-    /** Reads the design answer of a push from GitHub. */
+    /** Reads the design answer of a push from GitHub, if it is not stored. */
     public interface Pushes {
         Documents design(Push push) throws UnusableDataException, Rejected;
     }
 
-    /** Fills the folders of {@code target} that are the keys of {@code marks}, and says which files may be missing. */
+    /**
+     * Fills the folders of {@code target} that are the keys of {@code marks}. It says which files may be missing, and
+     * also writes that into each folder, because markers do not see the command's output.
+     */
     public void copy(Map<String, Mark> marks, Path target, Consumer<String> say) throws IOException {
-        Set<Path> places = new LinkedHashSet<>();
-        marks.values().stream()
-                .flatMap(mark -> attempts(mark).stream())
-                .map(attempt -> attempt.provenance().run().source().name())
-                .filter(name -> !name.isEmpty())
-                .map(name -> course.map(one -> one.file().resolveSibling(name)).orElseGet(() -> Path.of(name)))
-                .forEach(places::add);
-        Optional<CourseFile.LabSettings> lab = course.flatMap(file -> file.lab(labId));
-        lab.ifPresent(settings -> places.addAll(settings.submissions()));
-        Optional<String> prefix = lab.flatMap(CourseFile.LabSettings::repositoryPrefix);
-        Imports imports = new Imports(book, labId, INTAKE, _ -> List.of());
-        SkippedStudents notes = new SkippedStudents();
-        List<UploadFinder> finders = new ArrayList<>();
-        try {
-            for (Path place : places.stream().filter(Files::exists).toList()) {
-                try {
-                    // The attempts' times are in the database, so any time zone will do.
-                    finders.add(imports.find(place, Optional.of(ZoneOffset.UTC), Optional.empty(), prefix, 0));
-                } catch (UnusableDataException e) {
-                    say.accept("no documents were copied from %s: %s".formatted(place, e.getMessage()));
+        SkippedStudents students = new SkippedStudents();
+        Stream<Attempt> attempts = marks.values().stream().flatMap(mark -> attempts(mark).stream());
+        try (Downloads downloads = new Downloads(book, labId, course, attempts)) {
+            downloads.failures().forEach(say);
+            for (String folder : marks.keySet()) {
+                Set<String> notes = new LinkedHashSet<>();
+                copy(marks.get(folder), downloads, target.resolve(folder), notes::add);
+                notes.forEach(note -> students.add(note, folder));
+                if (!notes.isEmpty()) {
+                    new Bundle(Readers.STAFF)
+                            .add(NOTES, String.join("\n", notes) + "\n")
+                            .writeFolder(target.resolve(folder));
                 }
             }
-            List<Upload> uploads =
-                    finders.stream().flatMap(one -> one.uploads().stream()).toList();
-            for (String folder : marks.keySet()) {
-                copy(marks.get(folder), uploads, target.resolve(folder), note -> notes.add(note, folder));
-            }
-        } finally {
-            finders.forEach(UploadFinder::close);
         }
-        notes.notes().forEach(say);
+        students.notes().forEach(say);
     }
 
-    private void copy(Mark mark, List<Upload> uploads, Path folder, Consumer<String> note) throws IOException {
+    private void copy(Mark mark, Downloads downloads, Path folder, Consumer<String> note) throws IOException {
         try {
-            Documents punctual = design(mark, uploads, false, note);
-            write(punctual, folder.resolve("documents"), note);
-            Documents late = design(mark, uploads, true, note);
-            if (!late.files().isEmpty() && !late.upload().equals(punctual.upload())) {
-                write(late, folder.resolve("late-design"), note);
+            DesignAnswer punctual = design(mark, false);
+            write(punctual.newest(), folder.resolve("documents"), note);
+            Documents lateFiles = design(mark, true).whole();
+            if (!lateFiles.files().isEmpty() && !lateFiles.hasSameFiles(punctual.newest())) {
+                write(lateFiles, folder.resolve("late-design"), note);
                 note.accept("late-design has a design answer that was submitted late");
             }
-            if (hasAnswerOnOtherBranch(mark, uploads)) {
+            write(punctual.displaced(), folder.resolve("earlier-design"), note);
+            if (!punctual.displaced().files().isEmpty()) {
+                note.accept("earlier-design has files of an earlier design answer that the newest one lacks");
+            }
+            if (hasAnswerOnOtherBranch(mark, downloads)) {
                 note.accept("an unmerged branch has another design answer, which was not copied; read it in the clone");
             }
             if (mark.attempt().filter(one -> !one.identity().hash().isEmpty()).isPresent()) {
-                write(read(mark.attempt().get(), uploads, false, note), folder.resolve("documents"), note);
+                write(read(mark.attempt().get(), downloads, note), folder.resolve("documents"), note);
             } else {
                 note.accept("only a design answer is copied from a commit, or an upload that an earlier release read");
             }
@@ -101,44 +90,24 @@ public record MarkerDocuments(Gradebook book, Term term, String labId, Optional<
         }
     }
 
-    /** The newest design answer among the late work, or among the rest. */
-    private Documents design(Mark mark, List<Upload> uploads, boolean late, Consumer<String> note)
-            throws UnusableDataException, Rejected {
+    /** The design answer in the late work, or in the rest. */
+    private DesignAnswer design(Mark mark, boolean late) throws UnusableDataException, Rejected {
+        DesignHistory history = term.marking(labId).designs();
+        DesignHistory.Versions versions = history.of(mark, late);
         for (Push push : term.pushes(mark).reversed()) {
-            if (isLate(mark, push.pushedAt()) == late) {
-                return pushes.design(push);
+            if (history.isLate(mark, push.pushedAt()) == late
+                    && versions.newest().contains(DesignHistory.NOT_STORED)) {
+                return DesignAnswer.of(pushes.design(push));
             }
         }
-        boolean isMarked = mark.attempt().stream().anyMatch(one -> one.stored().isMarkedLate());
-        Documents newer = NONE;
-        for (Attempt attempt : attempts(mark).reversed()) {
-            Optional<String> revision = uploadsOf(attempt, uploads).findFirst().flatMap(this::revision);
-            if (revision.isPresent()) {
-                List<String> paths = INTAKE.designChanges(revision.get()).stream()
-                        .filter(one -> isLate(mark, one.committedAt()) == late)
-                        .map(one -> one.path())
-                        .toList();
-                return paths.isEmpty() ? NONE : INTAKE.design(paths.getLast());
-            }
-            boolean isLate = attempt.submittedAt()
-                    .map(time -> isLate(mark, time))
-                    .orElse(attempt.stored().isMarkedLate() && !isMarked);
-            if (isLate == late && !attempt.identity().design().isEmpty()) {
-                newer = newer.over(read(attempt, uploads, true, note));
-                // An upload without code may only add a picture to an earlier answer.
-                if (!attempt.isDesignAlone()) {
-                    break;
-                }
-            }
-        }
-        return newer;
+        return DesignAnswer.of(versions, book.store());
     }
 
     /** Whether a branch of the student's clone has an answer that the graded branch never had. */
-    private boolean hasAnswerOnOtherBranch(Mark mark, List<Upload> uploads) throws Rejected {
+    private boolean hasAnswerOnOtherBranch(Mark mark, Downloads downloads) throws Rejected {
         List<String> revisions = attempts(mark).stream()
-                .flatMap(attempt -> uploadsOf(attempt, uploads))
-                .flatMap(upload -> revision(upload).stream())
+                .flatMap(attempt -> downloads.of(attempt).stream())
+                .flatMap(upload -> Downloads.revision(upload).stream())
                 .distinct()
                 .toList();
         for (String revision : revisions) {
@@ -154,47 +123,22 @@ public record MarkerDocuments(Gradebook book, Term term, String labId, Optional<
 
     private static boolean wasAnswerOf(String revision, Documents answer) throws Rejected {
         for (SourceHistory.Commit commit : INTAKE.designChanges(revision).reversed()) {
-            if (INTAKE.design(commit.path()).upload().equals(answer.upload())) {
+            if (INTAKE.design(commit.path()).hasSameFiles(answer)) {
                 return true;
             }
         }
         return false;
     }
 
-    private static Stream<Upload> uploadsOf(Attempt attempt, List<Upload> uploads) {
-        return uploads.stream().filter(one -> one.origin().equals(attempt.origin()));
-    }
-
-    /** The student's attempts, and the uploads that have only a design answer; the latest last. */
     private List<Attempt> attempts(Mark mark) {
-        List<Attempt> standing = mark.basis().standing().attempts();
-        return book.ledger().counted(labId, mark.student().id()).stream()
-                .filter(one -> one.isDesignAlone() || standing.stream().anyMatch(one::isSameAs))
-                .toList();
+        return term.marking(labId).designs().attempts(mark);
     }
 
-    /** Work is not late if the attempt that counts is as many days late. */
-    private boolean isLate(Mark mark, Instant time) {
-        Instant counted = mark.submittedAt().orElse(Instant.EPOCH);
-        return term.daysLate(mark, time) > term.daysLate(mark, counted);
-    }
-
-    /** Present for a clone, and for a row that names a revision but no time: their commits are the attempts. */
-    private Optional<String> revision(Upload upload) {
-        if (upload.line() == 0 && Identifier.parse(upload.student().id()).kind() == Identifier.Kind.GITHUB) {
-            return Optional.of("git:" + upload.path() + "@HEAD");
-        }
-        boolean isHistory =
-                upload.path().startsWith("git:") && upload.submittedAt().isEmpty();
-        return isHistory ? Optional.of(upload.path()) : Optional.empty();
-    }
-
-    private static Documents read(Attempt attempt, List<Upload> uploads, boolean isDesign, Consumer<String> note)
-            throws Rejected {
-        String design = attempt.identity().design();
-        for (Upload one : uploadsOf(attempt, uploads).toList()) {
-            Documents found = isDesign ? INTAKE.design(one.path()) : INTAKE.documents(one.path(), design.isEmpty());
-            if (found.upload().equals(isDesign ? design : attempt.identity().hash())) {
+    private static Documents read(Attempt attempt, Downloads downloads, Consumer<String> note) throws Rejected {
+        for (Upload one : downloads.of(attempt)) {
+            Documents found =
+                    INTAKE.documents(one.path(), attempt.identity().design().isEmpty());
+            if (found.upload().equals(attempt.identity().hash())) {
                 return found;
             }
         }
@@ -207,9 +151,8 @@ public record MarkerDocuments(Gradebook book, Term term, String labId, Optional<
         SafePaths paths = new SafePaths();
         documents.files().forEach((path, bytes) -> files.add(paths.of(path), bytes));
         files.writeFolder(folder);
-        if (documents.omitted() > 0) {
-            note.accept("some documents cannot be read, or exceed the limit of %d MB and %d files"
-                    .formatted(Documents.MAX_BYTES >> 20, Documents.MAX_FILES));
-        }
+        documents
+                .omitted()
+                .forEach((place, reason) -> note.accept("%s was not copied, because %s".formatted(place, reason)));
     }
 }

@@ -7,8 +7,10 @@ import com.google.gson.JsonParseException;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.RepairHistory;
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.write.feedback.FolderNames;
 import dev.assay.grader.input.intake.Intake;
@@ -106,6 +108,39 @@ record RepairCopy(Path folder, Origin origin) {
         }
     }
 
+    /** Recovers the bytes of sources that are not UTF-8, whose stored text lacks the letters that could not be decoded. */
+    record Originals(Gradebook book, CourseFile course, String labId) {
+        /** The submitted bytes if letters were lost and the database or the download has them; otherwise the text. */
+        byte[] of(SourceFile file, Attempt attempt) throws IOException {
+            byte[] text = file.text().getBytes(StandardCharsets.UTF_8);
+            if (file.text().indexOf('\uFFFD') < 0) {
+                return text;
+            }
+            // The database keeps a file only if its code is affected, and not only its comments.
+            Optional<byte[]> original = find(file, book.store().leftOutFiles().of(attempt));
+            return original.isPresent()
+                    ? original.get()
+                    : inDownload(file, attempt).orElse(text);
+        }
+
+        private Optional<byte[]> inDownload(SourceFile file, Attempt attempt) throws IOException {
+            try (Downloads downloads = new Downloads(book, labId, Optional.of(course), Stream.of(attempt))) {
+                Map<String, byte[]> sources = new TreeMap<>();
+                for (Upload upload : downloads.of(attempt)) {
+                    sources.putAll(
+                            new Intake().sourceBytes(Downloads.revision(upload).orElse(upload.path())));
+                }
+                return find(file, sources);
+            } catch (Rejected replaced) {
+                return Optional.empty(); // The update reports an upload that can no longer be read.
+            }
+        }
+
+        private static Optional<byte[]> find(SourceFile file, Map<String, byte[]> candidates) {
+            return candidates.values().stream().filter(file::isReadFrom).findFirst();
+        }
+    }
+
     private record Settings(BigDecimal deduction, String reason) {}
 
     /** Opens a copy that {@link #write} has made. */
@@ -122,10 +157,21 @@ record RepairCopy(Path folder, Origin origin) {
         }
     }
 
-    /** Writes a copy of an attempt, with its repair if it has one. The folder must not exist, and appears whole or not at all. */
+    /**
+     * Writes a copy of an attempt, with its repair if it has one. The folder must not exist, and appears whole or not at all.
+     *
+     * @param earlier the uploads whose sources staff may need to complete it, oldest first
+     */
     static RepairCopy write(
-            Path folder, Attempt attempt, RepairHistory history, List<String> reasons, ClassStore store, Intake intake)
+            Path folder,
+            Attempt attempt,
+            List<Attempt> earlier,
+            RepairHistory history,
+            List<String> reasons,
+            Originals originals,
+            Intake intake)
             throws IOException {
+        ClassStore store = originals.book().store();
         Path draft = folder.resolveSibling(DRAFT);
         Folders.delete(draft);
         Path code = draft.resolve(CODE);
@@ -138,10 +184,19 @@ record RepairCopy(Path folder, Origin origin) {
                 target = target.resolve(UnpackedNames.isLegal(name) ? name : new FolderNames().of(name));
             }
             Files.createDirectories(target.getParent());
-            Files.writeString(target, file.text());
+            Files.write(target, originals.of(file, attempt));
         }
         FolderNames names = new FolderNames();
-        for (Map.Entry<String, byte[]> file : store.leftOutFiles().of(attempt).entrySet()) {
+        Map<String, byte[]> leftOut = new TreeMap<>();
+        for (Attempt upload : earlier) {
+            for (SourceFile file : store.submission(upload.graded().digest())
+                    .map(SubmittedSources::files)
+                    .orElse(List.of())) {
+                leftOut.put("earlier-" + file.path(), originals.of(file, upload));
+            }
+        }
+        leftOut.putAll(store.leftOutFiles().of(attempt));
+        for (Map.Entry<String, byte[]> file : leftOut.entrySet()) {
             String name =
                     names.of(file.getKey().substring(Math.max(0, file.getKey().length() - MAX_NAME_CHARS)));
             Files.write(Files.createDirectories(draft.resolve("left-out")).resolve(name), file.getValue());

@@ -4,6 +4,7 @@ import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.RepairHistory;
 import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.calculate.UntestedWork;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -224,13 +226,20 @@ public final class RepairFolder {
     }
 
     /**
-     * Provides copies of the untested attempts, and of those that count for some further students.
+     * Provides copies of the untested attempts that students can no longer fix, and of those that count for some further
+     * students.
      *
      * @return whether each of these students has an attempt
      */
     public boolean offer(Term term, List<String> students, Consumer<String> print) throws IOException {
         Map<Attempt, List<String>> wanted = new LinkedHashMap<>();
-        term.doubts(labId).untested().forEach(one -> wanted.put(one.attempt(), one.reasons()));
+        Map<Attempt, List<Attempt>> earlier = new HashMap<>();
+        for (UntestedWork work : term.doubts(labId).untested()) {
+            work.overlay().ifPresent(overlay -> earlier.put(work.attempt(), overlay.earlier()));
+            if (!term.isOpen(work.mark())) {
+                wanted.put(work.attempt(), work.reasons());
+            }
+        }
         boolean areKnown = true;
         for (String student : students) {
             Optional<Attempt> attempt = book.ledger()
@@ -247,8 +256,9 @@ public final class RepairFolder {
                                     .formatted(student, labId)));
             areKnown &= attempt.isPresent();
         }
-        Set<String> names = write(wanted);
-        if (!names.isEmpty()) {
+        List<RepairCopy> before = List.copyOf(copies);
+        Set<String> names = write(wanted, earlier);
+        if (!names.isEmpty() && (!copies.equals(before) || !students.isEmpty())) {
             print.accept("To repair an attempt, edit its copy and run `assay class update`: "
                     + (names.size() == 1 || !students.isEmpty()
                             ? String.join(", ", names)
@@ -262,9 +272,11 @@ public final class RepairFolder {
      * attempt or repair makes way for it.
      *
      * @param wanted the reasons to show to staff, by attempt
+     * @param earlier by attempt, the uploads before it that may have files which it lacks
      * @return the names of their folders
      */
-    private Set<String> write(Map<Attempt, List<String>> wanted) throws IOException {
+    private Set<String> write(Map<Attempt, List<String>> wanted, Map<Attempt, List<Attempt>> earlier)
+            throws IOException {
         Set<String> names = new TreeSet<>();
         for (Map.Entry<Attempt, List<String>> one : wanted.entrySet()) {
             Ledger ledger = book.ledger();
@@ -287,9 +299,10 @@ public final class RepairFolder {
                     copies.add(RepairCopy.write(
                             folder,
                             attempt,
+                            earlier.getOrDefault(attempt, List.of()),
                             RepairHistory.of(ledger, labId, attempt),
                             one.getValue(),
-                            book.store(),
+                            new RepairCopy.Originals(book, course, labId),
                             intake));
                 } catch (IOException | InvalidPathException failure) {
                     say.accept("%s could not be written (%s); the next update tries again"

@@ -11,9 +11,12 @@ import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.store.Erasure;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -23,6 +26,8 @@ record StudentErasure(ClassStore store, Ledger ledger, Person person) {
     List<String> erase(String reason) {
         Set<String> accounts = accounts();
         List<Erasure.Handover> handovers = handovers(accounts);
+        Map<String, String> teammates = teammatesWithUploads(accounts);
+        Map<String, String> partners = partners();
         List<String> remains = new ArrayList<>(store.erase(
                 new Erasure.Request(
                         person.id(),
@@ -30,7 +35,9 @@ record StudentErasure(ClassStore store, Ledger ledger, Person person) {
                         new Mentions(person, ledger.classList()),
                         text -> ledger.classList().findOne(text, "").equals(Optional.of(person)),
                         lab -> ledger.groups(lab).keySet(),
-                        handovers),
+                        handovers,
+                        teammates,
+                        partners),
                 reason));
         for (String lab : ledger.labs()) {
             List<Attempt> own = ledger.submissions(lab).getOrDefault(person.id(), List.of());
@@ -46,7 +53,44 @@ record StudentErasure(ClassStore store, Ledger ledger, Person person) {
                                 .formatted(lab));
             }
         }
+        for (String lab : teammates.keySet()) {
+            remains.add("the team's uploads to the server for %s, which a teammate keeps and which may name the student"
+                    .formatted(lab));
+        }
+        partners.keySet().stream()
+                .filter(lab -> ledger.designVersions(lab).stream()
+                        .anyMatch(one -> accounts.contains(one.account())
+                                && !one.digest().isEmpty()))
+                .map(
+                        "the group's design answer or documents for %s, which a partner keeps and which may name the student"
+                                ::formatted)
+                .forEach(remains::add);
         return remains;
+    }
+
+    /** Another member's account for each lab in which this student has a group. */
+    private Map<String, String> partners() {
+        Map<String, String> partners = new TreeMap<>();
+        for (String lab : ledger.labs()) {
+            ledger.group(lab, person).stream()
+                    .flatMap(name -> ledger.groups(lab).getOrDefault(name, List.of()).stream())
+                    .filter(other -> !other.id().equals(person.id()))
+                    .findFirst()
+                    .ifPresent(other -> partners.put(lab, other.key()));
+        }
+        return partners;
+    }
+
+    /** One teammate's account for each lab in which this student has uploaded the team's work to the server. */
+    private Map<String, String> teammatesWithUploads(Set<String> accounts) {
+        Map<String, String> teammates = new TreeMap<>();
+        for (String lab : store.uploads().labsOf(accounts)) {
+            ledger.recipients(lab, person.key()).stream()
+                    .filter(other -> !other.id().equals(person.id()))
+                    .min(Comparator.comparing(other -> ledger.isDropped(other.id())))
+                    .ifPresent(other -> teammates.put(lab, other.key()));
+        }
+        return teammates;
     }
 
     /** Includes accounts that only withdrawn runs have named. */

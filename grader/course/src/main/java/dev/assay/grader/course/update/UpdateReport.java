@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,7 +29,6 @@ public final class UpdateReport {
     private final Gradebook book;
     private final Collection<String> installedLabs;
     private final Map<ReportedGrade.Key, ReportedGrade> atStart;
-    private final List<String> changedByUpgrade;
     private Ledger ledger;
     private Term term;
     private List<Map<ReportedGrade.Key, ReportedGrade>> earlierGrades = List.of();
@@ -37,11 +37,7 @@ public final class UpdateReport {
     public UpdateReport(Gradebook book, Collection<String> installedLabs) {
         this.book = book;
         this.installedLabs = installedLabs;
-        book.inheritReleases(term());
         atStart = GradeChanges.of(term());
-        changedByUpgrade = ledger.setting("", Setting.FREE_DAYS_COMPARED).isPresent()
-                ? List.of()
-                : GradeChanges.ofFreeDays(book.store().reportedGrades().read(), atStart);
         boolean isFirstUpdate = book.store().readings().runs().stream().noneMatch(Run::hasCourseSubmissions);
         if (isFirstUpdate && book.store().reportedGrades().read().isEmpty()) {
             book.store().reportedGrades().write(GradeChanges.withPast(atStart, Map.of()));
@@ -60,8 +56,9 @@ public final class UpdateReport {
      * methods that print come after it, and use the same term, because recording its releases changes no grade.
      *
      * @param isVerbose whether each grade gets a line with all its steps; otherwise they are summarized
+     * @param isShown whether a student's feedback may have a grade, which then counts as released
      */
-    public int printChanges(boolean isVerbose, Consumer<String> print) {
+    public int printChanges(boolean isVerbose, Predicate<Mark> isShown, Consumer<String> print) {
         Map<ReportedGrade.Key, ReportedGrade> current = GradeChanges.of(term());
         Map<ReportedGrade.Key, ReportedGrade> reported =
                 book.store().reportedGrades().read();
@@ -81,7 +78,7 @@ public final class UpdateReport {
         if (!reported.equals(now)) {
             book.store().reportedGrades().write(now);
         }
-        book.recordReleases(term, term.labs());
+        book.recordReleases(term, isShown);
         return changes.size();
     }
 
@@ -93,10 +90,12 @@ public final class UpdateReport {
             for (Mark mark : term.marks(labId)) {
                 ReportedGrade.Key key =
                         new ReportedGrade.Key(labId, mark.student().id());
-                if (GradeChanges.needsMarkingAgain(
-                        earlierGrades.getFirst().getOrDefault(key, GradeChanges.NONE),
-                        earlierGrades.getLast().getOrDefault(key, GradeChanges.NONE),
-                        now.get(key))) {
+                // Marks from the browser have a problem of their own for this.
+                if (!term.pointsFromFiles(mark).isEmpty()
+                        && GradeChanges.needsMarkingAgain(
+                                earlierGrades.getFirst().getOrDefault(key, GradeChanges.NONE),
+                                earlierGrades.getLast().getOrDefault(key, GradeChanges.NONE),
+                                now.get(key))) {
                     students.add(Wording.oneLine(mark.student().label()));
                 }
             }
@@ -155,23 +154,18 @@ public final class UpdateReport {
         Term now = term;
         List<Problem> news = now.news();
         now.problems().stream()
-                .filter(note -> !note.isBlocking() && isVerbose && now.isWidespread(note))
+                .filter(note -> !note.isBlocking() && isVerbose && (note.awaitsStudents() || now.isWidespread(note)))
                 .filter(note -> !news.contains(note))
                 .forEach(note -> print.accept(note.describe()));
         news.stream()
                 .filter(note -> !note.isBlocking())
                 .forEach(note -> print.accept(!isVerbose && now.isWidespread(note) ? note.counted() : note.describe()));
         String shown = now.problems().stream()
-                .filter(problem -> !problem.isBlocking())
+                .filter(problem -> !problem.isBlocking() && !problem.awaitsStudents())
                 .flatMap(note -> note.cases().stream().map(Problem.Case::evidence))
                 .collect(Collectors.joining(" "));
         if (!ledger.setting("", Setting.SHOWN_NOTES).orElse("").equals(shown)) {
             book.history().record("", Setting.SHOWN_NOTES, shown);
         }
-        if (!changedByUpgrade.isEmpty()) {
-            print.accept("this version of Assay spends free late days only if they raise a grade; export these changed"
-                    + " grades again: " + String.join(", ", changedByUpgrade));
-        }
-        book.history().record("", Setting.FREE_DAYS_COMPARED, "true");
     }
 }

@@ -2,48 +2,15 @@ package dev.assay.grader.course.workflow;
 
 import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.Problem;
-import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.update.EarlierScores;
-import dev.assay.grader.course.update.Gradebook;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Accepts problems, and words the commands with which staff do so. */
-public record Acceptances(
-        Gradebook grades, String reason, boolean isDryRun, Consumer<String> say, Consumer<String> print) {
-    /** The open problem with an id. */
-    public static Optional<Problem> find(String id, Term term) {
-        return term.problems().stream().filter(one -> one.id().equals(id)).findFirst();
-    }
-
-    /** Returns false, after saying why, if the term has no problem with this id that can be accepted. */
-    public boolean accept(String id, Term term) {
-        Optional<Problem> problem = find(id, term);
-        if (problem.isEmpty()) {
-            say.accept("--accept %s: no open problem has this id; an id changes when the problem's facts do"
-                    .formatted(id));
-            return false;
-        }
-        if (!problem.get().type().isAcceptable()) {
-            say.accept("--accept %s: this problem cannot be accepted, because %s"
-                    .formatted(
-                            id,
-                            problem.get().type() == ProblemType.WITHHELD_BY_STAFF
-                                    ? "the course file withholds the grade"
-                                    : "something has not been read, graded or declared"));
-            return false;
-        }
-        long number = grades.history().add(problem.get().acceptance(), reason.strip());
-        print.accept("problem " + id
-                + (isDryRun
-                        ? " would be accepted"
-                        : " is accepted (`assay class undo %d` reverts this)".formatted(number)));
-        return true;
-    }
+/** Words the commands with which staff accept problems. */
+public final class Acceptances {
+    private Acceptances() {}
 
     /** The line with the one command that accepts these problems. */
     public static String advice(List<Problem> problems) {

@@ -2,15 +2,16 @@ package dev.assay.grader.course.workflow;
 
 import dev.assay.grader.core.Grader;
 import dev.assay.grader.core.score.GradeInputs;
+import dev.assay.grader.course.Refusal;
 import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.calculate.DoubtReason;
-import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.ProblemReason;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.SkeletonVersions;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.convert.Conversion;
+import dev.assay.grader.course.decide.Decisions;
 import dev.assay.grader.course.github.GitHub;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.github.PostQueue;
@@ -23,23 +24,26 @@ import dev.assay.grader.course.grading.ClassGrading.Status;
 import dev.assay.grader.course.model.Cap;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Setting;
-import dev.assay.grader.course.store.ClassStore;
-import dev.assay.grader.course.store.StoreCopy;
+import dev.assay.grader.course.store.StoreDatabase;
 import dev.assay.grader.course.store.StoreLock;
+import dev.assay.grader.course.store.UploadRows;
 import dev.assay.grader.course.update.CourseFolder;
+import dev.assay.grader.course.update.DesignReading;
 import dev.assay.grader.course.update.EndedDecisions;
-import dev.assay.grader.course.update.ForbiddenCalls;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
 import dev.assay.grader.course.update.LabVersions;
+import dev.assay.grader.course.update.PublishedResources;
 import dev.assay.grader.course.update.RepairFolder;
 import dev.assay.grader.course.update.SensitiveUseNote;
 import dev.assay.grader.course.update.SettingFiles;
 import dev.assay.grader.course.update.UpdateReport;
+import dev.assay.grader.course.update.UploadFiling;
 import dev.assay.grader.course.write.MatchNotes;
 import dev.assay.grader.course.write.SkippedStudents;
 import dev.assay.grader.course.write.feedback.FullFeedback;
+import dev.assay.grader.course.write.feedback.LimitedFeedback;
 import dev.assay.grader.input.intake.Intake;
 import dev.assay.grader.input.intake.Wording;
 import dev.assay.grader.input.lab.Installation;
@@ -47,6 +51,7 @@ import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.LabPack;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +76,9 @@ public record ClassUpdate(
         Consumer<String> say,
         Consumer<String> print,
         boolean isVerbose) {
+    /** How long to wait for a result from the server's workers, which may have another version of Assay or Java. */
+    private static final Duration MAX_IDLE = Duration.ofMinutes(2);
+
     /**
      * What to update.
      *
@@ -97,6 +105,7 @@ public record ClassUpdate(
     /** How an update ended. If several apply, the last one counts. */
     public enum Outcome {
         UP_TO_DATE,
+        /** A grade is withheld until staff act. */
         BLOCKED,
         INVALID_INPUT,
         INCOMPLETE
@@ -118,12 +127,12 @@ public record ClassUpdate(
         if (request.isDryRun()) {
             try (TemporaryFolder temporary = new TemporaryFolder()) {
                 Path copy = temporary.folder().resolve("class.db");
-                StoreCopy.write(place, copy);
+                Conversion.copy(place, copy);
                 return update(copy.toString(), connect);
             }
         }
         // Two runs at once would both record a download, or post a result, that neither has seen yet.
-        ClassStore.open(place).close();
+        StoreDatabase.open(place).close();
         Optional<StoreLock> lock = StoreLock.tryTake(place);
         if (lock.isEmpty()) {
             if (!request.repositories().isEmpty()) {
@@ -171,6 +180,7 @@ public record ClassUpdate(
                 isValid &= repairs.get(labId).read(request.isDryRun());
                 isComplete &= grade(
                         labId,
+                        grades,
                         new ClassGrading(assignment, grader, grades.store()),
                         grades.ledger().ungraded(labId).stream()
                                 .filter(one -> one.key().isRepair())
@@ -185,14 +195,13 @@ public record ClassUpdate(
             }
             // Last, so that a limit on writing cannot keep a lab from being read.
             isComplete &= post(assignments, report, grades);
-            Term found = report.term();
-            for (String id : request.accepted()) {
-                isValid &= new Acceptances(grades, request.reason(), request.isDryRun(), say, print).accept(id, found);
-            }
+            isValid &= accept(grades, report.term());
             Term term = report.term();
             // What is recorded from here on changes no grade, so the ledger is not loaded again.
             Ledger ledger = grades.ledger();
-            print.accept(Wording.count(report.printChanges(isVerbose, print), "final grade")
+            LimitedFeedback limited = new LimitedFeedback(term, ledger, grades.store(), labs()::get, Instant.now());
+            int changed = report.printChanges(isVerbose, mark -> !limited.revealsResult(mark), print);
+            print.accept(Wording.count(changed, "final grade")
                     + (request.isDryRun() ? " would change; nothing was stored" : " changed"));
             report.printMarkAgain(note -> print.accept("note: " + note));
             FeedbackFolder feedback = new FeedbackFolder(request.course(), grades.store(), ledger, say);
@@ -204,23 +213,23 @@ public record ClassUpdate(
                         boolean isFull = request.course().isFullFeedback() && held.isEmpty();
                         Lab lab = assignment.lab();
                         isValid &= feedback.update(
-                                id, lab.manifest(), grader.identity(lab), term.releasedMarks(id), isFull);
+                                id, lab.manifest(), grader.identity(lab), limited.marks(id, say), isFull);
                     }
                 }
             }
             if (!request.isDryRun()) {
                 feedback.removeStale(term);
             }
+            ProblemReport problems = new ProblemReport(term, ledger, request.assignments(), isVerbose, print);
             term.problems().stream()
-                    .filter(one -> one.type() == ProblemType.CHANGED_LAB || one.type() == ProblemType.MIXED_VERSIONS)
+                    .filter(one -> one.type() == ProblemType.CHANGED_LAB)
                     .filter(one -> one.isBlocking() && cautions.containsKey(one.labId()))
-                    .forEach(one -> print.accept("note: " + cautions.get(one.labId())));
+                    .forEach(one -> problems.noteOnce(cautions.get(one.labId())));
             report.printNotes(isVerbose, note -> print.accept("note: " + note));
             for (Assignment assignment : assignments) {
-                report.printForbiddenCalls(assignment.name(), note -> print.accept("note: " + note));
+                report.printForbiddenCalls(assignment.name(), problems::noteOnce);
                 if (assignment.lab().manifest().setup().allowsAll()) {
-                    SensitiveUseNote.of(grades, term, assignment.name())
-                            .ifPresent(note -> print.accept("note: " + note));
+                    SensitiveUseNote.of(grades, term, assignment.name()).ifPresent(problems::noteOnce);
                 }
                 new MatchNotes(assignment.name(), ledger, grades.store(), print)
                         .printFor(term, program, assignment.lab().manifest());
@@ -229,8 +238,9 @@ public record ClassUpdate(
                 print.accept("problem: " + advice);
                 print.accept("  The submissions, repairs and feedback of %s were not updated.".formatted(labId));
             });
-            Outcome ofGrades =
-                    printProblems(term, older.keySet()) || !older.isEmpty() ? Outcome.BLOCKED : Outcome.UP_TO_DATE;
+            boolean needsStaff = problems.print(older.keySet()) || !older.isEmpty();
+            problems.remember(grades.history());
+            Outcome ofGrades = needsStaff ? Outcome.BLOCKED : Outcome.UP_TO_DATE;
             for (String labId : request.isDryRun() ? Set.<String>of() : repairs.keySet()) {
                 isValid &= repairs.get(labId)
                         .offer(
@@ -252,9 +262,13 @@ public record ClassUpdate(
         if (!request.course().isFullFeedback()) {
             return Optional.empty();
         }
+        return new FullFeedback(term, Optional.of(request.course()), labs()::get).whyHeld(name, Instant.now());
+    }
+
+    private Map<String, Lab> labs() {
         Map<String, Lab> labs = new TreeMap<>();
         request.assignments().forEach(one -> labs.put(one.name(), one.lab()));
-        return new FullFeedback(term, Optional.of(request.course()), labs::get).whyHeld(name, Instant.now());
+        return labs;
     }
 
     /** The assignments that this folder must not grade, each with the reason. */
@@ -285,13 +299,7 @@ public record ClassUpdate(
         String labId = assignment.name();
         Lab lab = assignment.lab();
         GradingSettings settings = GradingSettings.of(lab);
-        Optional<String> forgotten = folder.settingFiles(labId).forgottenField(settings);
-        if (forgotten.isPresent()) {
-            throw new UnusableDataException(
-                    ("%s was graded with a setting that the course file does not have; add %s to it, or run"
-                                    + " `assay class regrade --lab %s` to grade without it")
-                            .formatted(labId, forgotten.get(), labId));
-        }
+        requireSettings(folder, labId, settings);
         settings.differences(grades, labId)
                 .forEach(one -> say.accept("regrading %s, because %s".formatted(labId, one)));
         recordSettings(Optional.of(request.course()), grades, assignment, grader, program, say);
@@ -303,6 +311,13 @@ public record ClassUpdate(
                 uploads -> described(labId, grading.receive(uploads, request.threads())));
         Ledger before = grades.ledger();
         boolean isRead = folder.submissions(labId).read(imports);
+        for (Result upload : UploadFiling.file(assignment, grader, grades)) {
+            if (upload.status() != Status.RECEIVED) {
+                say.accept("%s: an upload of %s could not be read: %s"
+                        .formatted(labId, upload.student().id(), upload.message()));
+                isRead = false;
+            }
+        }
         LabRepositories repositories = request.repositories().get(labId);
         boolean isFetched = repositories == null
                 || new PushCollector(
@@ -313,30 +328,68 @@ public record ClassUpdate(
                                 one -> grading.receive(one, 1),
                                 say)
                         .collect();
-        boolean isGraded = grade(labId, grading, imports.needingScore());
+        boolean isGraded = grade(labId, grades, grading, imports.needingScore());
+        new DesignReading(grades, request.course(), labId, grader.intake(lab)).complete(say);
         new EndedDecisions(grades, labId).since(before).forEach(note -> print.accept("note: " + note));
         return isGraded && isRead && isFetched;
     }
 
-    private boolean grade(String labId, ClassGrading grading, List<Result> work) throws InterruptedException {
+    private boolean grade(String labId, Gradebook grades, ClassGrading grading, List<Result> work)
+            throws InterruptedException {
         if (work.isEmpty()) {
             return true;
         }
         say.accept("%s: grading %s".formatted(labId, Wording.count(work.size(), "submission")));
-        return execute(grading, work);
+        return execute(grades, grading, work);
     }
 
-    private boolean execute(ClassGrading grading, List<Result> work) throws InterruptedException {
+    /** Beside a server, work goes through its queue, so that students' uploads come first. What stays there is graded here. */
+    private boolean execute(Gradebook grades, ClassGrading grading, List<Result> work) throws InterruptedException {
+        UploadRows server = grades.store().uploads();
+        List<Result> results = work;
+        if (!request.isDryRun() && server.isServed(Instant.now())) {
+            say.accept("waiting for the server's workers");
+            results = grading.gradeByWorkers(
+                    work, (_, _) -> {}, idle -> idle.compareTo(MAX_IDLE) < 0 && server.isServed(Instant.now()));
+        }
+        // An attempt here also tells the user why a worker has failed.
+        List<Result> left = results.stream()
+                .filter(one -> one.status() == Status.RECEIVED || one.status() == Status.TROUBLE)
+                .map(one -> new Result(one.student(), one.submission(), Status.RECEIVED, ""))
+                .toList();
         Set<Status> failures = Set.of(Status.TROUBLE, Status.DIFFERENT);
-        return execution.grade(grading, work).stream().map(Result::status).noneMatch(failures::contains);
+        return left.isEmpty()
+                || execution.grade(grading, left).stream().map(Result::status).noneMatch(failures::contains);
+    }
+
+    /** Accepts the requested problems. Returns false, after saying why, if one of them cannot be accepted. */
+    private boolean accept(Gradebook grades, Term found) {
+        List<String> ids = new ArrayList<>();
+        for (String id : request.accepted()) {
+            try {
+                ids.add(Decisions.acceptable(id, found).id());
+            } catch (Refusal refusal) {
+                say.accept("--accept %s: %s".formatted(id, refusal.getMessage()));
+            }
+        }
+        if (request.isDryRun()) {
+            ids.forEach(id -> print.accept("problem %s would be accepted".formatted(id)));
+        }
+        if (!ids.isEmpty()) {
+            Decisions decisions = new Decisions(grades, program.labFolders().ids(), System.getProperty("user.name"));
+            decisions.accept(ids, request.reason()).actions().stream()
+                    .filter(_ -> !request.isDryRun())
+                    .forEach(one -> print.accept(
+                            "%s (`assay class undo %d` reverts this)".formatted(one.summary(), one.number())));
+        }
+        return ids.size() == request.accepted().size();
     }
 
     /** Replaces the scores from other versions of a lab, unless the instructor has accepted them. */
     private boolean regrade(Assignment assignment, UpdateReport report, Gradebook grades) throws InterruptedException {
         String labId = assignment.name();
         Lab lab = assignment.lab();
-        Set<ProblemReason> outdated =
-                Set.of(ProblemType.CHANGED_LAB, ProblemType.MIXED_VERSIONS, ProblemType.CHANGED_HINTS);
+        Set<ProblemReason> outdated = Set.of(ProblemType.CHANGED_LAB, ProblemType.CHANGED_HINTS);
         if (!request.regrades()
                 || report.term().problems().stream()
                         .noneMatch(one -> one.labId().equals(labId) && outdated.contains(one.type()))) {
@@ -353,7 +406,7 @@ public record ClassUpdate(
                 .map(one -> Result.stored(one.graded()))
                 .distinct()
                 .toList();
-        return grade(labId, new ClassGrading(assignment, grader, grades.store()), work);
+        return grade(labId, grades, new ClassGrading(assignment, grader, grades.store()), work);
     }
 
     /** Grades the spare copies and branches that could raise a grade. */
@@ -363,7 +416,19 @@ public record ClassUpdate(
             return true;
         }
         say.accept(CopyTrials.announcement(assignment.name(), work));
-        return execute(new ClassGrading(assignment, grader, grades.store()), work);
+        return execute(grades, new ClassGrading(assignment, grader, grades.store()), work);
+    }
+
+    /** Throws if an assignment was graded with overrides or a key that the course file has lost. */
+    public static void requireSettings(CourseFolder folder, String labId, GradingSettings settings)
+            throws IOException, UnusableDataException {
+        Optional<String> forgotten = folder.settingFiles(labId).forgottenField(settings);
+        if (forgotten.isPresent()) {
+            throw new UnusableDataException(
+                    ("%s was graded with a setting that the course file does not have; add %s to it, or run"
+                                    + " `assay class regrade --lab %s` to grade without it")
+                            .formatted(labId, forgotten.get(), labId));
+        }
     }
 
     /** Records the overrides and the key under which a lab is graded from now on. */
@@ -384,6 +449,7 @@ public record ClassUpdate(
         GradingSettings.recordVersion(grades, labId, digest, lab::digestWithoutHints);
         new LabVersions(grades, labId).record(lab, grader);
         GradingSettings.of(lab).record(grades, labId, digest);
+        new PublishedResources(grades.history(), labId).record(digest, () -> grader.intake(lab), sources(program, lab));
         if (course.flatMap(file -> file.lab(labId)).isPresent()) {
             SettingFiles files = new CourseFolder(course.get(), grades, say).settingFiles(labId);
             files.recordBuild(sources(program, lab), digest);
@@ -436,59 +502,5 @@ public record ClassUpdate(
             }
         }
         return queue.send(grades.history());
-    }
-
-    /** Returns whether a problem blocks a grade. The problems of a skipped lab cannot be fixed from this folder. */
-    private boolean printProblems(Term term, Set<String> skipped) {
-        List<Problem> blocking = term.problems().stream()
-                .filter(one -> one.isBlocking() && !skipped.contains(one.labId()))
-                .toList();
-        for (Problem problem : blocking) {
-            List<String> lines =
-                    !isVerbose && term.isWidespread(problem) ? List.of(problem.counted()) : problem.lines();
-            print.accept("problem: " + lines.getFirst());
-            lines.stream().skip(1).forEach(print);
-            remedies(problem, term).forEach(line -> print.accept("  " + line));
-        }
-        if (!blocking.isEmpty()) {
-            print.accept("%s withheld from exports and feedback. Fix each problem and run `assay class update` again."
-                    .formatted(Wording.count(
-                            term.marks().stream().filter(term::isWithheld).count(), "grade")));
-            List<String> indirect = term.marks().stream()
-                    .filter(term::isWithheld)
-                    .filter(mark -> !skipped.contains(mark.labId()))
-                    .filter(mark -> blocking.stream()
-                            .noneMatch(problem ->
-                                    problem.labId().isEmpty() || problem.labId().equals(mark.labId())))
-                    .map(mark -> mark.student().id() + " in " + mark.labId())
-                    .toList();
-            if (!indirect.isEmpty()) {
-                print.accept("That includes later grades whose free late days could change: "
-                        + (isVerbose || indirect.size() <= Term.MAX_LISTED
-                                ? String.join(", ", indirect)
-                                : Wording.count(indirect.size(), "grade")));
-            }
-            blocking.stream()
-                    .filter(problem -> problem.type().isAcceptable()
-                            && !Acceptances.isFall(problem)
-                            && remedies(problem, term).isEmpty())
-                    .findFirst()
-                    .ifPresent(problem -> print.accept(Acceptances.advice(List.of(problem))));
-        }
-        return !blocking.isEmpty();
-    }
-
-    /** The commands that settle a problem for the whole lab, if it has such. */
-    private List<String> remedies(Problem problem, Term term) {
-        List<String> lines = new ArrayList<>();
-        if (problem.type() == DoubtReason.FORBIDDEN_CALL) {
-            request.assignments().stream()
-                    .filter(one -> one.name().equals(problem.labId()))
-                    .forEach(one -> lines.addAll(ForbiddenCalls.remedy(
-                            term, one.name(), one.lab().manifest(), "assay class update --regrade")));
-            lines.add(Acceptances.advice(List.of(problem)));
-        }
-        lines.addAll(Acceptances.forFalls(problem, term));
-        return lines;
     }
 }

@@ -4,6 +4,7 @@ import dev.assay.grader.core.score.GradeInputs;
 import dev.assay.grader.course.calculate.OpenDoubts;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.UntestedWork;
+import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Receipt;
@@ -27,9 +28,10 @@ public final class CopyTrials {
     /** The sources whose scores could settle a doubt in a lab. Those of an outdated attempt wait until it is regraded. */
     public static List<Result> of(Term term, String labId, GradeInputs current, Gradebook book) {
         OpenDoubts doubts = term.doubts(labId);
+        Ledger ledger = book.ledger();
         Stream<Submission> copies = doubts.untested().stream()
                 .filter(one -> one.attempt().grade().key().identity().hasSameLabAs(current))
-                .flatMap(one -> prepare(one, book).stream());
+                .flatMap(one -> prepare(one, ledger, book).stream());
         Stream<Submission> others = doubts.untried(current).stream()
                 .filter(one -> book.store().submission(one.digest()).isPresent());
         return Stream.concat(copies, others).distinct().map(Result::stored).toList();
@@ -42,7 +44,7 @@ public final class CopyTrials {
     }
 
     /** Stores the sources that the untried copies need, and returns what has to be graded. */
-    private static List<Submission> prepare(UntestedWork work, Gradebook book) {
+    private static List<Submission> prepare(UntestedWork work, Ledger ledger, Gradebook book) {
         Attempt attempt = work.attempt();
         List<Submission> trials = new ArrayList<>();
         for (Receipt.Copy copy : work.untriedCopies()) {
@@ -55,6 +57,18 @@ public final class CopyTrials {
                 trials.add(Submission.ofCopy(attempt.stored(), merged.digest()));
             });
         }
+        String labId = work.mark().labId();
+        work.overlay().filter(one -> one.score(ledger, labId).isEmpty()).ifPresent(overlay -> {
+            SubmittedSources combined = overlay.layers().stream()
+                    .map(digest -> SubmittedSources.of(files(digest, book), List.of()))
+                    .reduce((earlier, later) -> later.over(earlier))
+                    .orElseThrow();
+            book.store().keep(combined);
+            book.history().record(labId, overlay.setting(), combined.digest());
+            if (!combined.digest().equals(attempt.graded().digest())) {
+                trials.add(Submission.ofCopy(attempt.stored(), combined.digest()));
+            }
+        });
         return trials;
     }
 

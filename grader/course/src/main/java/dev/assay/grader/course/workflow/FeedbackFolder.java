@@ -6,26 +6,22 @@ import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
-import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
-import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.write.feedback.ClassFeedback;
+import dev.assay.grader.course.write.feedback.FeedbackSettings;
 import dev.assay.grader.course.write.feedback.RenderedFeedback;
 import dev.assay.grader.course.write.feedback.UploadPackages;
 import dev.assay.grader.input.intake.Wording;
 import dev.assay.grader.input.io.Bundle;
 import dev.assay.grader.input.io.PublishedFolder;
 import dev.assay.grader.input.io.Readers;
-import dev.assay.grader.input.io.Sha256;
 import dev.assay.grader.input.lab.LabManifest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,14 +31,11 @@ import java.util.stream.Collectors;
 
 /** Keeps {@code feedback/LAB} in the course folder in step with the grades. */
 public record FeedbackFolder(CourseFile course, ClassStore store, Ledger ledger, Consumer<String> say) {
-    /** Written last. It holds the {@link RenderedFeedback}, and then a digest of everything that the feedback depends on. */
+    /** Written last. It holds the {@link RenderedFeedback}, and then the {@link ClassFeedback#digest}. */
     private static final String STAMP = ".assay-grades";
 
     /** Follows the digest once staff have been told that this feedback is thin. */
     private static final String NOTED = " thin";
-
-    /** Raise this when existing feedback should be rewritten although its grades are the same. */
-    private static final int LAYOUT_VERSION = 2;
 
     /** Whether an update has written feedback for any lab of a course. */
     static boolean exists(CourseFile course) {
@@ -59,14 +52,17 @@ public record FeedbackFolder(CourseFile course, ClassStore store, Ledger ledger,
     /**
      * Writes a lab's feedback unless it is up to date.
      *
-     * @param inputs identify the lab and the program; if they have changed, no student's files are reused
+     * @param inputs identify the program; if it has changed, no student's files are reused
      * @return whether the folder could be used
      */
     boolean update(String name, LabManifest lab, GradeInputs inputs, List<Mark> marks, boolean isFull)
             throws IOException {
         Path top = course.file().resolveSibling("feedback");
         Path out = top.resolve(name);
-        String stamp = stamp(name, marks, isFull);
+        FeedbackSettings settings =
+                new FeedbackSettings(lab, isFull ? Audience.STUDENT_FULL : Audience.STUDENT, inputs.graderVersion());
+        Optional<UploadPackages> packages = UploadPackages.ofStored(store, ledger, name);
+        String stamp = ClassFeedback.digest(settings, marks, packages);
         byte[] stored = Files.isRegularFile(out.resolve(STAMP)) ? Files.readAllBytes(out.resolve(STAMP)) : new byte[0];
         String old = new String(stored, StandardCharsets.UTF_8);
         int lastLine = old.lastIndexOf('\n') + 1;
@@ -89,11 +85,9 @@ public record FeedbackFolder(CourseFile course, ClassStore store, Ledger ledger,
             Files.createFile(Files.createDirectories(top).resolve(ClassFeedback.LIST));
         }
         Files.deleteIfExists(out.resolve(STAMP));
-        Optional<UploadPackages> packages = UploadPackages.ofStored(store, ledger, name);
-        RenderedFeedback rendered = new RenderedFeedback(
-                out, LAYOUT_VERSION + " " + inputs, old.substring(0, lastLine).strip());
-        ClassFeedback feedback = ClassFeedback.of(
-                store, lab, marks, packages, isFull ? Audience.STUDENT_FULL : Audience.STUDENT, rendered);
+        RenderedFeedback rendered =
+                new RenderedFeedback(out, old.substring(0, lastLine).strip());
+        ClassFeedback feedback = ClassFeedback.of(store, settings, marks, packages, rendered);
         folder.write(feedback.files());
         boolean wasNoted = earlier.endsWith(NOTED);
         String text = rendered.text() + "\n" + stamp + (wasNoted || feedback.isThin() ? NOTED : "");
@@ -129,36 +123,5 @@ public record FeedbackFolder(CourseFile course, ClassStore store, Ledger ledger,
                         + (out.toFile().delete() ? "" : "; other files remain"));
             }
         }
-    }
-
-    private String stamp(String name, List<Mark> marks, boolean isFull) {
-        MessageDigest digest = Sha256.newDigest();
-        // A platform's names have underscores. The upload zips use them, even for an upload that is no new attempt.
-        UploadPackages.origins(store, ledger, name)
-                .filter(origin -> origin.contains("_"))
-                .forEach(origin -> digest.update(origin.getBytes(StandardCharsets.UTF_8)));
-        for (Mark mark : marks) {
-            digest.update(List.of(
-                            LAYOUT_VERSION,
-                            isFull,
-                            mark.student(),
-                            mark.basis().choice(),
-                            mark.lab().maxPoints(),
-                            mark.lab().testPoints(),
-                            mark.lab().caps(),
-                            mark.lab().title().orElse(mark.labId()),
-                            mark.basis().isWithheld() ? mark.reportedAttempt().map(Attempt::digest) : mark.steps(),
-                            mark.basis().standing().attempts().stream()
-                                    .map(one -> one.grade().digest()
-                                            + one.origin()
-                                            + one.repair().map(Object::toString).orElse("")
-                                            + one.receipt()
-                                                    .map(Receipt::toString)
-                                                    .orElse(""))
-                                    .toList())
-                    .toString()
-                    .getBytes(StandardCharsets.UTF_8));
-        }
-        return HexFormat.of().formatHex(digest.digest());
     }
 }

@@ -64,7 +64,18 @@ public final class GitIgnore {
                     .distinct()
                     .forEach(one -> ignore.add(one, ""));
         });
-        for (Map.Entry<Path, Set<String>> entry : ignore.patterns.entrySet()) {
+        ignore.write(say);
+    }
+
+    /** Like {@link #update}, for one further file with secrets. */
+    public static void addFile(CourseFile course, Path file, Consumer<String> say) throws IOException {
+        GitIgnore ignore = new GitIgnore(absolute(course.file()).getParent());
+        ignore.add(file, "");
+        ignore.write(say);
+    }
+
+    private void write(Consumer<String> say) throws IOException {
+        for (Map.Entry<Path, Set<String>> entry : patterns.entrySet()) {
             append(entry.getKey(), entry.getValue(), say);
         }
     }

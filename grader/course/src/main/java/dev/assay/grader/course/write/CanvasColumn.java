@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -34,10 +35,11 @@ import java.util.stream.IntStream;
 /**
  * Marks in the instructor's own export of a Canvas gradebook. Canvas makes a new assignment of every title that it does
  * not know, and takes an empty cell for a mark that was deleted. So only a column that is there is filled in, for
- * students who have a mark, and every other cell keeps its value.
+ * students who have a mark, and its other cells keep their values. Canvas also takes every cell that differs from its
+ * current grade for a change, so the file leaves out all assignments in which nothing was filled in.
  *
  * @param file the export with the marks in it, ready to be uploaded
- * @param column the title of the column that was filled in
+ * @param column the title of the column that was filled in; empty if none was
  * @param notes what the instructor should know about it, a sentence each
  */
 public record CanvasColumn(byte[] file, String column, List<String> notes) {
@@ -63,7 +65,17 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         Ledger ledger = request.ledger();
         Term term = request.term();
         Map<String, List<Mark>> columns = new LinkedHashMap<>();
+        Predicate<Mark> isDue = mark -> PlatformFile.CANVAS.takes(mark, term, request.labId().isPresent());
         for (String lab : request.labId().map(List::of).orElseGet(term::labs)) {
+            List<String> open = term.marks(lab).stream().filter(isDue.negate()).map(mark -> mark.student().label()).toList();
+            boolean isOpenForAll = open.size() == term.marks(lab).size();
+            if (!open.isEmpty()) {
+                request.say().accept("%s: not filled in, because the deadline has not passed%s; --lab %s fills it in anyway"
+                        .formatted(lab, isOpenForAll ? "" : " for " + String.join(", ", open), lab));
+            }
+            if (isOpenForAll) {
+                continue;
+            }
             String title = request.column()
                     .or(() -> term.settings(lab).column())
                     .or(() -> term.settings(lab).title())
@@ -78,11 +90,13 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         CanvasColumn filled = in(
                 export, columns, student -> ledger.classList().withId(student.id()).orElseThrow().identifiers(),
                 ledger.classList().people().stream().map(Person::student).filter(one -> ledger.isDropped(one.id())).toList(),
-                request.cells(), term.policy());
-        request.say().accept("filled in \"%s\"".formatted(filled.column()));
+                request.cells(), term.policy(), isDue);
+        request.say().accept(filled.column().isEmpty()
+                ? "no grade was filled in, so there is nothing to import"
+                : "filled in \"%s\"".formatted(filled.column()));
         filled.notes().forEach(request.say());
         List<String> remarks = columns.values().stream().flatMap(List::stream)
-                .filter(mark -> mark.points().isPresent() && !mark.remark().isEmpty())
+                .filter(mark -> isDue.test(mark) && mark.points().isPresent() && !mark.remark().isEmpty())
                 .map(mark -> "%s%s: %s".formatted(mark.student().id(), columns.size() > 1 ? ", " + mark.labId() : "", mark.remark()))
                 .toList();
         if (remarks.size() > MAX_PRINTED_REMARKS) {
@@ -107,6 +121,14 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
             Path export, Map<String, List<Mark>> labs, Function<Student, List<Identifier>> identifiers,
             List<Student> dropped, ExportedCells cells, Policy policy)
             throws IOException, UnusableDataException {
+        return in(export, labs, identifiers, dropped, cells, policy, _ -> true);
+    }
+
+    /** The students whose marks are not due still take part in matching, so that nobody else gets their rows. */
+    private static CanvasColumn in(
+            Path export, Map<String, List<Mark>> labs, Function<Student, List<Identifier>> identifiers,
+            List<Student> dropped, ExportedCells cells, Policy policy, Predicate<Mark> isDue)
+            throws IOException, UnusableDataException {
         EditableTable table = EditableTable.read(export, CanvasColumn::isHeader)
                 .orElseThrow(() -> new UnusableDataException(
                         ("%s is neither a Moodle grading worksheet nor a Canvas gradebook: it has no"
@@ -121,6 +143,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         dropped.forEach(student -> students.computeIfAbsent(student, identifiers));
         CanvasRows rows = new CanvasRows(entries(export, table, columns), students);
         CanvasPolicies canvas = new CanvasPolicies(policy, Sha256.hex(table.bytes()));
+        List<String> matched = new ArrayList<>();
         List<String> filled = new ArrayList<>();
         List<String> unmatched = new ArrayList<>();
         List<String> notes = new ArrayList<>();
@@ -133,9 +156,12 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                 }
                 int column = found.getFirst();
                 String title = table.header().text(column);
-                new Filling(export, table, column, columns).with(lab.getValue(), rows, cells, canvas)
+                new Filling(export, table, column, columns).with(lab.getValue().stream().filter(isDue).toList(), rows, cells, canvas)
                         .forEach(note -> notes.add(labs.size() == 1 ? note : title + ": " + note));
-                filled.add(title);
+                matched.add(title);
+                if (table.isWritten(column)) {
+                    filled.add(title);
+                }
             } catch (UnusableDataException e) {
                 if (labs.size() == 1) {
                     throw e;
@@ -145,14 +171,14 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         }
         if (!unmatched.isEmpty()) {
             notes.add("%s%s has %s; %s one of: %s".formatted(
-                    filled.isEmpty() ? "" : "skipped, because ", export, String.join(", ", unmatched),
+                    matched.isEmpty() ? "" : "skipped, because ", export, String.join(", ", unmatched),
                     labs.size() == 1 ? "set \"column\" in the course file, or use --lab and --column, with"
                             : "set each assignment's \"column\" in the course file to",
                     IntStream.range(0, table.header().size()).mapToObj(table.header()::text)
-                            .filter(title -> letters(title).matches(".*" + NUMBER) && !filled.contains(title))
+                            .filter(title -> letters(title).matches(".*" + NUMBER) && !matched.contains(title))
                             .map("\"%s\""::formatted).reduce("%s, %s"::formatted).orElse("(none; create the assignment in Canvas)")));
         }
-        if (filled.isEmpty()) {
+        if (matched.isEmpty() && !labs.isEmpty()) {
             throw new UnusableDataException(String.join("; ", notes));
         }
         Filling.note(notes, "dropped, but in this gradebook, so the row is unchanged; if they have enrolled again, remove"
@@ -162,7 +188,8 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
             notes.add("matched by name only; confirm each match with `assay class link STUDENT canvas:NUMBER`: "
                     + String.join(", ", rows.byName()));
         }
-        return new CanvasColumn(table.bytes(), String.join("\", \"", filled), notes);
+        byte[] file = table.bytes(i -> table.isWritten(i) || ABOUT_STUDENTS.contains(letters(table.header().text(i))));
+        return new CanvasColumn(file, String.join("\", \"", filled), notes);
     }
 
     private static List<CanvasRows.Entry> entries(Path export, EditableTable table, Map<String, Integer> columns)

@@ -3,6 +3,7 @@ package dev.assay.grader.course.write;
 import com.samskivert.mustache.Mustache;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.core.pack.Fingerprint;
+import dev.assay.grader.core.score.Points;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Attempt;
@@ -11,16 +12,20 @@ import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.model.Similarity;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.input.intake.PrintableText;
 import dev.assay.grader.input.intake.Wording;
 import dev.assay.grader.input.io.Resources;
 import dev.assay.grader.input.lab.LabManifest;
+import dev.assay.grader.reports.ScoreJson;
 import dev.assay.grader.reports.html.HtmlReport;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,6 +61,9 @@ public final class ClassReport {
     private final Optional<Similarity> similarity;
     private final boolean isAnonymous;
     private final Map<String, String> names = new HashMap<>();
+    private final int testPoints;
+    private Optional<LabAttention> attention = Optional.empty();
+    private BiFunction<Attempt, String, Optional<String>> statements = (_, _) -> Optional.empty();
 
     /**
      * @param title the lab's name for people
@@ -74,6 +83,8 @@ public final class ClassReport {
         this.marks = List.copyOf(marks);
         this.similarity = similarity;
         this.isAnonymous = isAnonymous;
+        testPoints = marks.stream().map(mark -> mark.lab().testPoints()).filter(points -> points > 0).findFirst()
+                .orElse(LabManifest.MAX_POINTS);
         marks.forEach(mark -> mark.attempt().ifPresent(attempt -> counted.put(mark.student().id(), attempt)));
         marks.stream()
                 .map(Mark::student)
@@ -84,6 +95,18 @@ public final class ClassReport {
                 .forEach(student -> names.put(student.id(), isAnonymous
                         ? "student " + (names.size() + 1)
                         : shown(student)));
+    }
+
+    /** The report on a lab, which also has its open problems, and explains rules in the words of the lab's tests. */
+    public static ClassReport of(
+            String title, Term term, String labId, ClassStore store, Optional<Similarity> similarity, boolean isAnonymous) {
+        ClassReport report = new ClassReport(title, term.marks(labId), term::isWithheld, similarity, isAnonymous);
+        report.attention = Optional.of(new LabAttention(term, labId, report::sortedNames, isAnonymous));
+        report.statements = (attempt, rule) -> ScoreJson.read(store.scoreJson(attempt.grade())).tests().stream()
+                .filter(test -> test.rule().equals(Optional.of(rule)))
+                .flatMap(test -> test.statement().stream())
+                .findFirst();
+        return report;
     }
 
     /** The name with the id, by which other commands know the student; the id alone where there is no name. */
@@ -110,6 +133,10 @@ public final class ClassReport {
         long withheld = marks.stream().filter(isWithheld).count();
         page.put("withheld", withheld == 0 ? "" : Wording.count(withheld, "withheld grade"));
         page.put("style", style());
+        page.put("attention", attention.stream().map(LabAttention::section).toList());
+        page.put("testPoints", StoredScore.points(testPoints));
+        long untested = counted.values().stream().filter(attempt -> !attempt.score().isGraded()).count();
+        page.put("untested", untested == 0 ? "" : Wording.count(untested, "submission"));
         page.put("grades", grades());
         page.put("title", title);
         page.put("students", marks.size());
@@ -181,7 +208,8 @@ public final class ClassReport {
         return marks.stream()
                 .sorted(Comparator.comparingInt((Mark mark) -> -mark.points().orElse(-1))
                         .thenComparing(mark -> names.get(mark.student().id())))
-                .map(mark -> Map.of("student", names.get(mark.student().id()), "grade", Term.cell(mark, isWithheld.test(mark))))
+                .map(mark -> Map.of("student", names.get(mark.student().id()), "grade", Term.cell(mark, isWithheld.test(mark)),
+                        "reason", attention.flatMap(one -> one.anchorOf(mark)).orElse("")))
                 .toList();
     }
 
@@ -227,21 +255,24 @@ public final class ClassReport {
         return byId.values().stream()
                 .sorted(Comparator.comparingInt(
                         all -> -all.stream().mapToInt(Outcome::lost).sum()))
-                .map(ClassReport::testRow)
+                .map(this::testRow)
                 .toList();
     }
 
-    private static Map<String, Object> testRow(List<Outcome> all) {
+    private Map<String, Object> testRow(List<Outcome> all) {
         long passed = all.stream().filter(one -> one.lost() == 0).count();
-        String rules = all.stream()
+        List<Map<String, Object>> rules = all.stream()
                 .filter(one -> bugs(one.attempt()).anyMatch(one.test()::equals))
                 .collect(Collectors.groupingBy(
                         one -> one.test().rule().orElse("?"), TreeMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .map(rule -> rule.getKey() + " ×" + rule.getValue())
-                .collect(Collectors.joining(", "));
+                .map(rule -> Map.<String, Object>of(
+                        "rule", PrintableText.line(rule.getKey(), MOST_CHARS),
+                        "anchor", anchor(rule.getKey()),
+                        "count", rule.getValue()))
+                .toList();
         // One failure in a large class must not be rounded away, and neither must one success.
         long percent = Math.round(100.0 * passed / all.size());
         return Map.of(
@@ -249,8 +280,18 @@ public final class ClassReport {
                 "title", all.getFirst().test().title(),
                 "passed", passed + " of " + all.size(),
                 "percent", passed == 0 || passed == all.size() ? percent : Math.clamp(percent, 1, 99),
-                "lost", decimal((double) all.stream().mapToInt(Outcome::lost).sum() / all.size()),
-                "rules", PrintableText.line(rules, MOST_CHARS));
+                "lost", meanLost((double) all.stream().mapToInt(Outcome::lost).sum() / all.size()),
+                "rules", rules);
+    }
+
+    /** Takes hundredths out of 100 points. On a smaller scale, one decimal would round small losses away. */
+    private String meanLost(double hundredths) {
+        double scaled = hundredths * testPoints / LabManifest.MAX_POINTS;
+        return testPoints < LabManifest.MAX_POINTS ? String.format(Locale.ROOT, "%.2f", scaled / HUNDREDTHS) : decimal(scaled);
+    }
+
+    private static String anchor(String rule) {
+        return "rule-" + HexFormat.of().formatHex(rule.getBytes(StandardCharsets.UTF_8));
     }
 
     /** A submission that broke a rule: the points that it lost by that, and how it came about. */
@@ -283,9 +324,12 @@ public final class ClassReport {
                         rule -> -rule.getValue().stream().mapToInt(Breach::lost).sum()))
                 .map(rule -> Map.<String, Object>of(
                         "rule", PrintableText.line(rule.getKey(), MOST_CHARS),
+                        "anchor", anchor(rule.getKey()),
+                        "statement", statements.apply(rule.getValue().getFirst().attempt(), rule.getKey())
+                                .map(text -> PrintableText.line(Wording.firstLine(text), MOST_CHARS)).orElse(""),
                         "message", PrintableText.line(Wording.firstLine(rule.getValue().getFirst().message()), MOST_CHARS),
                         "count", rule.getValue().size(),
-                        "lost", decimal((double) rule.getValue().stream().mapToInt(Breach::lost).sum() / graded),
+                        "lost", meanLost((double) rule.getValue().stream().mapToInt(Breach::lost).sum() / graded),
                         "ways", ways(rule.getValue()),
                         "moreWays",
                         rule.getValue().stream().map(Breach::chain).distinct().count() <= MOST_WAYS
@@ -316,7 +360,7 @@ public final class ClassReport {
                 .map(group -> Map.<String, Object>of(
                         "count", group.size(),
                         "points", group.getFirst().score().isGraded()
-                                ? StoredScore.points(group.getFirst().score().score()) + " points"
+                                ? "test score " + StoredScore.points(Points.scaled(group.getFirst().score().score(), testPoints))
                                 : "not graded",
                         "students", named(group)))
                 .toList();
@@ -361,7 +405,7 @@ public final class ClassReport {
                         "student", names.get(mark.student().id()),
                         // Reasons name people.
                         "what", isAnonymous ? "points corrected" : PrintableText.line(
-                                correction.sentence(mark.attempt().orElseThrow().score()), MOST_CHARS))))
+                                correction.sentence(mark.attempt().orElseThrow().score(), testPoints), MOST_CHARS))))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package dev.assay.grader.course.write;
 
-import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Step;
@@ -53,16 +52,14 @@ public final class CoursePage {
                                     mark.steps().stream().map(Step::describe).toList()))
                             .toList(),
                     "total",
-                    StoredScore.points(row.total()) + " / " + StoredScore.points(row.possible()),
+                    total(row, term),
                     "late",
                     row.daysLate(),
                     "free",
                     row.freeDaysLeft()));
         }
-        // Escaped here, because commands become code elements.
-        List<String> attention = term.attention().stream()
-                .map(text -> Escapers.HTML.escape(text).replaceAll("&#x60;(assay .*?)&#x60;", "<code>$1</code>"))
-                .toList();
+        List<String> attention =
+                term.attention().stream().map(LabAttention::html).toList();
         Map<String, Object> page = Map.of(
                 "style",
                 ClassReport.style(),
@@ -89,6 +86,15 @@ public final class CoursePage {
         return Mustache.compiler()
                 .compile(Resources.text(CoursePage.class, "course-page.mustache"))
                 .execute(page);
+    }
+
+    /** The sum of the grades that the exports have. */
+    private static String total(Term.Row row, Term term) {
+        List<Mark> withheld = row.marks().stream().filter(term::isWithheld).toList();
+        int points = row.total()
+                - withheld.stream().mapToInt(mark -> mark.points().orElse(0)).sum();
+        return StoredScore.points(points) + " / " + StoredScore.points(row.possible())
+                + (withheld.isEmpty() ? "" : " (without %d withheld)".formatted(withheld.size()));
     }
 
     private static Map<String, Object> summary(String labId, Term term) {

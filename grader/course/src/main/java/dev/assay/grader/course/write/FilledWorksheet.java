@@ -120,7 +120,7 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
         }
         if (rows.isEmpty()) {
             throw new UnusableDataException(
-                    "%s has no participant that was graded for %s; run `assay class grade` with --worksheet first"
+                    "%s has no participant that was graded for %s; name it as the lab's worksheet in the course file, and run `assay class update`"
                             .formatted(worksheet.file(), labId));
         }
         int filled = 0;

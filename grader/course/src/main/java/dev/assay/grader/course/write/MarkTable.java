@@ -123,7 +123,7 @@ public enum MarkTable {
                 note(
                         notes,
                         ("%s no e-mail address, which Moodle needs to match a row, so the export omits them; add"
-                                + " addresses with `assay class grade --worksheet` or `assay class import`").formatted(
+                                + " addresses with a classList or the lab's worksheet in the course file").formatted(
                                         Wording.count(nameless, "student") + (nameless == 1 ? " has" : " have")),
                         marks.stream().map(Mark::student).filter(one -> !Terms.address(one).contains("@")).map(Student::label));
             }
@@ -286,6 +286,6 @@ public enum MarkTable {
 
     /** Moodle reads feedback comments as HTML. */
     static String html(String text) {
-        return XmlText.escaped(text);
+        return XmlText.escaped(text).replace("\n", "<br>");
     }
 }

@@ -1,6 +1,8 @@
 package dev.assay.grader.course.write;
 
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,6 +56,14 @@ public enum PlatformFile {
     /** Whether each lab has its own file. Such files are changed in place, and one command can fill in several. */
     public boolean isPerLab() {
         return isPerLab;
+    }
+
+    /**
+     * Whether such a file gets a student's grade. Platforms notify students at once, so a grade waits for the student's
+     * deadline, unless staff have named the assignment. Choosing a file that is for one lab names it.
+     */
+    public boolean takes(Mark mark, Term term, boolean isNamed) {
+        return isNamed || isPerLab || !term.isOpen(mark);
     }
 
     /** The file's bytes with the grades in them. The exception says why the file cannot take the grades. */

@@ -1,4 +1,6 @@
 -- What a class store holds. Read by SQLite and by PostgreSQL. Times are milliseconds since 1970, -1 where nobody knows.
+-- Every statement must be repeatable, because the conversion of an older database runs this file to add what is missing.
+-- PostgreSQL limits a key to 2,704 bytes, so no key may contain text of unbounded length. See Identifier.bounded.
 
 create table if not exists assay_store (version integer not null);
 
@@ -55,7 +57,7 @@ create table if not exists handin (
     score_digest text not null,
     primary key (lab, student, submission, submitted_at));
 
--- What of a student's submissions for a lab came last, where nobody knows times. Written before version 5.
+-- What of a student's submissions for a lab came last, where nobody knows times.
 create table if not exists latest (
     lab text not null,
     student text not null,
@@ -63,7 +65,7 @@ create table if not exists latest (
     primary key (lab, student));
 
 -- What instructors have decided about points, in hundredths: of a test, or of all where test is empty; -1 where the
--- computed ones count again. The latest counts. Since version 5, corrections are in the table action.
+-- computed ones count again. The conversion copies these rows into the table action, and nothing else reads them.
 create table if not exists correction (
     lab text not null,
     student text not null,
@@ -91,7 +93,7 @@ create table if not exists run (
     started_at bigint not null,
     finished integer not null);
 
--- What a run says about an account; see Fact. Since version 12, a run may inherit facts and deliveries from an earlier
+-- What a run says about an account; see Fact. A run may inherit facts and deliveries from an earlier
 -- one; see RunContents. Three further kinds say how, and being here, the checksum and erasure cover them:
 --   BASE     the number of that run
 --   DROPPED  a kind of fact that this account does not inherit
@@ -100,8 +102,8 @@ create table if not exists fact (
     run bigint not null,
     account text not null,
     kind text not null,
-    value text not null,
-    primary key (run, account, kind, value));
+    value text not null);
+create index if not exists fact_by_run on fact (run);
 
 -- The submissions of a run. replaced_by is the later run that corrected the row, or 0.
 create table if not exists delivery (
@@ -113,8 +115,9 @@ create table if not exists delivery (
     sequence bigint not null,
     replaced_by bigint not null,
     primary key (run, account, submission, submitted_at));
+create index if not exists delivery_by_correction on delivery (replaced_by) where replaced_by > 0;
 
--- The instructor's decisions, append-only; see DecisionColumns.
+-- Staff's decisions and marks, and students' regrade requests, append-only; see DecisionColumns.
 create table if not exists action (
     id bigint primary key,
     recorded_at bigint not null,
@@ -133,21 +136,6 @@ create table if not exists setting (
     value text not null,
     primary key (lab, name));
 
--- The submissions in a store from before version 4 become one run for each lab.
-insert into run
-select row_number() over (order by lab), lab, '', '', -1, 1 from (select distinct lab from handin) labs
-where not exists (select 1 from run);
-
-insert into delivery
-select r.id, h.student, h.submission, h.submitted_at, '', 0, 0 from handin h join run r on r.lab = h.lab
-where r.started_at = -1 and not exists (select 1 from delivery);
-
--- The corrections in a store from before version 5 get numbers after the other decisions.
-insert into action
-select (select coalesce(max(id), 0) from action) + row_number() over (order by corrected_at, lab, student), corrected_at,
-    'CORRECT', lab, student, submission, -1, points || ':-1:' || test, reason
-from correction where not exists (select 1 from action where kind = 'CORRECT');
-
 -- The versions of the course file and of the files in its fields; see Revision.
 create table if not exists revision (
     id bigint primary key,
@@ -158,7 +146,7 @@ create table if not exists revision (
     is_old_copy integer not null,
     content text not null);
 
--- More columns of run and of delivery, for rows since version 5; see Source and Reading.
+-- More columns of run and of delivery; see Source and Reading.
 create table if not exists run_source (
     run bigint primary key,
     role text not null,
@@ -180,10 +168,9 @@ create table if not exists delivery_place (
 create table if not exists reported_grade (
     lab text not null,
     student text not null,
-    grade text not null,
-    primary key (lab, student));
+    grade text not null);
 
--- The students' repositories on GitHub and the pushes to them, since version 6; see Pushes.
+-- The students' repositories on GitHub and the pushes to them; see Pushes.
 create table if not exists github_repository (
     lab text not null,
     id bigint not null,
@@ -204,7 +191,7 @@ create table if not exists github_push (
     is_recorded integer not null,
     primary key (lab, repository, commit_id, pushed_at));
 
--- Who made a push, and the other branches of a repository, since version 7.
+-- Who made a push, and the other branches of a repository.
 create table if not exists github_pusher (
     lab text not null,
     repository bigint not null,
@@ -226,35 +213,14 @@ create table if not exists github_branch (
     is_posted integer not null,
     primary key (lab, repository, name));
 
--- Version 6 stored neither, so its repositories are read once more.
-update github_repository set read_version = '' where (select max(version) from assay_store) < 7;
-
--- Version 8: a zip of the uploaded files that were not graded, but may have the student's work.
+-- A zip of the uploaded files that were not graded, but may have the student's work.
 create table if not exists left_out (
     account text not null,
     digest text not null,
     files bytea not null,
     primary key (account, digest));
 
--- Version 9 records the labs that a regrade has replaced; see LabVersions. Before that, only their scores show them.
-insert into setting
-select distinct h.lab, 'replaced lab ' || g.lab_digest, '0' from handin h join grade g on g.submission = h.submission
-where (select max(version) from assay_store) < 9
-    and (g.submission, g.lab_digest) not in (select submission, lab_digest from handin)
-on conflict do nothing;
-
-insert into setting
-select f.lab, 'lab built from ' || f.value, d.value from setting f join setting d on d.lab = f.lab
-where f.name = 'the lab''s files' and d.name = 'lab digest'
-on conflict do nothing;
-
--- Version 10 has new rules for equal attempts and withdrawals. They do not apply to what earlier runs have stored.
-insert into setting
-select '', 'last run of schema 9', cast(id as text) from run
-where id = (select max(id) from run) and (select max(version) from assay_store) < 10
-on conflict do nothing;
-
--- Version 11: the scores that a regrade has replaced with one that has lost points, numbered from 1 for each submission.
+-- The scores that a regrade has replaced with one that has lost points, numbered from 1 for each submission.
 create table if not exists lowered_score (
     lab text not null,
     submission text not null,
@@ -262,18 +228,7 @@ create table if not exists lowered_score (
     score_digest text not null,
     primary key (lab, submission, number));
 
--- In version 11, a forbidden call is a problem, except in the attempts and repairs that earlier versions have stored.
-insert into setting
-select '', 'last run of schema 10', cast(id as text) from run
-where id = (select max(id) from run) and (select max(version) from assay_store) < 11
-on conflict do nothing;
-
-insert into setting
-select '', 'last action of schema 10', cast(id as text) from action
-where id = (select max(id) from action) and (select max(version) from assay_store) < 11
-on conflict do nothing;
-
--- Version 12: whose score each row of lowered_score was. Earlier rows concern everyone with those sources.
+-- Whose score each row of lowered_score was. A score without a row here concerns everyone with those sources.
 create table if not exists lowered_account (
     lab text not null,
     submission text not null,
@@ -281,7 +236,7 @@ create table if not exists lowered_account (
     account text not null,
     primary key (lab, submission, number));
 
--- Version 12: each changed grade that was released, as the JSON of a Release.
+-- Each changed grade that was released, as the JSON of a Release.
 create table if not exists released_grade (
     lab text not null,
     account text not null,
@@ -289,30 +244,96 @@ create table if not exists released_grade (
     grade text not null,
     primary key (lab, account, number));
 
--- Version 12: the user account that appended actions, a revision or a run. The id is the first of the rows.
+-- The user account that appended actions, a revision or a run. The id is the first of the rows.
 create table if not exists author (
     appended_to text not null,
     id bigint not null,
     name text not null,
     primary key (appended_to, id));
 
--- The first command after the upgrade to version 12 records which grades were released before it. See InheritedGrades.
-insert into setting
-select '', 'inherits releases', 'true' where exists (select 1 from handin) and (select max(version) from assay_store) < 12
-on conflict do nothing;
+-- The SHA-256 of each secret that gives access to the course's server. The kind is a Credential.Kind, expires_at is -1 for
+-- never, and spent_by is the digest of the session that a link which works once has opened.
+create table if not exists credential (
+    digest text primary key,
+    kind text not null,
+    account text not null,
+    label text not null,
+    created_at bigint not null,
+    expires_at bigint not null,
+    spent_by text not null);
 
-insert into setting
-select '', 'last run of schema 11', cast(id as text) from run
-where id = (select max(id) from run) and (select max(version) from assay_store) < 12
-on conflict do nothing;
+create index if not exists credential_by_account on credential (account);
 
--- The sources that were stored before version 12, when Assay still guessed encodings. See EarlierTexts.
+-- The account of each user of an OpenID Connect provider. The issuer and the subject are stored as their SHA-256.
+create table if not exists identity (
+    issuer text not null,
+    subject text not null,
+    account text not null,
+    primary key (issuer, subject),
+    unique (issuer, account));
+
+-- The sources whose encoding may have been guessed. See EarlierTexts.
 create table if not exists earlier_submission (
     digest text primary key);
 
-insert into earlier_submission
-select digest from submission where (select max(version) from assay_store) < 12
-on conflict do nothing;
+-- What the course's server has accepted; see ServerUpload. The number orders uploads with the same time. staff, reason
+-- and stored_at describe an upload that an instructor made for a student. run is 0 until the upload is filed.
+create table if not exists upload (
+    id text primary key,
+    number bigint not null,
+    lab text not null,
+    account text not null,
+    received_at bigint not null,
+    sha256 text not null,
+    source_digest text not null,
+    design_digest text not null,
+    files text not null,
+    idempotency_key text,
+    staff text not null,
+    reason text not null,
+    stored_at bigint not null,
+    is_trial integer not null,
+    run bigint not null,
+    submission text not null);
+create unique index if not exists upload_by_account on upload (account, lab, idempotency_key);
+create index if not exists upload_by_number on upload (number);
+create index if not exists upload_by_run on upload (run);
+
+-- The bytes of each upload. They have their own table, so that filing an upload does not write them again.
+create table if not exists upload_archive (
+    id text primary key,
+    archive bytea not null);
+
+-- The files of each design answer as a zip, and as JSON those that could not be read.
+create table if not exists design_answer (
+    digest text primary key,
+    files bytea not null,
+    omitted text not null);
+
+-- Which design answer an upload or a commit has; see DesignVersion. The ordinal orders the commits of a clone.
+create table if not exists design_version (
+    lab text not null,
+    account text not null,
+    origin text not null,
+    committed_at bigint not null,
+    ordinal integer not null,
+    digest text not null,
+    primary key (lab, account, origin, committed_at));
+
+-- When the server last worked, in at most one row, and the gaps between those times.
+create table if not exists heartbeat (
+    id integer primary key,
+    beat_at bigint not null,
+    is_running integer not null);
+
+create table if not exists outage (
+    began_at bigint primary key,
+    ended_at bigint not null);
+
+-- How often the database has changed; see ChangeCount.
+create table if not exists change_count (
+    name text primary key,
+    changes bigint not null);
 
 -- One row for each committed append, so that a retry adds nothing twice.
 create table if not exists append_token (

@@ -9,10 +9,10 @@ import dev.assay.grader.core.score.Audience;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.convert.Conversion;
 import dev.assay.grader.course.github.SimulatedGitHub.Repository;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Submission;
-import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.write.GitHubFreshness;
 import java.nio.file.Files;
@@ -68,7 +68,7 @@ class GitHubTermTest {
         github.create("kv-bo", "fixed-0");
         assertTrue(term.run());
         assertEquals("ada=- bo=-", term.grades());
-        assertEquals(List.of(ProblemType.UNTOUCHED_TEMPLATE), term.problems());
+        assertEquals(List.of(ProblemType.UNTOUCHED_STARTER), term.problems());
         assertEquals(List.of(), ada.statuses);
     }
 
@@ -538,7 +538,7 @@ class GitHubTermTest {
                 statement.execute("update assay_store set version = 6");
             }
 
-            ClassStore.open(old.course.place).close();
+            Conversion.open(old.course.place, true, _ -> {}).close();
 
             assertTrue(old.run());
             assertEquals("ada=50 bo=80", old.grades());

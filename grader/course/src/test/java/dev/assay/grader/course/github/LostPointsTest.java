@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.core.score.Audience;
 import dev.assay.grader.core.score.Scorecard;
 import dev.assay.grader.reports.FeedbackText;
+import dev.assay.grader.reports.GradeSummary;
 import dev.assay.grader.reports.ScoreJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +22,7 @@ class LostPointsTest {
     void everyTestIsNamedWithItsPoints(int wordsPerMessage) {
         Scorecard card = card("wrong ".repeat(wordsPerMessage));
         String comment = CommitComment.of("<!-- marker -->", card, Audience.STUDENT, "noon");
-        String summary = FeedbackText.shortened(
-                FeedbackText.withoutAttachments(card, List.of(), Optional.empty()), card, 32_000);
+        String summary = FeedbackText.shortened(FeedbackText.withoutAttachments(card, GradeSummary.NONE), card, 32_000);
 
         for (String text : List.of(comment, summary)) {
             IntStream.range(0, 50).forEach(i -> assertTrue(text.contains("A" + i + ": Sum (0 / 2)"), "A" + i));

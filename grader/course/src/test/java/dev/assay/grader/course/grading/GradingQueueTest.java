@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -51,6 +52,23 @@ class GradingQueueTest {
 
     private static Job job(int number) {
         return new Job(RAFT, "digest" + number);
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.assay.grader.course.store.ClassStoreTest#places")
+    @Timeout(60)
+    @DisplayName("puts a result that a student waits for before an older regrade")
+    void priorities(String place) throws Exception {
+        GradingQueue queue = new GradingQueue(open(place), List.of(RAFT));
+        for (int i = 0; i < 5; i++) {
+            queue.add(job(i));
+        }
+        queue.add(job(5), GradingQueue.Priority.PROMPT);
+        CompletableFuture<Job> first = new CompletableFuture<>();
+        GradingQueue.Work work = queue.work(1, first::complete);
+        Job taken = first.get();
+        work.end();
+        assertEquals(job(5), taken);
     }
 
     @ParameterizedTest

@@ -37,6 +37,7 @@ class PublicationTest {
                         false,
                         true,
                         false,
+                        Optional.empty(),
                         Optional.empty()),
                 course.publications().get("chat"));
         assertEquals(
@@ -47,6 +48,7 @@ class PublicationTest {
                         true,
                         false,
                         false,
+                        Optional.empty(),
                         Optional.empty()),
                 course.publications().get("paxos"));
         assertEquals(CourseFile.LabSettings.DEFAULT, course.labs().get("chat"));

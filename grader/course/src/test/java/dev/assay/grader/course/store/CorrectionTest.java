@@ -9,6 +9,7 @@ import dev.assay.grader.core.score.GradeInputs;
 import dev.assay.grader.course.FakeCourse;
 import dev.assay.grader.course.Fixtures;
 import dev.assay.grader.course.ReleasedStore;
+import dev.assay.grader.course.convert.Conversion;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.GradeKey;
@@ -92,7 +93,7 @@ class CorrectionTest {
         Map<String, List<String>> before = rows(released);
         assertEquals(5, before.get("handin").size());
         assertEquals(1, before.get("scheduled_tasks").size());
-        try (ClassStore store = ClassStore.open(released)) {
+        try (ClassStore store = Conversion.open(released, true, _ -> {})) {
             assertEquals(
                     List.of("consistent-hashing", RAFT), Fixtures.ledger(store).labs());
             assertEquals(
@@ -105,7 +106,7 @@ class CorrectionTest {
             assertEquals(List.of(), Fixtures.ledger(store).corrections(RAFT, "anna"));
             assertTrue(store.submission(attempts(store, "ben").getFirst().digest()).isPresent());
         }
-        ClassStore.open(released).close();
+        Conversion.open(released, true, _ -> {}).close();
         assertEquals(before, rows(released));
     }
 
@@ -113,7 +114,7 @@ class CorrectionTest {
     @MethodSource("places")
     @DisplayName("count until another one, and leave the computed grade as it is")
     void latest(String place) throws Exception {
-        try (ClassStore store = ClassStore.open(released(place))) {
+        try (ClassStore store = Conversion.open(released(place), true, _ -> {})) {
             Attempt computed = attempts(store, "anna").getFirst();
             StoredScore.Test failed =
                     computed.score().tests().stream().filter(test -> test.max() > test.score()).findFirst().orElseThrow();
@@ -143,7 +144,7 @@ class CorrectionTest {
     @MethodSource("places")
     @DisplayName("outlive a new grade of the same submission, also of one that nobody could read")
     void regraded(String place) throws Exception {
-        try (ClassStore store = ClassStore.open(released(place))) {
+        try (ClassStore store = Conversion.open(released(place), true, _ -> {})) {
             for (String student : List.of("anna", "carl")) {
                 Attempt attempt = attempts(store, student).getLast();
                 correct(store, attempt, null, 7_000, "We have talked about it.");
@@ -176,7 +177,7 @@ class CorrectionTest {
     @DisplayName("are overlooked by no older Assay: it does not open a newer store")
     void newer(String place) throws Exception {
         String released = released(place);
-        ClassStore.open(released).close();
+        Conversion.open(released, true, _ -> {}).close();
         try (Connection connection = DriverManager.getConnection(
                         place.equals("file") ? "jdbc:sqlite:" + released : "jdbc:" + released);
                 Statement statement = connection.createStatement()) {
@@ -186,7 +187,7 @@ class CorrectionTest {
             }
             statement.execute("update assay_store set version = version + 1");
         }
-        String message = assertThrows(StoreException.class, () -> ClassStore.open(released)).getMessage();
+        String message = assertThrows(StoreException.class, () -> Conversion.open(released, true, _ -> {})).getMessage();
         assertTrue(message.contains("newer version of Assay (schema version " + (StoreDatabase.VERSION + 1)), message);
     }
 }

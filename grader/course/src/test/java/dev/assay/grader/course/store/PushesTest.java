@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.FakeCourse;
 import dev.assay.grader.course.Fixtures;
+import dev.assay.grader.course.convert.Conversion;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Submission;
@@ -40,7 +41,7 @@ class PushesTest {
                 statement.execute("drop table github_repository");
                 statement.execute("update assay_store set version = 5");
             }
-            try (ClassStore store = ClassStore.open(course.place)) {
+            try (ClassStore store = Conversion.open(course.place, true, _ -> {})) {
                 Pushes pushes = store.pushes();
                 Push push = new Push(ID, "github:ada", "c0ffee", TIME, true, 0, "digest", "ada", "");
                 Push.Repository read = new Push.Repository(

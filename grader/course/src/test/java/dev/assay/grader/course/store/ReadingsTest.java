@@ -59,7 +59,7 @@ final class ReadingsTest {
 
     private static String ownSchema(String server) {
         try (StoreDatabase database = StoreDatabase.openUnchanged(server).orElseThrow()) {
-            database.update("create schema " + LAB);
+            database.updateAside("create schema " + LAB);
         }
         return server + "&currentSchema=" + LAB;
     }

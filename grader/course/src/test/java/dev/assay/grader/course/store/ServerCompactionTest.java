@@ -25,14 +25,14 @@ class ServerCompactionTest {
     @BeforeEach
     void fill() {
         database = StoreDatabase.open(TestDatabase.URL.orElseThrow());
-        database.update("create table names as select unnest(array['Ada', 'Ben', 'Cy']) as name");
-        database.update("alter table names add primary key (name)");
-        database.update("analyze names");
+        database.updateAside("create table names as select unnest(array['Ada', 'Ben', 'Cy']) as name");
+        database.updateAside("alter table names add primary key (name)");
+        database.updateAside("analyze names");
     }
 
     @AfterEach
     void drop() {
-        database.update("drop table names");
+        database.updateAside("drop table names");
         database.close();
     }
 
@@ -40,7 +40,7 @@ class ServerCompactionTest {
     @ValueSource(strings = {"delete from names where name = 'Ben'", "delete from names"})
     void statisticsForgetDeletedRows(String deletion) {
         String query = "select 1 from pg_stats where tablename = 'names' and histogram_bounds::text like '%Ben%'";
-        database.update(deletion);
+        database.updateAside(deletion);
         assertEquals(List.of(1), database.query(query, _ -> 1));
         database.compact(TABLES);
         assertEquals(List.of(), database.query(query, _ -> 1));
@@ -48,15 +48,15 @@ class ServerCompactionTest {
 
     @Test
     void anOwnerLeavesNothing() {
-        database.update("delete from names where name = 'Ben'");
+        database.updateAside("delete from names where name = 'Ben'");
         assertEquals(List.of(), database.compact(TABLES));
     }
 
     @Test
     void skippedTablesAreReported() {
         String role = "guest" + System.nanoTime();
-        database.update("create role " + role + " login");
-        database.update("grant select on all tables in schema public to " + role);
+        database.updateAside("create role " + role + " login");
+        database.updateAside("grant select on all tables in schema public to " + role);
         try (StoreDatabase guest =
                 StoreDatabase.open(TestDatabase.URL.orElseThrow().replaceFirst("user=\\w+", "user=" + role))) {
             assertTrue(guest.compact(TABLES).getFirst().contains("may not vacuum"));
@@ -69,7 +69,7 @@ class ServerCompactionTest {
                 Statement statement = older.createStatement()) {
             older.setAutoCommit(false);
             statement.execute("set transaction isolation level repeatable read; select 1");
-            database.update("delete from names where name = 'Ben'");
+            database.updateAside("delete from names where name = 'Ben'");
             assertTrue(database.compact(TABLES).getFirst().contains("an older transaction"));
         }
     }

@@ -1,11 +1,14 @@
 package dev.assay.grader.course.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.calculate.DoubtReason;
 import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.ProblemReason;
+import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.input.io.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,10 +74,84 @@ class ClonesTest {
                 "--depth=1",
                 course.folder.resolve("origin").toUri().toString(),
                 CLONE);
-        expect("withheld", DoubtReason.SHALLOW_CLONE);
+        expect("withheld", DoubtReason.UNREAD_HISTORY);
 
         Scripts.git(course, CLONE, "", "fetch", "-q", "--unshallow");
         expect("100");
+    }
+
+    private void clonePartially(String filter) throws Exception {
+        Scripts.git(course, "origin", "", "config", "uploadpack.allowFilter", "true");
+        String origin = course.folder.resolve("origin").toUri().toString();
+        Scripts.git(course, ".", "", "clone", "-q", "--filter=" + filter, origin, CLONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"blob:none", "tree:0"})
+    void aPartialCloneWaitsForItsObjects(String filter) throws Exception {
+        Scripts.repository(course, "origin", "ada", List.of(version("100", -20, false), version("100", 10, false)));
+        clonePartially(filter);
+        expect("withheld", DoubtReason.UNREAD_HISTORY);
+
+        // This fetches the missing objects, and changes no ref.
+        Scripts.git(course, CLONE, "", "log", "-p");
+        expect("100");
+    }
+
+    @Test
+    void aPartialCloneThatLacksOnlyOtherFilesIsWhole() throws Exception {
+        Scripts.repository(course, "origin", "ada", List.of(version("50", -20, false)));
+        for (String text : List.of("first", "second")) {
+            course.write("origin/README.md", text);
+            course.write("origin/src/main/java/other/Lab.java", "package other; class Lab {} // " + text);
+            Scripts.git(course, "origin", "", "add", "-A");
+            Scripts.git(course, "origin", "", "-c", "user.name=A", "-c", "user.email=a@example.org", "commit", "-qmx");
+        }
+        clonePartially("blob:none");
+        expect("50");
+    }
+
+    @Test
+    void aWorktreeIsNamedAsTheReasonWhyItHasNoTime() throws Exception {
+        Scripts.repository(course, "origin", "ada", List.of(version("50", -20, false)));
+        Scripts.git(course, "origin", "", "worktree", "add", "-q", "../" + CLONE);
+        expect("withheld", DoubtReason.NO_TIME);
+        assertTrue(course.output.toString().contains("as in a worktree"), course.output::toString);
+    }
+
+    @Test
+    void aCommitThatIsFetchedByItsIdIsNoticed() throws Exception {
+        Scripts.repository(course, "origin", "ada", List.of(version("100", -10, false)));
+        Scripts.repository(course, CLONE, "ada", List.of(version("50", -20, false)));
+        String id = Files.readString(course.folder.resolve("origin/.git/refs/heads/main"))
+                .strip();
+        course.write("list.csv", "student,path,submitted_at,commit\nada,%s,2020-10-09 12:00,%s\n".formatted(CLONE, id));
+        course.configure("", ", 'submissions': 'list.csv'");
+        expect("withheld", ProblemType.UPLOAD_MISSING);
+
+        Scripts.git(course, CLONE, "", "fetch", "-q", "../../origin", id);
+        expect("100");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, withheld", "false, 50"})
+    void deletingACloneKeepsItsGradeButSettlesNoLostTag(boolean isTagLost, String grade) throws Exception {
+        Scripts.git(course, ".", "", "init", "-q", "--template=");
+        Scripts.repository(course, CLONE, "ada", List.of(version("50", -20, false)));
+        Scripts.git(course, CLONE, "", "tag", "final");
+        course.write("list.csv", "student,path,submitted_at\nada,git:%s@final,2020-10-09 12:00\n".formatted(CLONE));
+        course.configure("", ", 'submissions': 'list.csv'");
+        expect("50");
+        if (isTagLost) {
+            Scripts.git(course, CLONE, "", "tag", "-d", "final");
+            expect("withheld", DoubtReason.UNREAD_HISTORY);
+        }
+
+        Folders.delete(course.folder.resolve(CLONE));
+        course.update();
+        assertEquals(grade, course.exportedByStudent().get("ada"), course.output::toString);
+        course.term().problems().stream().filter(Problem::isBlocking).forEach(one -> course.decide(one.acceptance()));
+        expect("50");
     }
 
     @Test
@@ -111,7 +188,7 @@ class ClonesTest {
         course.update();
         Scripts.git(course, "clones/kv-bo", "", "checkout", "-q", "main");
 
-        expect("withheld", DoubtReason.TOO_MANY_ATTEMPTS);
+        expect("withheld", DoubtReason.TOO_MANY_COMMITS);
         assertEquals("75", course.exportedByStudent().get("bo"), course.output::toString);
     }
 

@@ -13,12 +13,12 @@ import dev.assay.grader.course.FakeCourse;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.convert.Conversion;
 import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.read.CourseJson;
-import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.write.MarkTable;
 import dev.assay.grader.input.intake.Intake;
@@ -54,18 +54,18 @@ import java.util.stream.Stream;
  * A course folder for the real readers, grade database and {@link ClassUpdate}. A scoring function takes the place of
  * the lab's tests. A test may change the settings in the fields between updates.
  */
-final class CourseFixture {
+public final class CourseFixture {
     /** The deadline that {@link #configure(String, String)} sets. */
     static final Instant DUE = Instant.parse("2020-10-09T23:59:00Z");
 
-    static final String UNGRADABLE = scoreJson(0).replace("\"graded\"", "\"ungradable\"");
+    public static final String UNGRADABLE = scoreJson(0).replace("\"graded\"", "\"ungradable\"");
 
     /** Gives the score.json of a submission. */
-    interface Scoring {
+    public interface Scoring {
         String score(SubmittedSources sources, int labVersion) throws IOException;
     }
 
-    final Path folder;
+    public final Path folder;
 
     /** The messages and results of the last update. */
     final List<String> output = new ArrayList<>();
@@ -74,21 +74,21 @@ final class CourseFixture {
     final List<SubmittedSources> graded = new ArrayList<>();
 
     /** The grade database's file or URL. */
-    String place;
+    public String place;
 
     /** Receives each line of the output at once. */
-    Consumer<String> say = _ -> {};
+    public Consumer<String> say = _ -> {};
 
-    LabManifest manifest = manifest("Key/value", "kv", "Solution");
-    Intake intake = new Intake().forLab(manifest);
-    int labVersion = 1;
-    List<String> assignments = List.of("kv");
+    public LabManifest manifest = manifest("Key/value", "kv", "Solution");
+    public Intake intake = new Intake().forLab(manifest);
+    public int labVersion = 1;
+    public List<String> assignments = List.of("kv");
     boolean regrades = true;
     boolean isDryRun;
 
-    private final Grader grader = mock(Grader.class, withSettings().stubOnly());
+    public final Grader grader = mock(Grader.class, withSettings().stubOnly());
 
-    CourseFixture(Path folder, Scoring scoring) {
+    public CourseFixture(Path folder, Scoring scoring) {
         this.folder = folder;
         place = folder.resolve("class.db").toString();
         GraderResources resources = mock(GraderResources.class, withSettings().stubOnly());
@@ -143,7 +143,7 @@ final class CourseFixture {
     }
 
     /** Writes the course file. The fields use single quotes. */
-    void configure(String fields) throws IOException {
+    public void configure(String fields) throws IOException {
         String json = "{'schema': 'assay/course/v1', 'timeZone': 'UTC', " + fields + "}";
         write(CourseFile.NAME, json.replace('\'', '"'));
     }
@@ -158,11 +158,11 @@ final class CourseFixture {
                  'labs': {'kv': {'due': '2020-10-09 23:59' %s}}""".formatted(courseFields, labFields));
     }
 
-    CourseFile file() throws UnusableDataException {
+    public CourseFile file() throws UnusableDataException {
         return CourseJson.read(folder.resolve(CourseFile.NAME));
     }
 
-    void write(String path, String text) throws IOException {
+    public void write(String path, String text) throws IOException {
         write(path, text.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -173,7 +173,7 @@ final class CourseFixture {
         Files.setLastModifiedTime(Files.write(file, bytes), FileTime.from(Instant.now()));
     }
 
-    ClassUpdate.Outcome update() throws IOException, InterruptedException, UnusableDataException {
+    public ClassUpdate.Outcome update() throws IOException, InterruptedException, UnusableDataException {
         return update(List.of(), List.of());
     }
 
@@ -200,14 +200,14 @@ final class CourseFixture {
         var request = new ClassUpdate.Request(
                 file(), labs, null, Map.of(), true, regrades, isDryRun, 1, accepted, "Checked.", repairs);
         var program = new Installation(folder, Optional.empty(), List.of());
-        ClassUpdate.Grading here = (lab, work) -> lab.grade(work, 1, false, (_, _) -> {});
+        ClassUpdate.Grading here = (lab, work) -> lab.grade(work, 1, (_, _) -> {});
         Consumer<String> print = say.andThen(output::add);
         return new ClassUpdate(request, program, grader, here, print, print, false)
-                .run(place, where -> new Gradebook(ClassStore.open(where)));
+                .run(place, where -> new Gradebook(Conversion.open(where, true, _ -> {})));
     }
 
-    Gradebook open() {
-        return new Gradebook(ClassStore.open(place));
+    public Gradebook open() {
+        return new Gradebook(Conversion.open(place, true, _ -> {}));
     }
 
     Term term() {
@@ -216,7 +216,7 @@ final class CourseFixture {
         }
     }
 
-    void decide(Decision decision) {
+    public void decide(Decision decision) {
         try (Gradebook book = open()) {
             book.history().add(decision, "A reason.");
         }
@@ -228,7 +228,7 @@ final class CourseFixture {
     }
 
     /** The exported grades by student, with "withheld" or "-" for those without points. */
-    Map<String, String> exportedByStudent() {
+    public Map<String, String> exportedByStudent() {
         Map<String, String> grades = new TreeMap<>();
         for (Mark mark : term().releasedMarks("kv")) {
             String absent = mark.basis().isWithheld() ? "withheld" : "-";
@@ -258,7 +258,7 @@ final class CourseFixture {
                 : "jdbc:sqlite:" + place + "?synchronous=off";
     }
 
-    void execute(String sql) throws SQLException {
+    public void execute(String sql) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url());
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);

@@ -60,10 +60,33 @@ final class EarlierSolutionsTest {
                 whyHeld(course("'title': 'A'", earlier, later + ", 'allowEarlySolution': true"), now));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'chat': {}                                                                    | true
+            'log': {'lab': 'raft-log'}                                                    | true
+            'a': {'lab': 'raft-log'}, 'b': {'lab': 'raft-log', 'allowEarlySolution': true} | false
+            """)
+    void aLabIsHeldBackUnlessOneOfItsAssignmentsIsFree(String entries, boolean isHeld) throws Exception {
+        CourseFile course = CourseJson.parse(
+                folder.resolve("course.json"),
+                "{'schema': 'assay/course/v1', 'timeZone': 'UTC', 'labs': {'raft-election': {%s}, %s}}"
+                        .formatted(DUE, entries)
+                        .replace('\'', '"'));
+        Instant before = Instant.parse("2026-09-01T00:00:00Z");
+        Instant after = Instant.parse("2026-11-01T00:00:00Z");
+
+        assertEquals(isHeld, solutions(course, before).whyLabHeld("raft-log").isPresent());
+        assertEquals(Optional.empty(), solutions(course, after).whyLabHeld("raft-log"));
+    }
+
     private Optional<String> whyHeld(CourseFile course, Instant now) throws Exception {
+        return solutions(course, now).whyHeld("raft-log");
+    }
+
+    private EarlierSolutions solutions(CourseFile course, Instant now) throws Exception {
         Files.createDirectories(folder.resolve("labs"));
         Files.createDirectories(folder.resolve("box"));
-        return new EarlierSolutions(new Installation(folder, Optional.empty()), course, now).whyHeld("raft-log");
+        return new EarlierSolutions(new Installation(folder, Optional.empty()), course, now);
     }
 
     private CourseFile course(String fields, String earlier, String later) throws Exception {

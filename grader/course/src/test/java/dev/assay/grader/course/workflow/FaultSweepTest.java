@@ -135,7 +135,7 @@ class FaultSweepTest {
     }
 
     /** A query has no effect, so its moments are alike. Only database calls are retried. */
-    private static List<Fault> faults(List<String> calls) {
+    static List<Fault> faults(List<String> calls) {
         List<Fault> faults = new ArrayList<>();
         for (int i = 0; i < calls.size(); i++) {
             boolean isQuery = calls.get(i).startsWith("executeQuery");

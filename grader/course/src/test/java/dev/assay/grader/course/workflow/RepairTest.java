@@ -1,5 +1,6 @@
 package dev.assay.grader.course.workflow;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -74,6 +75,19 @@ class RepairTest {
         course.acceptFalls();
         assertEquals(CalcLab.STATS, Files.readString(folder.resolve(COPY)));
         assertUpdate(Outcome.UP_TO_DATE, "69.5");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"class Text { String text = \"Grüß\"; }\r\n", "// Grüß\r\n"})
+    void aCopyKeepsTheBytesOfASourceThatIsNotUtf8(String line) throws Exception {
+        byte[] original = (BROKEN + line).getBytes(StandardCharsets.ISO_8859_1);
+        course.write("in/ben/Stats.java", original);
+
+        assertEquals(Outcome.BLOCKED, course.update());
+
+        assertArrayEquals(original, Files.readAllBytes(folder.resolve(COPY)));
+        course.write(COPY, CalcLab.STATS + line);
+        assertUpdate(Outcome.UP_TO_DATE, "100 100");
     }
 
     @Test

@@ -134,8 +134,7 @@ final class ReuseTest {
         upload("ada", "100");
         try (MockedStatic<HtmlReport> reports = Mockito.mockStatic(HtmlReport.class, Mockito.CALLS_REAL_METHODS)) {
             course.update();
-            reports.verify(
-                    () -> HtmlReport.bytes(Mockito.any(), Mockito.any(), Mockito.any(), Mockito.any(), Mockito.any()));
+            reports.verify(() -> HtmlReport.bytes(Mockito.any(), Mockito.any(), Mockito.any(), Mockito.any()));
         }
 
         assertEquals("100", course.exportedByStudent().get("ada"));
@@ -242,7 +241,8 @@ final class ReuseTest {
     private void configure(String courseFields, String labFields) throws IOException {
         course.configure(
                 "'classList': 'class.csv', " + courseFields,
-                ", 'submissions': ['roster.csv', 'download.zip'], 'rubric': 'rubric.csv'" + labFields);
+                ", 'submissions': ['roster.csv', 'download.zip'], 'rubric': 'rubric.csv',"
+                        + " 'items': {'Report': {'max': 100, 'optional': true}}" + labFields);
     }
 
     private void listClass(String lastName) throws IOException {

@@ -158,8 +158,9 @@ class SharedDatabaseTest {
         deduct(instructor, 2);
         for (CourseFixture course : List.of(instructor, assistant)) {
             assertUpdate(course, "-");
-            assertSaid(course, "action 1 counts; `assay class undo 3` chooses action 2 instead");
+            assertSaid(course, "two copies of one attempt were edited differently");
         }
+        assertSaid(instructor, "action 1 counts; `assay class undo 3` chooses action 2 instead");
     }
 
     /** Leaves the copies and the database as version 0.7.0 wrote them. */

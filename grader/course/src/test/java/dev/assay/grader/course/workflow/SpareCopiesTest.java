@@ -92,12 +92,12 @@ class SpareCopiesTest {
     void acceptingCopiesReleasesNoUncompilableWorkAndRevealsNoScore() throws Exception {
         course.write("in/ben/old/Stats.java", stats("1"));
         CalcLab.submit(course, "in/cy", stats("unknown"));
-        course.update();
+        assertUpdate("100 - -", "cannot be compiled");
         course.term().problems().stream()
                 .filter(problem -> problem.type() == DoubtReason.DOUBTFUL_COPY)
                 .forEach(problem -> course.decide(problem.acceptance()));
 
-        assertUpdate("100 50 -", "cannot be compiled");
+        assertUpdate("100 50 -", "this work was not tested: cy");
         String feedback = Files.readString(folder.resolve("feedback/kv/students/ben/feedback.txt"));
         assertFalse(feedback.contains("would score"), feedback);
     }

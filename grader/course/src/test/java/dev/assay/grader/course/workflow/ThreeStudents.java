@@ -26,7 +26,8 @@ final class ThreeStudents {
         course.regrades = false;
         course.configure("""
                 'attempts': 'last',
-                'labs': {'kv': {'submissions': ['download.zip', 'roster.csv'], 'rubric': 'rubric.csv'}}""");
+                'labs': {'kv': {'submissions': ['download.zip', 'roster.csv'], 'rubric': 'rubric.csv',
+                                'items': {'Report': {'max': 100, 'optional': true}}}}""");
         course.write("roster.csv", "student,path\ncy,cy.tar\n");
         submit(course, 10);
         return course;

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.course.calculate.Problem;
-import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.update.Gradebook;
@@ -233,7 +231,8 @@ class UploadIdentityTest {
 
     @Test
     void theFeedbackAndTheMarkersLearnWhichAttemptCounts() throws Exception {
-        course.configure("'labs': {'kv': {'submissions': 'in', 'testPoints': 80, 'rubric': 'rubric.csv'}}");
+        course.configure("'labs': {'kv': {'submissions': 'in', 'testPoints': 80, 'rubric': 'rubric.csv',"
+                + " 'items': {'style': {'max': 20}}}}");
         course.write("rubric.csv", "student,item,points\nben,style,5\n");
         CalcLab.submit(course, "in/ben", CalcLab.STATS);
         course.update();
@@ -330,15 +329,13 @@ class UploadIdentityTest {
     }
 
     @Test
-    void aPartialResubmissionIsNotedAlthoughItDoesNotCount() throws Exception {
+    void aPartialResubmissionThatCannotRaiseTheGradeIsNoProblem() throws Exception {
         CalcLab.submit(course, "in/ben", CalcLab.STATS);
         course.configure("'attempts': 'best', 'labs': {'kv': {'submissions': 'in'}}");
         course.update();
         download("ben/Stats.java", CalcLab.STATS.getBytes(StandardCharsets.UTF_8));
 
         assertGrade("100", 2);
-        assertEquals(
-                List.of(ProblemType.PARTIAL_RESUBMISSION),
-                course.term().problems().stream().map(Problem::type).toList());
+        assertEquals(List.of(), course.term().problems());
     }
 }

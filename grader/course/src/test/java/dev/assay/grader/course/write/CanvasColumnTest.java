@@ -1,6 +1,5 @@
 package dev.assay.grader.course.write;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -74,7 +73,14 @@ class CanvasColumnTest {
     @DisplayName("gets marks out of the points that are possible there, and who has none keeps what a teacher has entered")
     void marks() throws Exception {
         CanvasColumn filled = filled(EXPORT, mark("ann", 9_350), mark("max", null), mark("zoe", 5_000), mark("eva", 1));
-        assertEquals(EXPORT.replace(",,4.50", ",18.7,4.50"), text(filled));
+        assertEquals("""
+                Student,ID,SIS Login ID,Section,Raft (77)
+                "",,,,Manual Posting
+                Points Possible,,,,20.00
+                "Lee, Ann",501,ann,"A and ""B\""",18.7
+                "Roe, Max",502,max,A,15.00
+                "Poe, Zoë",503,zoe,A,N/A
+                """, text(filled));
         assertEquals("Raft (77)", filled.column());
         assertEquals(
                 List.of(
@@ -87,7 +93,7 @@ class CanvasColumnTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    @DisplayName("comes back in its own encoding, separators, decimal marks and line ends, with its other rows untouched")
+    @DisplayName("comes back in its own encoding, separators, decimal marks and line ends")
     void untouched(String encoding) throws Exception {
         Charset charset = Charset.forName(encoding);
         String table = "\uFEFF" + """
@@ -100,9 +106,10 @@ class CanvasColumnTest {
                 """.replace("\n", "\r\n");
         byte[] file = filled(table.getBytes(charset), "Raft (77)", mark("ann", 9_350), mark("zoe", 5_000)).file();
         assertEquals(
-                table.substring(0, table.indexOf("\"Lee")) + "Lee, Ann;501;ann;A;18,7;4,50\r\nPoe, Zoë;503;zoe;A;10\r\n",
+                table.substring(0, table.indexOf("\"Student"))
+                        + "Student;ID;SIS Login ID;Section;Raft (77)\r\n\"    Points Possible\";;;;20,00\r\n"
+                        + "Lee, Ann;501;ann;A;18,7\r\nPoe, Zoë;503;zoe;A;10\r\n",
                 new String(file, charset));
-        assertArrayEquals(table.getBytes(charset), filled(table.getBytes(charset), "raft").file());
     }
 
     @Test
@@ -150,8 +157,9 @@ class CanvasColumnTest {
                 false,
                 Optional.of(Fixtures.attempt(max, Optional.empty(), "0", none, new StoredGrade.Cost(0, 0), Map.of())),
                 Fixtures.NO_BASIS);
-        assertEquals(EXPORT, text(filled(EXPORT, broken)));
-        assertTrue(text(filled(EXPORT.replace("15.00", ""), broken)).contains("502,max,A,0,"));
+        assertTrue(text(filled(EXPORT, broken, mark("ann", 1))).contains("502,max,A,15.00\n"));
+        assertTrue(text(filled(EXPORT, broken)).startsWith("Student,ID,SIS Login ID,Section\n"), "nothing was filled in");
+        assertTrue(text(filled(EXPORT.replace("15.00", ""), broken)).contains("502,max,A,0\n"));
         CanvasColumn other = filled(EXPORT, mark("max", 10_000));
         assertTrue(other.notes().toString().contains("is kept: max with 15.00 (Assay has 20)"), other.notes().toString());
         assertEquals(1, filled(EXPORT, mark("max", 7_500)).notes().size(), "the same mark");
@@ -175,6 +183,6 @@ class CanvasColumnTest {
                 ann, "raft", Optional.of(5_000), 0, Optional.empty(), 0, 0, false, Optional.empty(), Fixtures.NO_BASIS);
         assertTrue(text(filled(export, mark)).contains("1002,A,50"));
         String twice = export.replace("Roe, Max", "Lee, Ann");
-        assertEquals(twice, text(filled(twice, mark)), "two of that name");
+        assertEquals("", filled(twice, mark).column(), "two of that name");
     }
 }

@@ -107,7 +107,7 @@ class ClassReportTest {
                 Student.of("zoe"), "raft", Optional.empty(), 0, Optional.empty(), 0, 0, false, Optional.empty(), 
                 new Mark.Basis(new Standing(Optional.empty(), false, CourseFile.LabSettings.DEFAULT, List.of(),
                         Optional.empty(), List.of(), List.of(), true, Optional.empty(), Optional.empty(), Set.of(), Set.of(), Map.of()),
-                        List.of(), Optional.empty(), false, false, List.of())));
+                        List.of(), Optional.empty(), false, Optional.empty(), List.of(), List.of())));
         String page =
                 new ClassReport("Raft", marks, _ -> false, Optional.empty(), false).html(List.of(), Optional.empty());
         assertTrue(page.contains("<h2>Not graded yet</h2>\n<p>zoe</p>"), page);
@@ -160,7 +160,7 @@ class ClassReportTest {
                         0, false, Optional.of(attempt), Fixtures.NO_BASIS))
                 .toList();
         String page = new ClassReport("Raft", marks, _ -> false, Optional.empty(), false).html(attempts, Optional.empty());
-        assertTrue(page.contains("<li>2 students, 60 points: Ann Lee (4711), bob</li>"), page);
+        assertTrue(page.contains("<li>2 students, test score 60: Ann Lee (4711), bob</li>"), page);
         assertTrue(page.contains("<li>Ann Lee (4711): A1 corrected from 0 to 10 points: Bob&#39;s idea</li>"), page);
         String anonymous = new ClassReport("Raft", marks, _ -> false, Optional.empty(), true).html(attempts, Optional.empty());
         assertFalse(anonymous.contains("4711") || anonymous.contains("Bob"), anonymous);

@@ -157,7 +157,7 @@ final class EnteredValuesTest {
         return export(cell, CellChoices.NONE);
     }
 
-    /** Ada's cell after an export, and whether staff have to choose. */
+    /** Ada's cell after an export has been imported, and whether staff have to choose. */
     private String export(String cell, CellChoices choices) throws Exception {
         String download = switch (kind) {
             case MOODLE -> """
@@ -187,6 +187,8 @@ final class EnteredValuesTest {
                         IllegalArgumentException::new));
         cells.save(course.book.history());
         String row = new String(file, StandardCharsets.UTF_8).lines().toList().getLast();
-        return row.split(",", -1)[4] + (cells.needsChoice() ? ", needs a choice" : "");
+        String[] values = row.split(",", -1);
+        // Canvas leaves an assignment alone if the file has no column for it.
+        return (values.length > 4 ? values[4] : cell) + (cells.needsChoice() ? ", needs a choice" : "");
     }
 }

@@ -37,7 +37,7 @@ final class WithheldExportTest {
         course = new FakeCourse(folder);
         course.write("course.json", """
                 {"schema": "assay/course/v1", "timeZone": "UTC",
-                 "labs": {"kv": {"submissions": "roster.csv", "rubric": "rubric.csv"}}}""");
+                 "labs": {"kv": {"submissions": "roster.csv", "rubric": "rubric.csv", "items": {"Report": {"max": 5}}}}}""");
         course.project("ada", 60);
         course.project("bo", 40);
         course.write("roster.csv", "student,path\n%s,ada\n%s,bo\n".formatted(ADA, BO));

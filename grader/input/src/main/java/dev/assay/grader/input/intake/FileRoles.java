@@ -11,6 +11,7 @@ record FileRoles(
         List<String> projectFolders, List<String> packFolders, boolean isSrc, boolean hasLabSource, LabScope scope) {
     private static final Pattern MANIFEST = Pattern.compile("(|.*/)labs/[^/]+/lab\\.json");
     private static final Pattern DESIGN = Pattern.compile("(?is)(|.*?/)src/design(/.*)?");
+    private static final Pattern NAMED_LIKE_DESIGN = Pattern.compile("(?is)(|.*/)src/design\\.[^/]+");
     private static final int MAX_FOLDERS = 20;
 
     enum Role {
@@ -53,6 +54,12 @@ record FileRoles(
     boolean isDesign(String path) {
         Matcher design = DESIGN.matcher(isSrc ? "src/" + path : path);
         return design.matches() && (SubmissionPaths.root(path).isEmpty() || projectFolders.contains(design.group(1)));
+    }
+
+    /** Whether a file takes the place of that folder, as {@code src/design.zip} or {@code src/design.pdf} does. */
+    boolean isNamedLikeDesign(String path) {
+        return !SubmissionPaths.isSource(path)
+                && NAMED_LIKE_DESIGN.matcher(isSrc ? "src/" + path : path).matches();
     }
 
     private static boolean isSourceOutside(String path, String pack) {

@@ -77,6 +77,11 @@ final class GitRepository implements AutoCloseable {
         this.gitDir = Files.exists(inside, LinkOption.NOFOLLOW_LINKS) ? inside : folder;
         this.maxTime = maxTime;
         this.deadlineNanos = System.nanoTime() + maxTime.toNanos();
+        if (Files.isRegularFile(gitDir, LinkOption.NOFOLLOW_LINKS)) {
+            throw Rejected.usage(("%s: .git in %s is a file that points to another repository, as in a worktree or a"
+                            + " submodule, and Assay does not follow it; make an ordinary clone with `git clone`")
+                    .formatted(name, folder));
+        }
         if (!Files.isDirectory(gitDir.resolve("objects"), LinkOption.NOFOLLOW_LINKS)) {
             throw Rejected.usage("%s: %s is not the top folder of a git repository; give the repository's top folder"
                     .formatted(name, folder));
@@ -309,11 +314,11 @@ final class GitRepository implements AutoCloseable {
     }
 
     static Rejected damaged() {
-        return Rejected.ungradable(DAMAGED);
+        return Rejected.missingObject(DAMAGED);
     }
 
     private Rejected unreadable() {
-        return Rejected.ungradable(
+        return Rejected.missingObject(
                 DAMAGED + lastError.map(" (git: %s)"::formatted).orElse(""));
     }
 

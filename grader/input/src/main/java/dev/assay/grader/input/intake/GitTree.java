@@ -5,10 +5,12 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A folder of one revision of a git repository. */
 final class GitTree implements FileTree {
@@ -21,6 +23,7 @@ final class GitTree implements FileTree {
     private final IntakeLimits limits;
     private final UnpackBudget budget;
     private final Map<String, String> blobs = new HashMap<>();
+    private final Set<String> missing = new HashSet<>();
 
     private record Child(String mode, String name, String id) {
         boolean isFolder() {
@@ -110,6 +113,18 @@ final class GitTree implements FileTree {
 
     @Override
     public boolean copy(Entry entry, long maxBytes, OutputStream out) throws IOException, Rejected {
-        return repository.copy("blob", blobs.get(entry.path()), maxBytes, out);
+        try {
+            return repository.copy("blob", blobs.get(entry.path()), maxBytes, out);
+        } catch (Rejected e) {
+            if (e.isMissingObject()) {
+                missing.add(entry.path());
+            }
+            throw e;
+        }
+    }
+
+    /** Whether a file could not be read, because the repository lacks its object or has a damaged one. */
+    boolean lacks(SubmittedFile file) {
+        return file.archive().isEmpty() && missing.contains(file.path());
     }
 }

@@ -33,6 +33,9 @@ final class HistoryWalk {
     record Version(Optional<String> digest, String rejection) {
         /** The revision has no sources of the lab. */
         static final Version ABSENT = new Version(Optional.empty(), "");
+
+        /** The repository lacks an object that is needed to tell. The history is not followed beyond such a commit. */
+        static final Version MISSING = new Version(Optional.empty(), "a missing object");
     }
 
     /** Reads the sources in a tree object. */
@@ -59,11 +62,19 @@ final class HistoryWalk {
         return walk(tip, Set.of(), changes);
     }
 
-    /** The changes that come after these commits, oldest first. A branch without the lab's sources has none. */
+    /**
+     * The changes that come after these commits, oldest first. A branch without the lab's sources has none.
+     *
+     * @throws Rejected if the repository lacks the sources of one of them
+     */
     List<SourceHistory.Commit> changesAfter(Set<String> knownIds) throws IOException, Rejected {
         GitRepository.Commit tip =
                 repository.commit(location.resolve(repository, "commit")).orElseThrow(GitRepository::damaged);
-        return walk(tip, knownIds, new ArrayList<>()).commits();
+        SourceHistory history = walk(tip, knownIds, new ArrayList<>());
+        if (version(tip).equals(Version.MISSING) || history.extent() == SourceHistory.Extent.MISSING_OBJECTS) {
+            throw GitRepository.damaged();
+        }
+        return history.commits();
     }
 
     private SourceHistory walk(GitRepository.Commit tip, Set<String> knownIds, List<SourceHistory.Commit> changes)
@@ -83,12 +94,18 @@ final class HistoryWalk {
                 extent = seen.size() < MAX_COMMITS ? SourceHistory.Extent.SHALLOW : SourceHistory.Extent.TOO_LONG;
             }
             Version version = version(commit);
-            Optional<GitRepository.Commit> unchanged = firstWith(version, parents);
+            Optional<GitRepository.Commit> unchanged =
+                    version.equals(Version.MISSING) ? Optional.empty() : firstWith(version, parents);
             if (unchanged.isEmpty() && !version.equals(Version.ABSENT)) {
                 changes.add(change(commit, version));
             }
             for (GitRepository.Commit parent : unchanged.map(List::of).orElse(parents)) {
-                if (seen.add(parent.id())) {
+                if (!seen.add(parent.id())) {
+                    continue;
+                }
+                if (version(parent).equals(Version.MISSING)) {
+                    extent = SourceHistory.Extent.MISSING_OBJECTS;
+                } else {
                     newestFirst.add(parent);
                 }
             }
@@ -115,13 +132,20 @@ final class HistoryWalk {
     }
 
     private Version version(GitRepository.Commit commit) throws IOException, Rejected {
-        Optional<String> tree = GitTree.folder(repository, commit.tree(), location.below());
-        if (tree.isPresent() && !versions.containsKey(tree.get())) {
-            versions.put(tree.get(), reader.read(tree.get()));
-            // A timeout is a failure of the whole walk, not a property of this revision.
-            repository.checkTime();
+        try {
+            Optional<String> tree = GitTree.folder(repository, commit.tree(), location.below());
+            if (tree.isPresent() && !versions.containsKey(tree.get())) {
+                versions.put(tree.get(), reader.read(tree.get()));
+                // A timeout is a failure of the whole walk, not a property of this revision.
+                repository.checkTime();
+            }
+            return tree.map(versions::get).orElse(Version.ABSENT);
+        } catch (Rejected e) {
+            if (e.isMissingObject()) {
+                return Version.MISSING;
+            }
+            throw e;
         }
-        return tree.map(versions::get).orElse(Version.ABSENT);
     }
 
     private SourceHistory.Commit change(GitRepository.Commit commit, Version version) {

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Takes in what somebody hands in: a folder, an archive of any of the kinds that {@link Archives} reads, a single Java
@@ -93,7 +94,17 @@ public final class Intake {
 
     /** The same intake, which warns if {@code src/main/resources} differs from these files, by their paths in it. */
     public Intake comparingResources(Supplier<Map<String, byte[]>> ofCourse) {
-        return new Intake(limits, scope, Optional.of(new EditedResources(ofCourse)), stored);
+        return new Intake(limits, scope, Optional.of(new EditedResources(ofCourse, Set.of())), stored);
+    }
+
+    /** The same intake, for which a resource with one of these {@link ResourceVersions} is not edited either. */
+    public Intake acceptingResources(Set<String> versions) {
+        return new Intake(limits, scope, resources.map(edits -> new EditedResources(edits.ofCourse(), versions)), stored);
+    }
+
+    /** The {@link ResourceVersions} of the course's own resources; empty if it compares none. */
+    public Set<String> resourceVersions() {
+        return resources.map(edits -> ResourceVersions.of(edits.ofCourse().get())).orElse(Set.of());
     }
 
     /**
@@ -184,7 +195,20 @@ public final class Intake {
 
     /** The same for the files in {@code src/design}, whatever their format. The upload may be a commit. */
     public Documents design(String path) throws Rejected {
-        return inspect(path, true, (all, _) -> Documents.read(SourceDigests.ofUpload(all.design()), Documents.textsFirst(all.design()), all));
+        return inspect(path, true, (all, _) -> Documents.read(SourceDigests.ofUpload(all.design()), Documents.textsFirst(all.answer()), all));
+    }
+
+    /** An upload's {@link #design}, and the {@link #documents} that are no part of it. */
+    public record Writings(Documents design, Documents others) {}
+
+    /** Reads both in one pass. */
+    public Writings writings(String path) throws Rejected {
+        return inspect(path, true, (inventory, upload) -> {
+            List<SubmittedFile> others = new ArrayList<>(Documents.among(upload.alone().map(List::of).orElse(upload.files())));
+            others.removeAll(Set.copyOf(inventory.answer()));
+            return new Writings(
+                    Documents.read("", Documents.textsFirst(inventory.answer()), inventory), Documents.read("", others, inventory));
+        });
     }
 
     /** The commits up to {@code git:DIR@REF} that write or change the design answer, oldest first. */
@@ -192,15 +216,40 @@ public final class Intake {
         return contained(path, () -> {
             GitLocation location = GitLocation.of(path);
             try (GitRepository repository = location.open(limits)) {
+                Map<List<String>, HistoryWalk.Version> answers = new HashMap<>();
                 return new HistoryWalk(location, repository, id -> {
                     GitTree tree = new GitTree(repository, id, limits, new UnpackBudget(limits));
                     List<FileTree.Entry> entries = tree.entries();
                     FileRoles roles = FileRoles.of(entries, scope);
-                    return new HistoryWalk.Version(entries.stream().filter(entry -> roles.isDesign(entry.path()) && !entry.isByproduct())
-                            .map(entry -> entry.path() + tree.checksum(entry)).reduce(String::concat), "");
+                    // An answer may be in any archive, but a commit that changes only sources need not be opened.
+                    List<String> key = entries.stream()
+                            .filter(entry -> roles.isDesign(entry.path()) || !SubmissionPaths.isSource(entry.path()))
+                            .map(entry -> entry.path() + tree.checksum(entry)).toList();
+                    if (!answers.containsKey(key)) {
+                        answers.put(key, answerIn(tree));
+                    }
+                    return answers.get(key);
                 }).changesAfter(Set.of());
             }
         });
+    }
+
+    private HistoryWalk.Version answerIn(GitTree tree) throws IOException, Rejected {
+        try (Inventory inventory = new Inventory(limits, scope, stored, true)) {
+            inventory.of(_ -> tree);
+            return new HistoryWalk.Version(
+                    SubmittedFile.all(inventory.answer()).map(file -> file.place() + file.checksum()).reduce(String::concat), "");
+        }
+    }
+
+    /**
+     * The bytes of an upload's Java sources as they were submitted, by place.
+     *
+     * @throws Rejected if it is not there, or cannot be opened
+     */
+    public SortedMap<String, byte[]> sourceBytes(String path) throws Rejected {
+        return inspect(path, false, (inventory, upload) ->
+                inventory.contents(SubmittedFile.all(upload.files()).filter(SubmittedFile::isSource).toList()));
     }
 
     private static Received unread(Rejected why, SortedMap<String, byte[]> kept, String digest, String design) {
@@ -286,15 +335,30 @@ public final class Intake {
         });
     }
 
-    private HistoryWalk.Version version(GitRepository repository, String tree) throws IOException {
+    private HistoryWalk.Version version(GitRepository repository, String id) throws IOException {
         boolean hasLabSources = false;
         try (Inventory inventory = new Inventory(limits, scope, stored, false)) {
-            Choice choice = new Choice(inventory.of(budget -> new GitTree(repository, tree, limits, budget)), scope);
+            GitTree tree = new GitTree(repository, id, limits, inventory.budget());
+            List<SubmittedFile> files = inventory.of(_ -> tree);
+            Choice choice = new Choice(
+                    files.stream().filter(file -> !(tree.lacks(file) && scope.isInOtherPackage(file))).toList(), scope);
             hasLabSources = choice.hasLabSources();
+            boolean mayBePacked = !hasLabSources;
+            if (files.stream().filter(tree::lacks).anyMatch(file -> scope.expects(file) || (mayBePacked && file.isArchive()))) {
+                return HistoryWalk.Version.MISSING;
+            }
             Choice.Found found = choice.found(limits);
             hasLabSources |= found.sources().stream().anyMatch(source -> source.declaresAny(scope.lab().all()));
-            return hasLabSources ? new HistoryWalk.Version(Optional.of(read(found).digest()), "") : HistoryWalk.Version.ABSENT;
+            if (!hasLabSources) {
+                return HistoryWalk.Version.ABSENT;
+            }
+            return Stream.concat(found.sources().stream(), found.tests().values().stream()).map(Source::file).anyMatch(tree::lacks)
+                    ? HistoryWalk.Version.MISSING
+                    : new HistoryWalk.Version(Optional.of(read(found).digest()), "");
         } catch (Rejected rejected) {
+            if (rejected.isMissingObject()) {
+                return HistoryWalk.Version.MISSING;
+            }
             return hasLabSources ? new HistoryWalk.Version(Optional.empty(), rejected.getMessage()) : HistoryWalk.Version.ABSENT;
         }
     }

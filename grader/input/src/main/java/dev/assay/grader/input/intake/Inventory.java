@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Does all reading of one upload. It lists every entry with its content, or with the reason why it was not opened. */
 final class Inventory implements AutoCloseable {
@@ -41,6 +42,8 @@ final class Inventory implements AutoCloseable {
     private final IdentityHashMap<FileTree.Entry, FileTree> trees = new IdentityHashMap<>();
     private final List<FileTree> opened = new ArrayList<>();
     private final List<SubmittedFile> design = new ArrayList<>();
+    private final List<SubmittedFile> namedLikeDesign = new ArrayList<>();
+    private final List<SubmittedFile> unopenedFolders = new ArrayList<>();
 
     /** Each role has its own allowance, so that a folder full of data cannot keep the sources from being read. */
     private final Map<Role, FileReading> readings = new EnumMap<>(Role.class);
@@ -55,6 +58,10 @@ final class Inventory implements AutoCloseable {
         this.scope = scope;
         this.isForAudit = isForAudit;
         this.budget = new UnpackBudget(limits);
+    }
+
+    UnpackBudget budget() {
+        return budget;
     }
 
     /** Reads the tree that {@code upload} creates with this inventory's budget. */
@@ -90,13 +97,39 @@ final class Inventory implements AutoCloseable {
         for (int i = 0; i < files.size(); i++) {
             files.set(i, summed(tree, files.get(i).with(unpacked(tree, files.get(i), depth + 1, hasSources))));
         }
-        files.stream().filter(file -> roles.isDesign(file.path())).forEach(design::add);
+        for (SubmittedFile file : files) {
+            boolean isDesign = roles.isDesign(file.path());
+            if (isDesign) {
+                design.add(file);
+            } else if (roles.isNamedLikeDesign(file.path())) {
+                namedLikeDesign.add(file);
+            }
+            if (file.entry().kind() == FileTree.Kind.SKIPPED && (isDesign || ("/" + file.path()).contains("/."))) {
+                unopenedFolders.add(file);
+            }
+        }
         return List.copyOf(files);
     }
 
     /** The files of the design answer, without those that editors and operating systems have added. */
     List<SubmittedFile> design() {
         return design.stream().filter(file -> !file.entry().isByproduct()).toList();
+    }
+
+    /** What markers get: the {@link #design}, and further files that its stored digest does not cover. */
+    List<SubmittedFile> answer() {
+        // An archive stands for itself only if no answer was found in it.
+        Stream<SubmittedFile> named = namedLikeDesign.stream()
+                .filter(file -> SubmittedFile.all(file.inside()).noneMatch(design::contains));
+        return Stream.concat(
+                        design.stream().filter(file -> !file.entry().isByproduct() || Documents.isDocument(file)),
+                        named)
+                .toList();
+    }
+
+    /** The skipped folders that may have some of an answer: hidden ones, and all in {@code src/design}. */
+    List<SubmittedFile> unopenedFolders() {
+        return unopenedFolders;
     }
 
     /** Takes all files of an upload as its design answer if they are one. */

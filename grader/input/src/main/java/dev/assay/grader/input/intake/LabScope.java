@@ -2,6 +2,7 @@ package dev.assay.grader.input.intake;
 
 import dev.assay.grader.input.intake.Project.Source;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What the intake looks for.
@@ -14,6 +15,22 @@ import java.util.Set;
 record LabScope(String studentPackage, Set<String> classes, boolean takesTests, Set<String> tested, LabClasses lab) {
     boolean isInPackageFolder(String path) {
         return ("/" + path).contains("/" + studentPackage.replace('.', '/') + "/");
+    }
+
+    /** Whether a file's path alone suggests that it is one of the lab's sources. */
+    boolean expects(SubmittedFile file) {
+        return file.isSource()
+                && !SubmissionPaths.isTest(file.path())
+                && (isInPackageFolder(file.path())
+                        || Stream.concat(classes.stream(), lab.all().stream()).anyMatch(file.entry()::isNamedAfter));
+    }
+
+    /** Whether a file's path puts it into the program of a project, but outside the lab's package. */
+    boolean isInOtherPackage(SubmittedFile file) {
+        return !studentPackage.isEmpty()
+                && !SubmissionPaths.root(file.path()).isEmpty()
+                && !SubmissionPaths.isTest(file.path())
+                && !isInPackageFolder(file.path());
     }
 
     Source source(SubmittedFile file) {

@@ -30,6 +30,18 @@ public final class PrintableText {
         return of(text, mostChars, false);
     }
 
+    /**
+     * Makes a text that course staff have written legible. It is never cut, and besides its line breaks it keeps the
+     * joiners and no-break spaces that many languages and emoji need.
+     */
+    public static String prose(String text) {
+        String[] pieces = text.splitWithDelimiters("[\\u200c\\u200d\\u00a0\\u202f]", -1);
+        for (int i = 0; i < pieces.length; i += 2) {
+            pieces[i] = lines(pieces[i], Integer.MAX_VALUE);
+        }
+        return String.join("", pieces);
+    }
+
     private static String of(String text, int mostChars, boolean withLines) {
         StringBuilder legible = new StringBuilder();
         text.codePoints().limit(mostChars).forEach(c -> {

@@ -23,6 +23,7 @@ public final class Rejected extends Exception {
 
     private final Kind kind;
     private final transient List<Diagnostic> diagnostics;
+    private boolean isMissingObject;
 
     private Rejected(Kind kind, List<Diagnostic> diagnostics) {
         super(diagnostics.stream()
@@ -45,6 +46,17 @@ public final class Rejected extends Exception {
 
     static Rejected ungradable(String message) {
         return new Rejected(Kind.UNGRADABLE, List.of(Diagnostic.error("", message)));
+    }
+
+    /** A git repository lacks an object, or has a damaged one. */
+    static Rejected missingObject(String message) {
+        Rejected rejected = ungradable(message);
+        rejected.isMissingObject = true;
+        return rejected;
+    }
+
+    boolean isMissingObject() {
+        return isMissingObject;
     }
 
     static Rejected ungradable(List<Diagnostic> diagnostics) {

@@ -15,4 +15,9 @@ public record SourceFile(String path, String text, String digest) {
     public static SourceFile of(String path, String text) {
         return new SourceFile(path, text, Sha256.hex(text.getBytes(StandardCharsets.UTF_8)));
     }
+
+    /** Whether a file with these bytes is read as this text. */
+    public boolean isReadFrom(byte[] bytes) {
+        return SourceText.of(bytes, StoredReadings.NONE).text().equals(text);
+    }
 }

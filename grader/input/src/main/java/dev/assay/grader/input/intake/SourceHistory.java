@@ -22,6 +22,8 @@ public record SourceHistory(List<Commit> commits, Extent extent) {
         COMPLETE,
         /** The repository lacks the earlier commits. */
         SHALLOW,
+        /** The repository lacks the sources of an earlier commit, as a partial clone does. */
+        MISSING_OBJECTS,
         /** Reading stopped after 10,000 commits. */
         TOO_LONG
     }

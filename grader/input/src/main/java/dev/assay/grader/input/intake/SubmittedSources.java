@@ -2,6 +2,8 @@ package dev.assay.grader.input.intake;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +54,19 @@ public record SubmittedSources(List<SourceFile> files, List<String> ignored, Lis
                 notes.stream(),
                 added.stream().map(file -> Diagnostic.warning(file.path(), "was not submitted, so the skeleton's file was used")))
                 .toList());
+    }
+
+    /** These sources, and those of an earlier submission that none of them replaces by its path or its classes. */
+    public SubmittedSources over(SubmittedSources earlier) {
+        Set<String> replaced = files.stream().flatMap(SubmittedSources::names).collect(Collectors.toSet());
+        Stream<SourceFile> kept = earlier.files.stream().filter(file -> names(file).noneMatch(replaced::contains));
+        return of(Stream.concat(files.stream(), kept).toList(), List.of());
+    }
+
+    private static Stream<String> names(SourceFile file) {
+        return Stream.concat(
+                Stream.of(SubmissionPaths.folded(file.path())),
+                SourceOutline.of(file.path(), file.text()).qualifiedTypes().stream());
     }
 
     /** The notes, and a warning for each source with undecodable bytes outside its comments. */

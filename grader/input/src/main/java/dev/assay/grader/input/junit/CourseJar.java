@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -17,6 +18,8 @@ public final class CourseJar implements AutoCloseable {
     private static final String CLASS = ".class";
     private static final int MAJOR_VERSION_OFFSET = 6;
     private static final int MAJOR_VERSION_OF_JAVA_0 = 44;
+
+    private static final int MAX_CLASSES_OF_COURSE = 50;
 
     private final Path file;
     private final JarFile jar;
@@ -53,6 +56,11 @@ public final class CourseJar implements AutoCloseable {
                 .filter(path -> path.endsWith(CLASS) && !path.endsWith("module-info.class"))
                 .map(path -> path.substring(0, path.length() - CLASS.length()))
                 .toList();
+    }
+
+    /** Whether a jar with these classes is small enough for a course's own. Students may use any part of a larger one. */
+    public static boolean isSmall(Collection<String> classes) {
+        return classes.stream().filter(name -> !name.contains("$")).count() <= MAX_CLASSES_OF_COURSE;
     }
 
     /** Whether it has the class with this internal name. */

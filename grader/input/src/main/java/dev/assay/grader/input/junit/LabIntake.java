@@ -60,9 +60,14 @@ public final class LabIntake {
                                     && LabClasses.hasDeclaration(
                                             skeleton.get(type).text(), name))));
         }
-        Intake intake = new Intake(limits)
-                .forLab(manifest, tested)
-                .expecting(new LabClasses(all, assigned.isEmpty() ? all : assigned, skeleton));
+        if (assigned.isEmpty()) {
+            assigned.addAll(all);
+        }
+        // A lab lists supplied classes only if it supplies all of them, and students write nothing but tests.
+        if (all.stream().anyMatch(type -> manifest.setup().supplied().contains(type.replace('.', '/') + ".java"))) {
+            assigned.clear();
+        }
+        Intake intake = new Intake(limits).forLab(manifest, tested).expecting(new LabClasses(all, assigned, skeleton));
         return manifest.has(Capability.CONTRACT)
                 ? intake
                 : intake.comparingResources(() -> TestJar.read(lab.publicJar()).resources());

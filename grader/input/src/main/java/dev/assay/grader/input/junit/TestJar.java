@@ -1,7 +1,9 @@
 package dev.assay.grader.input.junit;
 
 import dev.assay.grader.input.intake.SourceFile;
+import dev.assay.grader.input.io.Sha256;
 import dev.assay.grader.input.lab.InvalidLab;
+import dev.assay.grader.input.lab.LabManifest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.Attributes;
@@ -11,7 +13,9 @@ import java.lang.classfile.constantpool.StringEntry;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -130,6 +134,20 @@ public record TestJar(
                 }
             }
         });
+    }
+
+    /** Identifies the sources of a test of this jar, together with those of the test code that it uses. */
+    public String sourceDigest(LabManifest.Test test) {
+        List<String> types = Stream.of(test.type().split("/", -1))
+                .map(name -> name.replace('.', '/'))
+                .toList();
+        MessageDigest digest = Sha256.newDigest();
+        ClassReferences.closure(types, this::classFile).keySet().stream()
+                .map(this::sourceOf)
+                .distinct()
+                .filter(path -> sources.containsKey(path))
+                .forEach(path -> Sha256.addPart(digest, sources.get(path).getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(digest.digest(), 0, 8);
     }
 
     /** The path of the source that a class was compiled from. {@link #sources} lacks it for a library's class. */

@@ -20,6 +20,9 @@ import javax.crypto.spec.SecretKeySpec;
  * anything that this class gives away as text.
  */
 public final class CourseKey {
+    /** What the key's file is called, unless staff choose another name. */
+    public static final String USUAL_NAME = "course.key";
+
     /** As many as come out of the HMAC: a shorter key would be the weakest part. */
     static final int LEAST_BYTES = 32;
 

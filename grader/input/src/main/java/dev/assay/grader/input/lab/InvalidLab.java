@@ -13,18 +13,34 @@ public final class InvalidLab extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final transient List<String> problems;
+    private final boolean stopsOnlyPublishing;
 
     /**
      * @param problems what is wrong, one sentence each, at least one
      */
     public InvalidLab(List<String> problems) {
+        this(problems, false);
+    }
+
+    private InvalidLab(List<String> problems, boolean stopsOnlyPublishing) {
         super(String.join("\n", problems));
+        this.stopsOnlyPublishing = stopsOnlyPublishing;
         this.problems = List.copyOf(problems);
     }
 
     /** What is wrong, one sentence each, in the order of the manifest; at least one. */
     public List<String> problems() {
         return problems;
+    }
+
+    /** The problem of a lab that can be graded, but that students must not get as it is. */
+    public static InvalidLab unpublishable(String problem) {
+        return new InvalidLab(List.of(problem), true);
+    }
+
+    /** Whether it is such a problem. */
+    public boolean stopsOnlyPublishing() {
+        return stopsOnlyPublishing;
     }
 
     /** The problem of a JUnit lab whose solution was removed from its pack. */

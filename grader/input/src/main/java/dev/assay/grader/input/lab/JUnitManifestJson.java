@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads and writes the lab.json of a JUnit lab. Instructors edit it, so it has no field that follows from others. */
 final class JUnitManifestJson {
@@ -61,6 +62,8 @@ final class JUnitManifestJson {
                 "racyTests",
                 NetworkFaults.FIELD,
                 "fuelPerTest",
+                "seedPerTest",
+                "trustedMethods",
                 "requiresPublicTests",
                 "closed",
                 "skipped",
@@ -102,6 +105,7 @@ final class JUnitManifestJson {
         List<Test> tests = lab.get("tests").list(reader);
         List<Test> stress =
                 ManifestReader.optionalList(lab.get("stress"), json -> stressTest(json, reader.apply(json)));
+        Set<String> ids = tests.stream().map(Test::id).collect(Collectors.toSet());
         LabManifest manifest = LabManifest.ofJUnit(
                 lab.get("id").string(),
                 lab.get("title").string(),
@@ -120,7 +124,10 @@ final class JUnitManifestJson {
                         waitSeconds,
                         unsupportedCalls,
                         strings(lab.get("skipped")),
-                        setup(lab, new NetworkFaults(faults(lab, lab).orElse(Set.of()), faults))));
+                        setup(lab, new NetworkFaults(faults(lab, lab).orElse(Set.of()), faults)),
+                        ManifestReader.optionalList(
+                                lab.get("trustedMethods"), json -> TrustedMethodJson.read(json, ids)),
+                        lab.get("seedPerTest").ifPresent().map(JsonValue::bool).orElse(false)));
         if (!stress.isEmpty() && !manifest.has(Capability.SEEDED_SCHEDULES)) {
             lab.get("runtime").expected("\"threads\" in a lab with stress tests");
         }
@@ -322,11 +329,15 @@ final class JUnitManifestJson {
                     NetworkFaults.words(setup.threads().faults().ofLab()));
         }
         json.addProperty("fuelPerTest", lab.fuelPerTest());
+        if (settings.hasSeedPerTest()) {
+            json.addProperty("seedPerTest", true);
+        }
         if (lab.guidance().requiresPublicTests()) {
             json.addProperty("requiresPublicTests", true);
         }
         addUnlessEmpty(json, "closed", lab.guidance().closed());
         addUnlessEmpty(json, "skipped", settings.skipped());
+        addUnlessEmpty(json, "trustedMethods", TrustedMethodJson.applying(lab), TrustedMethodJson::write);
         addUnlessEmpty(json, "codeRules", lab.rules(), CodeRuleJson::write);
         addUnlessEmpty(json, "studentTests", lab.goals(), GoalJson::write);
         addUnlessEmpty(json, "rules", lab.guidance().rules(), JUnitManifestJson::json);

@@ -47,6 +47,9 @@ public record Lab(
     /** The file name of {@link #librariesJar}. */
     public static final String LIBRARIES = "libraries.jar";
 
+    /** In a JUnit lab, the file that lists the classes of the course's own jars that students get only if they need them. */
+    public static final String COURSE_CLASSES = "course-classes.txt";
+
     /** The file name of {@link #checkstyleJar}. */
     public static final String CHECKSTYLE = "checkstyle.jar";
 

@@ -232,6 +232,11 @@ public record LabManifest(
         return junit.isPresent() ? setup().has(capability) : capability.isOf(Optional.empty());
     }
 
+    /** The students' methods that the tests of a JUnit lab trust. They may name tests that this manifest has left out. */
+    public List<TrustedMethod> trustedMethods() {
+        return junit.map(JUnitSettings::trustedMethods).orElse(List.of());
+    }
+
     /** How a JUnit lab is compiled and run; the default for other labs. */
     public JUnitSetup setup() {
         return junit.map(JUnitSettings::setup).orElse(JUnitSetup.DEFAULT);

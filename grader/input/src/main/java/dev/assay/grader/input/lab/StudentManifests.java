@@ -49,7 +49,7 @@ final class StudentManifests {
         List<Test> told = lab.tests().stream()
                 .map(test -> test.isHidden() ? test.placeholder(nowhere) : test)
                 .toList();
-        var junit = lab.junit().map(JUnitSettings::forStudents);
+        var junit = lab.junit().map(settings -> settings.forStudents(id -> isHidden(lab, id)));
         return lab.copy(lab.parts(), told, design(lab), lab.guidance(), junit, lab.rules())
                 .withGoals(lab.goals().stream().map(Goal::forStudents).toList());
     }

@@ -79,6 +79,22 @@ class EditedResourcesTest {
     }
 
     @Test
+    void aVersionThatAnImportHasReplacedIsNoEdit() throws Exception {
+        Map<String, byte[]> first = Map.of("words.txt", "one\ntwo\nthree\n".getBytes(UTF_8));
+        Map<String, byte[]> second = Map.of("ASSAY-FILES/src/main/resources/gone.txt", "x".getBytes(UTF_8));
+        ResourceVersions.recordReplaced(folder, first, second);
+        ResourceVersions.recordReplaced(folder, second, Map.of());
+        write(RESOURCES + "words.txt", "one\r\ntwo\r\nthree");
+        write(RESOURCES + "gone.txt", "x");
+        write(RESOURCES + "by-path.txt", "x");
+
+        SubmittedSources sources = intake.acceptingResources(ResourceVersions.replacedIn(folder))
+                .read(folder.resolve("project").toString());
+
+        assertEquals(List.of(IntakeReport.EDITED_RESOURCES + "by-path.txt"), messages(sources));
+    }
+
+    @Test
     void anArchiveIsComparedToo() throws Exception {
         try (var zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("work.zip")))) {
             zip.putNextEntry(new ZipEntry("lab/src/main/java/A.java"));

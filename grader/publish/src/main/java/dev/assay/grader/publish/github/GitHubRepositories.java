@@ -79,7 +79,7 @@ public record GitHubRepositories(Installation installation) {
     public Bundle grading(List<Lab> labs, int intervalMinutes) throws IOException {
         Bundle bundle = new Bundle();
         ProgramFiles program = new ProgramFiles(bundle, PROGRAM + "/");
-        program.addAllJars(installation);
+        program.addJarsForClass(installation);
         labs.forEach(program::addWhole);
         String launcher = Launcher.forProgram(
                 "assay", Files.readString(installation.checkout().resolve("assay")), "\n", program.id());

@@ -57,16 +57,16 @@ public final class Classroom50Bundle {
     public Bundle of(Lab lab) throws IOException {
         if (lab.stated().checkstyle().isPresent()) {
             throw new UserFacingException(("Classroom 50 accepts at most %d MB, which is too little for Checkstyle. Remove that rule from %s,"
-                    + " or grade the repositories with `assay class grade`").formatted(MOST_BYTES >> 20, lab.manifest().id()), null);
+                    + " or grade the repositories with `assay class update`").formatted(MOST_BYTES >> 20, lab.manifest().id()), null);
         }
         Bundle program = new Bundle();
-        new BuiltProgram(installation).addForFoldersTo(program, BuiltProgram.FOLDER, lab).addPublic(lab);
+        new BuiltProgram(installation).addForFoldersTo(program, BuiltProgram.FOLDER, lab).addPublic(installation, lab);
         Bundle bundle = withJarsUncompressed(program);
         bundle.add("autograder.py", PackageTemplate.text("classroom50-autograder.py", lab.manifest()));
         long bytes = packedBytes(bundle);
         if (bytes > MOST_BYTES) {
             throw new UserFacingException(("the bundle for %s is %d bytes, but Classroom 50 accepts at most %d. Mockito and AssertJ's soft assertions"
-                    + " need 8 MB. Do without them or without large files, or grade the repositories with `assay class grade`")
+                    + " need 8 MB. Do without them or without large files, or grade the repositories with `assay class update`")
                     .formatted(lab.manifest().id(), bytes, MOST_BYTES), null);
         }
         return bundle;

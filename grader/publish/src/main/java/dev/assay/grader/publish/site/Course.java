@@ -3,6 +3,7 @@ package dev.assay.grader.publish.site;
 import dev.assay.grader.input.lab.LabManifest;
 import dev.assay.grader.publish.AssignedHandout;
 import dev.assay.grader.publish.Continuation;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -39,6 +40,7 @@ public record Course(String title, LateRules rules, List<Assignment> labs, Set<S
      * @param maxPoints what the lab is worth, in hundredths of a point
      * @param sectionDue the deadlines of the sections that have their own
      * @param howToSubmit plain text
+     * @param server where {@code assay submit} uploads it; empty if there is no server, or it accepts no uploads
      */
     public record Assignment(
             String name,
@@ -52,7 +54,26 @@ public record Course(String title, LateRules rules, List<Assignment> labs, Set<S
             Optional<ZonedDateTime> release,
             Optional<ZonedDateTime> due,
             Map<String, ZonedDateTime> sectionDue,
-            Optional<String> howToSubmit) {
+            Optional<String> howToSubmit,
+            Optional<URI> server) {
+
+        /** The same assignment, which students upload to this server. */
+        public Assignment uploadedTo(URI url) {
+            return new Assignment(
+                    name,
+                    ownTitle,
+                    formerly,
+                    continuation,
+                    lab,
+                    handout,
+                    testPoints,
+                    maxPoints,
+                    release,
+                    due,
+                    sectionDue,
+                    howToSubmit,
+                    Optional.of(url));
+        }
 
         /** The path of the student project in the site. */
         public String download() {

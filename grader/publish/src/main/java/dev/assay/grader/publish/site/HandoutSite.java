@@ -10,6 +10,7 @@ import dev.assay.grader.publish.AssignedHandout;
 import dev.assay.grader.publish.LabRows;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -209,6 +210,16 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
                     .filter(old -> !files.items().containsKey(old))
                     .forEach(old -> files.add(old, files.items().get(path.formatted(assignment.name())).bytes()));
         }
+    }
+
+    /** The site's style sheet, for other pages that should look like it. */
+    public static String style() {
+        return Layout.style();
+    }
+
+    /** A time as the site writes it, with its zone. */
+    public static String date(ZonedDateTime time) {
+        return CoursePages.date(time);
     }
 
     /** Whether the page of an assignment with this name would replace one of the site's own. */

@@ -94,7 +94,7 @@ final class Layout {
         return heading.hasAttr(TARGET) ? heading.attr(TARGET) : heading.id();
     }
 
-    private static String style() {
+    static String style() {
         return Resources.text(HtmlReport.class, "colours.css") + Resources.text(Layout.class, "site.css");
     }
 

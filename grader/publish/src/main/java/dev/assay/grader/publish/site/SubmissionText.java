@@ -33,6 +33,10 @@ public final class SubmissionText {
                                     : ", of which the tests give up to "
                                             + CoursePages.points(assignment.testPoints())));
         }
+        assignment
+                .server()
+                .ifPresent(url -> text.append(
+                        "**To submit,** run `./assay submit`, or upload your work at <%s>.\n\n".formatted(url)));
         // A code block keeps plain text as it was typed, both in an editor and when it is rendered.
         assignment.howToSubmit().ifPresent(plain -> {
             String fence = "```";

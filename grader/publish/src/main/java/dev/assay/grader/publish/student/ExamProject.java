@@ -7,10 +7,13 @@ import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.TreeScanner;
+import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.bytecode.compile.ParsedSource;
 import dev.assay.grader.core.update.Edition;
+import dev.assay.grader.core.update.ExamTasks;
 import dev.assay.grader.input.io.Bundle;
 import dev.assay.grader.input.io.Resources;
+import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.lab.Capability;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.LabManifest;
@@ -24,24 +27,32 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The project that all students share in a repair exam. It has the program, the contract and the public tests of an
- * ordinary project, but no skeleton, handout or hints.
+ * ordinary project, but no skeleton, handout or hints. Its commands and its pom.xml take the code from
+ * {@link ExamTasks}.
  */
 public final class ExamProject {
     private static final String TESTS = "src/test/java/";
-    private static final Pattern KEPT = Pattern.compile("assay(\\.cmd)?|(\\.assay|contract|lib|src/test)/.*");
+    private static final String TEST_SETTINGS = "src/test/resources/assay-tests.properties";
+    private static final Pattern KEPT = Pattern.compile(
+            "(assay|mvnw)(\\.cmd)?|pom\\.xml|(\\.assay|\\.mvn|contract|lib|src/test|src/main/resources)/.*");
+    private static final Pattern HINT_SETTING =
+            Pattern.compile("(?m)^assay\\.tests\\.(hint\\.[^=]*|[^=]*\\.hint)=.*\\n");
 
     private ExamProject() {}
 
     /** Reduces a lab's project, which must have no open tests. */
-    public static Bundle of(Bundle project, LabManifest lab) throws IOException {
+    public static Bundle of(Bundle project, Lab assigned) throws IOException {
+        LabManifest lab = assigned.manifest();
         String labFolder = "%s/labs/%s/".formatted(StudentPackage.HOME, lab.id());
         Map<String, byte[]> files = new TreeMap<>();
         project.items().forEach((path, item) -> files.put(path, item.bytes()));
-        files.keySet().removeIf(path -> !KEPT.matcher(path).matches() || path.endsWith("/assay-tests.properties"));
+        Set<String> dataFiles = dataFiles(assigned);
+        files.keySet().removeIf(path -> !KEPT.matcher(path).matches() && !dataFiles.contains(path));
         files.keySet().removeAll(Set.of(Edition.FILE, Edition.ORIGINALS));
         Map<String, String> tests = new TreeMap<>();
 
@@ -63,12 +74,39 @@ public final class ExamProject {
         files.put(
                 "README.md",
                 bytes(Resources.text(ExamProject.class, "exam-README.md.template")
-                        .replace("@lab.title@", lab.title())
-                        .replace("@lab.id@", lab.id())));
+                        .replace("@lab.title@", lab.title())));
+        files.put("pom.xml", bytes(withSourcesInTasks(text(files.get("pom.xml")))));
+        files.computeIfPresent(
+                TEST_SETTINGS,
+                (_, settings) ->
+                        bytes(HINT_SETTING.matcher(text(settings)).replaceAll("") + "assay.tests.givesHints=false\n"));
+        files.put(ExamTasks.MARK, bytes("The code of this project is in %s.\n".formatted(ExamTasks.FOLDER)));
 
-        Bundle exam = new Bundle().addProgram("assay", files.remove("assay"));
+        Bundle exam = new Bundle();
+        List.of("assay", "mvnw").forEach(script -> exam.addProgram(script, files.remove(script)));
         files.forEach(exam::add);
         return exam;
+    }
+
+    /** The files that an imported lab's public tests open in the project's folder when an IDE runs them. */
+    private static Set<String> dataFiles(Lab lab) {
+        if (lab.manifest().has(Capability.CONTRACT)) {
+            return Set.of();
+        }
+        return TestJar.read(lab.publicJar()).resources().keySet().stream()
+                .filter(path -> path.contains(ExaminationOrder.WORKING_FILE))
+                .map(path -> path.replaceFirst(".*" + ExaminationOrder.WORKING_FILE, ""))
+                .collect(Collectors.toSet());
+    }
+
+    private static String withSourcesInTasks(String pom) {
+        String sources = ExamTasks.FOLDER + "/src/main/java";
+        String build = "\n  <build>\n";
+        if (!pom.contains(build)) {
+            throw new IllegalStateException("a project's pom.xml has no <build>");
+        }
+        return pom.replace("Your code is in src/main/java", "Your code is in " + sources)
+                .replace(build, build + "    <sourceDirectory>%s</sourceDirectory>\n".formatted(sources));
     }
 
     private static void removeHints(JsonObject manifest) {

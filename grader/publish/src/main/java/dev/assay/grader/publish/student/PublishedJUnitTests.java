@@ -7,6 +7,8 @@ import dev.assay.grader.input.lab.Capability;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.LabManifest;
 import dev.assay.grader.input.lab.LabManifest.Test;
+import dev.assay.grader.publish.ClosedClasses;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -22,15 +24,16 @@ import java.util.stream.Stream;
  * only if it needs no file that has a closed test.
  *
  * @param manifest the lab's manifest, in which the opened tests are marked
+ * @param closed what students do not get of the course's jars with these tests
  */
-record PublishedJUnitTests(LabManifest manifest, TestJar jar) {
-    static PublishedJUnitTests of(Lab lab, StudentPackage.Contents contents) {
+record PublishedJUnitTests(LabManifest manifest, TestJar jar, ClosedClasses closed) {
+    static PublishedJUnitTests of(Lab lab, StudentPackage.Contents contents) throws IOException {
         TestJar whole = TestJar.read(lab.publicJar());
         TestJar open = contents.hasStress() ? whole : withoutStressTests(whole, lab.stated());
         LabManifest assigned =
                 contents.hasStress() ? lab.manifest() : lab.manifest().withoutStressTests();
         if (!contents.hasOpenTests()) {
-            return new PublishedJUnitTests(assigned, open);
+            return of(lab, assigned, open);
         }
         TestJar all = whole.with(TestJar.read(lab.hiddenJar()));
         Set<String> closed = lab.stated().tests().stream()
@@ -52,7 +55,12 @@ record PublishedJUnitTests(LabManifest manifest, TestJar jar) {
                     .keySet()
                     .removeIf(path -> sources.values().stream().noneMatch(text -> names(text, path, assigned)));
         }
-        return new PublishedJUnitTests(assigned.opening(opened), open.with(new TestJar(classes, sources, resources)));
+        return of(lab, assigned.opening(opened), open.with(new TestJar(classes, sources, resources)));
+    }
+
+    private static PublishedJUnitTests of(Lab lab, LabManifest manifest, TestJar jar) throws IOException {
+        ClosedClasses closed = ClosedClasses.of(lab, jar);
+        return new PublishedJUnitTests(manifest, closed.removedFrom(jar), closed);
     }
 
     /** Removes the files that stress tests need and public tests do not. */

@@ -2,11 +2,13 @@ package dev.assay.grader.publish.student;
 
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.authoring.importer.files.ImportRecord;
+import dev.assay.grader.authoring.importer.review.UndeclaredTests;
 import dev.assay.grader.authoring.skeleton.Skeleton;
 import dev.assay.grader.authoring.skeleton.TestSettings;
 import dev.assay.grader.bytecode.admit.AllowedPage;
 import dev.assay.grader.core.pack.JUnitSources;
 import dev.assay.grader.core.update.Edition;
+import dev.assay.grader.core.update.SubmitSettings;
 import dev.assay.grader.input.io.Bundle;
 import dev.assay.grader.input.io.Resources;
 import dev.assay.grader.input.lab.Capability;
@@ -17,6 +19,7 @@ import dev.assay.grader.input.lab.LabManifest;
 import dev.assay.grader.input.lab.SuppliedTests;
 import dev.assay.grader.input.lab.TextFile;
 import dev.assay.grader.publish.AssignedHandout;
+import dev.assay.grader.publish.ClosedClasses;
 import dev.assay.grader.publish.GeneratorComments;
 import dev.assay.grader.publish.LabRows;
 import dev.assay.grader.publish.ProgramFiles;
@@ -28,6 +31,7 @@ import dev.assay.grader.publish.site.OfflineHandout;
 import dev.assay.grader.publish.site.SubmissionText;
 import dev.assay.grader.rules.checkstyle.CheckstyleRun;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,10 +95,16 @@ public final class StudentPackage {
      *
      * @param hasOpenTests whether the tests with points are in it, except closed ones
      * @param hasStress whether the stress tests are in it
+     * @param isForExam whether it becomes an {@link ExamProject}, whose tasks may need any public test
      */
-    public record Contents(boolean hasOpenTests, boolean hasStress) {
+    public record Contents(boolean hasOpenTests, boolean hasStress, boolean isForExam) {
         /** Stress tests, and no tests with points. */
         public static final Contents DEFAULT = new Contents(false, true);
+
+        /** The contents of an ordinary project. */
+        public Contents(boolean hasOpenTests, boolean hasStress) {
+            this(hasOpenTests, hasStress, false);
+        }
     }
 
     /**
@@ -140,7 +150,7 @@ public final class StudentPackage {
     /**
      * All files of the project.
      *
-     * @throws InvalidLab if the lab has no skeleton, or hidden tests have got among the public ones
+     * @throws InvalidLab if the lab has no skeleton, or hidden tests have got among the public ones, or may have
      * @throws IOException if something cannot be read
      */
     public Bundle bundle() throws IOException {
@@ -157,6 +167,11 @@ public final class StudentPackage {
      */
     public Bundle bundle(Bundle more, Optional<Edition> previous) throws IOException {
         Bundle bundle = lab.manifest().isJUnit() ? junitBundle() : contractBundle();
+        // An exam's code must not become an attempt at the assignment.
+        if (assignment.isPresent() && !contents.isForExam()) {
+            Course.Assignment own = assignment.get();
+            bundle.add(SubmitSettings.FILE, new SubmitSettings(own.name(), own.server().map(URI::toString), own.howToSubmit()).json());
+        }
         more.items().forEach((path, item) -> {
             if (item.isExecutable()) {
                 bundle.addProgram(path, item.bytes());
@@ -171,17 +186,17 @@ public final class StudentPackage {
         return bundle;
     }
 
-    /** The lab.json of a project's copy of the lab, and the files in its public.jar by name. */
-    public record LabCopy(LabManifest manifest, SortedMap<String, byte[]> tests) {}
+    /** The lab.json of a project's copy of the lab, the files in its public.jar by name, and what its libraries lack. */
+    public record LabCopy(LabManifest manifest, SortedMap<String, byte[]> tests, ClosedClasses closed) {}
 
     /** What a project with these contents gets of a lab. */
     public static LabCopy copyOf(Lab lab, Contents contents) throws IOException {
         if (lab.manifest().isJUnit()) {
             PublishedJUnitTests tests = PublishedJUnitTests.of(lab, contents);
-            return new LabCopy(tests.manifest().forStudents(), tests.jar().entries());
+            return new LabCopy(tests.manifest().forStudents(), tests.jar().entries(), tests.closed());
         }
         PublishedTests tests = new PublishedTests(lab, contents);
-        return new LabCopy(tests.manifest().forStudents(), tests.files());
+        return new LabCopy(tests.manifest().forStudents(), tests.files(), ClosedClasses.NONE);
     }
 
     private Bundle contractBundle() throws IOException {
@@ -201,12 +216,16 @@ public final class StudentPackage {
         }
         addOpenSources(bundle, tests);
         bundle.add("README.md", readme(Resources.text(StudentPackage.class, "README.md.template")));
-        addProgram(bundle, tests.manifest(), tests.jar());
+        addProgram(bundle, tests.manifest(), tests.jar(), ClosedClasses.NONE);
         addPages(bundle);
         return bundle;
     }
 
     private Bundle junitBundle() throws IOException {
+        // With open tests, the instructor has chosen to give students the hidden ones too.
+        if (!contents.hasOpenTests() && !contents.isForExam()) {
+            UndeclaredTests.requireNone(installation, lab);
+        }
         Bundle bundle = new Bundle();
         PublishedJUnitTests tests = PublishedJUnitTests.of(lab, contents);
         Path labFolder = sources().resolve("labs").resolve(lab.manifest().id());
@@ -232,10 +251,10 @@ public final class StudentPackage {
                 .replace("@points@", isTesting ? GOALS : (hidesTests ? SOME_HIDDEN : NONE_HIDDEN) + (hasGoals ? " " + GOALS : "") + (hasFaults ? FAULTS : ""))));
         Bundle jar = new Bundle();
         tests.jar().entries().forEach(jar::add);
-        addProgram(bundle, tests.manifest(), jar.zipped());
+        addProgram(bundle, tests.manifest(), jar.zipped(), tests.closed());
         // After the program, whose notices are about Assay's own libraries.
         for (Path library : libraries) {
-            bundle.add(JUnitSources.LIBRARIES + "/" + JUnitSources.libraryPath(library), Files.readAllBytes(library));
+            bundle.add(JUnitSources.LIBRARIES + "/" + JUnitSources.libraryPath(library), tests.closed().copyOf(library));
         }
         bundle.add(WRITING_TESTS, Resources.text(StudentPackage.class, "junit-writing-tests.md.template").replace("@worth@", hasGoals ? GOALS + " Tests that you add to a supplied file count too." : NO_GOALS));
         Map<String, String> guides = pages(JUNIT_GUIDES, bundle);
@@ -276,7 +295,7 @@ public final class StudentPackage {
     }
 
     /** Adds Assay with the lab, once the tests' sources are in the bundle. */
-    private void addProgram(Bundle bundle, LabManifest manifest, byte[] tests) throws IOException {
+    private void addProgram(Bundle bundle, LabManifest manifest, byte[] tests, ClosedClasses closed) throws IOException {
         TestSettings.files(manifest, "./assay").forEach(bundle::add);
         bundle.add(".gitattributes", Resources.text(StudentPackage.class, "gitattributes.template"));
         bundle.add(".gitignore", Resources.text(StudentPackage.class, "gitignore.template"));
@@ -290,7 +309,7 @@ public final class StudentPackage {
         String programId = program.id();
         bundle.addProgram("assay", launcher("assay", "\n", programId));
         bundle.add("assay.cmd", launcher("assay.cmd", "\r\n", programId));
-        program.addPublic(lab, manifest, tests);
+        program.addPublic(lab, manifest, tests, closed);
         bundle.add(
                 "%s/labs/%s/%s".formatted(HOME, lab.manifest().id(), SuppliedTests.FILE),
                 SuppliedTests.list(below(bundle, TESTS)));

@@ -45,6 +45,7 @@ class CourseCalendarTest {
                         Optional.empty(),
                         due.map(ZonedDateTime::parse),
                         Map.of(),
+                        Optional.empty(),
                         Optional.empty())),
                 Set.of(),
                 now));

@@ -257,9 +257,9 @@ class HandoutSiteTest {
                 "<b>Systems</b>",
                 new Course.LateRules(true, Duration.ofMinutes(1), 3, 2, 10, Optional.of(5), 100, false, Map.of()),
                 List.of(new Course.Assignment("clocks", Optional.empty(), List.of(), Optional.empty(), CLOCKS, text -> new AssignedHandout(text.replace("40", "100"), Map.of()), 15_50, 20_00, Optional.of(now),
-                                Optional.of(now.plusDays(30)), Map.of(), Optional.of("<script>{{title}}</script>")),
+                                Optional.of(now.plusDays(30)), Map.of(), Optional.of("<script>{{title}}</script>"), Optional.empty()),
                         new Course.Assignment("drums", Optional.empty(), List.of(), Optional.empty(), lab("drums", "Drums"), text -> new AssignedHandout(text, Map.of()), 1, 1, Optional.of(now.plusSeconds(1)),
-                                Optional.of(now.plusYears(5)), Map.of(), Optional.of("Unreleased"))),
+                                Optional.of(now.plusYears(5)), Map.of(), Optional.of("Unreleased"), Optional.empty())),
                 Set.of(),
                 now.toInstant());
         HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
@@ -298,7 +298,7 @@ class HandoutSiteTest {
                 "Systems",
                 new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty(), 100, false, Map.of()),
                 List.of(new Course.Assignment("clocks", Optional.empty(), List.of(), Optional.empty(), CLOCKS, _ -> new AssignedHandout("# Clocks", Map.of()), 1, 1, Optional.empty(), Optional.of(due), Map.of(),
-                        Optional.of("Upload it to https://example.edu/clocks."))),
+                        Optional.of("Upload it to https://example.edu/clocks."), Optional.empty())),
                 Set.of(),
                 due.plusSeconds(1).toInstant());
         HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
@@ -316,7 +316,7 @@ class HandoutSiteTest {
         ZonedDateTime due = ZonedDateTime.parse("2026-10-01T09:00Z");
         List<Course.Assignment> both = Stream.of("walk", "run")
                 .map(name -> new Course.Assignment(name, Optional.empty(), List.of("old-" + name), Optional.empty(), CLOCKS, text -> new AssignedHandout(text + "## %s\n[up](#%s)\n".formatted(name, name), Map.of()),
-                        1, 1, Optional.empty(), Optional.of(due), Map.of("<B>", due.plusDays(1)), Optional.of("Zip\n*it*")))
+                        1, 1, Optional.empty(), Optional.of(due), Map.of("<B>", due.plusDays(1)), Optional.of("Zip\n*it*"), Optional.empty()))
                 .toList();
         Course course = new Course(
                 "Systems", new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty(), 100, false, Map.of()), both, Set.of(), due.plusHours(1).toInstant());

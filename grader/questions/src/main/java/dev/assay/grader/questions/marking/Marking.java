@@ -154,7 +154,7 @@ public final class Marking {
     }
 
     /**
-     * The results as a table that {@code assay class points} reads. Further columns show each response.
+     * The results as a table that can be named as a rubric. Further columns show each response.
      *
      * @param maxPoints the points for a sheet without a mistake, however many questions it has
      */

@@ -21,8 +21,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -30,6 +33,7 @@ import java.util.stream.Stream;
  * The files of one exam. Each is written whole or not at all, so that an interrupted command can continue.
  *
  * <pre>
+ * .gitignore         keeps all of this out of git; it is written before anything else
  * key.json           the settings
  * keys/NAME.json     a student's original code and removals
  * students/NAME.zip  what that student gets
@@ -38,6 +42,8 @@ import java.util.stream.Stream;
  */
 public final class ExamFolder {
     private static final String SCHEMA = "assay/exam/v1";
+    private static final String IGNORE_FILE = ".gitignore";
+    private static final byte[] IGNORE_ALL = "*\n".getBytes(StandardCharsets.UTF_8);
     private static final Gson GSON =
             new GsonBuilder().disableHtmlEscaping().setPrettyPrinting().create();
 
@@ -94,7 +100,7 @@ public final class ExamFolder {
             throws IOException, UnusableDataException {
         if (ofKey(folder.resolve(AnswerKey.FILE)).isEmpty()) {
             Optional<String> objection = new PublishedFolder(folder, "keys").objection();
-            if (objection.isPresent()) {
+            if (objection.isPresent() && !hasOnlyFailedStart()) {
                 throw new UnusableDataException("--out: " + objection.get());
             }
             return Optional.empty();
@@ -108,10 +114,24 @@ public final class ExamFolder {
         return Optional.of(stored);
     }
 
-    /** Starts an exam, and keeps its folder out of git. */
+    /** Whether the folder has nothing but what a start leaves if the disk is full or the command is killed. */
+    private boolean hasOnlyFailedStart() throws IOException {
+        if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
+            return false;
+        }
+        Path ignore = folder.resolve(IGNORE_FILE);
+        Set<Path> ours = new HashSet<>(Set.of(draftOf(ignore), draftOf(folder.resolve(AnswerKey.FILE))));
+        if (Files.isRegularFile(ignore) && Arrays.equals(TextFile.bytes(ignore), IGNORE_ALL)) {
+            ours.add(ignore);
+        }
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.allMatch(ours::contains);
+        }
+    }
+
+    /** Starts an exam. */
     public void start(Settings settings) throws IOException {
         write(AnswerKey.FILE, settings);
-        write(".gitignore", "*\n".getBytes(StandardCharsets.UTF_8));
     }
 
     /** All papers, sorted by name. Throws if one is damaged. */
@@ -176,7 +196,8 @@ public final class ExamFolder {
         return Files.exists(file) ? Optional.of(read(file, RepairResult::of)) : Optional.empty();
     }
 
-    void add(String digest, RepairResult result) throws IOException {
+    /** Two students may return the same code, and would then write the same draft. */
+    synchronized void add(String digest, RepairResult result) throws IOException {
         write("marks/%s.json".formatted(digest), result);
     }
 
@@ -194,7 +215,7 @@ public final class ExamFolder {
         return "marks/%s.table".formatted(Sha256.hex(table));
     }
 
-    private void write(String name, Record value) throws IOException {
+    private void write(String name, Object value) throws IOException {
         JsonObject json = new JsonObject();
         json.addProperty("schema", SCHEMA);
         json.asMap().putAll(GSON.toJsonTree(value).getAsJsonObject().asMap());
@@ -202,10 +223,28 @@ public final class ExamFolder {
     }
 
     private void write(String name, byte[] bytes) throws IOException {
-        Path file = folder.resolve(name);
+        keepOutOfGit();
+        replace(folder.resolve(name), bytes);
+    }
+
+    private synchronized void keepOutOfGit() throws IOException {
+        if (Files.notExists(folder.resolve(IGNORE_FILE))) {
+            replace(folder.resolve(IGNORE_FILE), IGNORE_ALL);
+        }
+    }
+
+    private static void replace(Path file, byte[] bytes) throws IOException {
         Readers.STAFF.createFolders(file.toAbsolutePath().getParent());
-        Path whole = Readers.STAFF.write(file.resolveSibling("." + file.getFileName() + ".new"), bytes);
-        Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE);
+        Path draft = draftOf(file);
+        try {
+            Files.move(Readers.STAFF.write(draft, bytes), file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    private static Path draftOf(Path file) {
+        return file.resolveSibling("." + file.getFileName() + ".new");
     }
 
     private static <T> T read(Path file, Function<JsonValue, T> reader) throws IOException, UnusableDataException {

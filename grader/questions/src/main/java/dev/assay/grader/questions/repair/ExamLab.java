@@ -1,7 +1,6 @@
 package dev.assay.grader.questions.repair;
 
 import dev.assay.grader.authoring.solution.SolutionExaminer;
-import dev.assay.grader.bytecode.aot.AotCaches;
 import dev.assay.grader.bytecode.compile.Compiled;
 import dev.assay.grader.bytecode.compile.Compiler;
 import dev.assay.grader.core.SubmissionBuilder;
@@ -21,6 +20,7 @@ import dev.assay.grader.sandbox.examine.Examiner;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -34,13 +34,14 @@ public final class ExamLab implements AutoCloseable {
     private final SolutionExaminer solutions;
     private final List<String> roots;
     private final String identity;
+    private Optional<SortedMap<String, byte[]>> reference = Optional.empty();
 
     /**
-     * Starts the compiler's process. {@code announce} is told when a cache has to be made first.
+     * Takes over the compiler, which {@link #close} closes.
      *
      * @throws UnusableDataException if the lab's results could differ between two runs, or it grades only students' tests
      */
-    public ExamLab(Installation program, Lab lab, Consumer<String> announce) throws UnusableDataException {
+    public ExamLab(Installation program, Lab lab, Compiler compiler, Examiner examiner) throws UnusableDataException {
         LabManifest manifest = lab.manifest();
         if (!manifest.has(Capability.METERING) || manifest.has(Capability.SIMULATED_THREADS)) {
             throw new UnusableDataException(
@@ -60,9 +61,8 @@ public final class ExamLab implements AutoCloseable {
                     "the hidden tests of %s are not installed; pass the full pack to --labs".formatted(manifest.id()));
         }
         this.lab = lab;
-        AotCaches caches = AotCaches.in(program.cache(), announce);
-        this.compiler = new Compiler(caches);
-        this.examiner = Examiner.on(program, caches, announce);
+        this.compiler = compiler;
+        this.examiner = examiner;
         this.builder = new SubmissionBuilder(program, compiler);
         this.solutions = new SolutionExaminer(
                 program, lab, compiler, request -> examiner.examine(request, ExaminationProgress.NONE));
@@ -149,7 +149,14 @@ public final class ExamLab implements AutoCloseable {
 
     /** A program as it is graded: with the reference solution, and in a new process for each run. */
     Variants forMarking(List<SourceFile> program) {
-        return new Variants(lab, program, solutions, examiner, solutions.reference());
+        return new Variants(lab, program, solutions, examiner, reference());
+    }
+
+    private synchronized SortedMap<String, byte[]> reference() {
+        if (reference.isEmpty()) {
+            reference = Optional.of(solutions.reference());
+        }
+        return reference.get();
     }
 
     /** Ends the compiler's process. */

@@ -26,9 +26,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,25 +39,37 @@ import java.util.stream.Stream;
  * withholds the grade instead of counting a zero.
  *
  * @param results in the order of the papers
+ * @param returned the papers to which an upload was assigned, whether or not it was marked
  * @param problems what was not marked, each with the reason
  * @param absent the students who have a paper, but no upload that was assigned to it
  */
-public record ExamMarking(Map<Paper, RepairResult> results, List<String> problems, List<Student> absent) {
+public record ExamMarking(
+        Map<Paper, RepairResult.Marked> results, List<Paper> returned, List<String> problems, List<Student> absent) {
     /** The rubric item that the table of points has. */
     public static final String ITEM = "repair exam";
+
+    private static final List<String> HEADER =
+            List.of("student", "name", "item", "points", "reason", "tasks", "code", "changed lines");
+    private static final String REMEDY = "fix that in the upload and mark again, or mark by hand";
 
     /**
      * Marks a download, several students at a time. Code that an earlier run has marked is not tested again.
      *
+     * @param wasSubmitted whether the sources with a digest were submitted to a lab
      * @param progress is told whose turn it is, and how many students came before
      */
     public static ExamMarking of(
-            ExamLab lab, ExamFolder folder, UploadFinder download, ClassList people, ObjIntConsumer<Student> progress)
+            ExamLab lab,
+            ExamFolder folder,
+            UploadFinder download,
+            ClassList people,
+            Predicate<String> wasSubmitted,
+            ObjIntConsumer<Student> progress)
             throws IOException, UnusableDataException {
         List<Paper> papers = folder.papers();
         ReturnedWork work = ReturnedWork.of(download, papers, people);
         Intake intake = LabIntake.of(lab.lab());
-        Map<Paper, RepairResult> marked = new ConcurrentHashMap<>();
+        Map<Paper, RepairResult.Marked> marked = new ConcurrentHashMap<>();
         AtomicInteger begun = new AtomicInteger();
         List<String> problems = new ArrayList<>(work.problems());
         Parallel.map(List.copyOf(work.latest().keySet()), Jobs.forLabs(List.of(lab.lab())), paper -> {
@@ -64,14 +78,11 @@ public record ExamMarking(Map<Paper, RepairResult> results, List<String> problem
                     }
                     Upload upload = work.latest().get(paper);
                     try {
-                        marked.put(
-                                paper,
-                                mark(
-                                        lab,
-                                        folder,
-                                        paper,
-                                        intake.receive(upload.path()),
-                                        ReturnedWork.otherWork(download, upload)));
+                        Intake.Received received = intake.receive(upload.path());
+                        RepairResult.Marked result =
+                                mark(lab, folder, paper, received, ReturnedWork.otherWork(download, upload));
+                        requireExamWork(paper, received.sources().orElseThrow(), result, wasSubmitted);
+                        marked.put(paper, result);
                         return Optional.<String>empty();
                     } catch (Rejected | UnusableDataException | UserFacingException unmarked) {
                         return Optional.of("%s was not marked: %s"
@@ -81,22 +92,32 @@ public record ExamMarking(Map<Paper, RepairResult> results, List<String> problem
                     }
                 })
                 .forEach(problem -> problem.ifPresent(problems::add));
-        Map<Paper, RepairResult> results = new LinkedHashMap<>();
+        Map<Paper, RepairResult.Marked> results = new LinkedHashMap<>();
         papers.stream().filter(marked::containsKey).forEach(paper -> results.put(paper, marked.get(paper)));
-        return new ExamMarking(results, problems, work.absent());
+        List<Paper> returned = papers.stream()
+                .filter(paper -> !work.absent().contains(paper.student()))
+                .toList();
+        return new ExamMarking(results, returned, problems, work.absent());
     }
 
-    private static RepairResult mark(
+    private static RepairResult.Marked mark(
             ExamLab lab, ExamFolder folder, Paper paper, Intake.Received upload, List<String> otherWork)
             throws IOException, UnusableDataException {
         IntakeReport report = upload.report();
         SubmittedSources code = upload.sources()
                 .orElseThrow(() -> new UnusableDataException(
-                        "the upload has no sources that could be read. " + String.join(" ", report.doubts())))
+                        "the upload has no sources that could be read (%s); it should have only their folder `tasks`"
+                                .formatted(report.doubts().stream()
+                                        .map(doubt -> doubt.replaceFirst("; submit .*", ""))
+                                        .collect(Collectors.joining("; ")))))
                 .program();
         if (code.files().stream().anyMatch(paper::isForeign)) {
             throw new UnusableDataException(
                     "the code is from another student's tasks, or from another exam; check the upload, and --key");
+        }
+        if (report.isStarter() || code.files().stream().noneMatch(paper::hasTypeOf)) {
+            throw new UnusableDataException(
+                    "the upload has none of the code that the student was given; ask for their folder `tasks`");
         }
         String digest =
                 Sha256.hex(String.join("\n", lab.identity(), paper.code().toString(), code.digest())
@@ -108,37 +129,77 @@ public record ExamMarking(Map<Paper, RepairResult> results, List<String> problem
         }
         List<String> doubts = Stream.concat(
                         Stream.concat(otherWork.stream(), report.doubts().stream()),
-                        report.copies().stream().map(copy -> copy.place() + " is another version of the code"))
+                        report.copies().stream()
+                                .map(copy -> copy.place() + " is a second version of the code, and only one may stay"))
                 .toList();
-        if (result.count(RepairResult.Status.REPAIRED) < result.tasks().size() && !doubts.isEmpty()) {
+        return switch (result) {
+            case RepairResult.Undecided(String question) ->
+                throw unmarked(Stream.concat(Stream.of(question), doubts.stream()));
+            case RepairResult.Marked marked -> {
+                if (marked.count(RepairResult.Status.REPAIRED) < marked.tasks().size() && !doubts.isEmpty()) {
+                    throw unmarked(doubts.stream());
+                }
+                yield marked;
+            }
+        };
+    }
+
+    /** The folder of the lab itself never had the bugs, so it would pass for three repairs. */
+    private static void requireExamWork(
+            Paper paper, SubmittedSources sources, RepairResult.Marked result, Predicate<String> wasSubmitted)
+            throws UnusableDataException {
+        boolean hasNoBug =
+                result.count(RepairResult.Status.REPAIRED) == result.tasks().size();
+        if (sources.files().stream().noneMatch(paper::isIssued) && (hasNoBug || wasSubmitted.test(sources.digest()))) {
             throw new UnusableDataException(
-                    "%s; fix that in the upload, or mark by hand".formatted(String.join("; ", doubts)));
+                    ("the upload may be the lab's folder, because no source has the line `%s`; ask for their folder"
+                                    + " `tasks`, or add that line if this is their exam work")
+                            .formatted(paper.stamp()));
         }
-        return result;
+    }
+
+    private static UnusableDataException unmarked(Stream<String> reasons) {
+        return new UnusableDataException(reasons.collect(Collectors.joining("; ", "", "; " + REMEDY)));
+    }
+
+    /**
+     * Whether every student of an earlier {@link #csv} has an upload in this download. One whose upload is not marked
+     * now loses the earlier row, because its points were not earned with this upload under these rules.
+     */
+    public boolean covers(String earlier, ClassList people) {
+        List<List<String>> rows = new ArrayList<>(List.of(HEADER));
+        returned.forEach(paper -> rows.add(rowStart(paper, people)));
+        return rowStarts(CsvText.forSpreadsheet(rows)).containsAll(rowStarts(earlier));
+    }
+
+    private static List<String> rowStart(Paper paper, ClassList people) {
+        Student student = people.owner(paper.account()).map(Person::student).orElse(paper.student());
+        return List.of(student.id(), student.name(), ITEM);
+    }
+
+    private static Set<String> rowStarts(String csv) {
+        return csv.lines()
+                .filter(row -> row.contains(ITEM))
+                .map(row -> row.substring(0, row.lastIndexOf(ITEM)))
+                .collect(Collectors.toSet());
     }
 
     /** The table of points, as a rubric. Each task is worth a third of {@code maxPoints}. */
     public String csv(BigDecimal maxPoints, ClassList people) {
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("student", "name", "item", "points", "reason", "tasks", "code", "changed lines"));
+        List<List<String>> rows = new ArrayList<>(List.of(HEADER));
         results.forEach((paper, result) -> {
-            Student student = people.owner(paper.account()).map(Person::student).orElse(paper.student());
             int repaired = result.count(RepairResult.Status.REPAIRED);
             BigDecimal points = maxPoints
                     .multiply(BigDecimal.valueOf(repaired))
                     .divide(BigDecimal.valueOf(result.tasks().size()), 2, RoundingMode.HALF_UP);
-            rows.add(List.of(
-                    student.id(),
-                    student.name(),
-                    ITEM,
+            List<String> row = new ArrayList<>(rowStart(paper, people));
+            row.addAll(List.of(
                     points.stripTrailingZeros().toPlainString(),
-                    result.error().isEmpty()
-                            ? "%d of %d tasks repaired"
-                                    .formatted(repaired, result.tasks().size())
-                            : "the returned code could not run",
+                    "%d of %d tasks repaired".formatted(repaired, result.tasks().size()),
                     result.tasks().stream().map(RepairResult.Status::words).collect(Collectors.joining(" / ")),
                     paper.isFallback() ? "staff" : "own",
                     Integer.toString(result.changedLines())));
+            rows.add(row);
         });
         return CsvText.forSpreadsheet(rows);
     }

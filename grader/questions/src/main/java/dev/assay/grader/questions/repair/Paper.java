@@ -32,8 +32,21 @@ public record Paper(String name, Student student, String account, String attempt
         return file.text().lines().map(String::strip).anyMatch(line -> line.startsWith(STAMP) && !line.equals(stamp()));
     }
 
+    /** Whether a source has the line that shows it to come from this student's tasks. */
+    boolean isIssued(SourceFile file) {
+        return file.text().lines().map(String::strip).anyMatch(stamp()::equals);
+    }
+
+    /** Whether a source declares one of the classes that the student was given. */
+    boolean hasTypeOf(SourceFile file) {
+        List<String> types = CleanSources.outline(file).qualifiedTypes();
+        return code.original.stream()
+                .flatMap(given -> CleanSources.outline(given).qualifiedTypes().stream())
+                .anyMatch(types::contains);
+    }
+
     /** Depends only on what the student gets, so it cannot be used to test a guess of the removed code. */
-    private String stamp() {
+    String stamp() {
         String shown = name + code.planted().stream().map(SourceFile::digest).toList();
         return STAMP + Sha256.hex(shown.getBytes(StandardCharsets.UTF_8)).substring(0, 12);
     }
@@ -61,8 +74,8 @@ public record Paper(String name, Student student, String account, String attempt
 
                 %sA repair counts if it also passes the other tests that the removal broke, including hidden
                 ones, and breaks nothing else. Tests that the code failed before the removals do not count.
-                Undo a failed try before you finish: if it breaks more tests, it can cost you the other tasks.
-                Code that does not compile earns nothing.
+                Each task is marked on its own, so a wrong try in one method does not cost you a repair in another.
+                Make sure that your code compiles when you finish. Otherwise staff have to mark it by hand.
 
                 Hand in this folder, without the exam project.
                 """.formatted(

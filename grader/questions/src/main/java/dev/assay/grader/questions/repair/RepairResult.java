@@ -5,16 +5,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * The marks for one student's returned code.
- *
- * @param tasks in the order of the paper
- * @param changedLines how many lines differ from the planted code, apart from comments and indentation
- * @param error why the code could not run; empty if it could
- */
-public record RepairResult(List<Status> tasks, int changedLines, String error) {
-    /** What became of a task. Only a repaired one earns points. */
-    public enum Status {
+/** The result of testing one student's returned code. */
+public sealed interface RepairResult {
+    /** What became of a task, from best to worst. Only a repaired one earns points. */
+    enum Status {
         REPAIRED,
         PUBLIC_TESTS_ONLY,
         /** The task's own test passes, but not all other public tests that are required. */
@@ -27,20 +21,38 @@ public record RepairResult(List<Status> tasks, int changedLines, String error) {
         }
     }
 
-    /** Copies the list. */
-    public RepairResult {
-        tasks = List.copyOf(tasks);
+    /**
+     * The student's marks.
+     *
+     * @param tasks in the order of the paper
+     * @param changedLines how many lines differ from the planted code, apart from comments and indentation
+     */
+    record Marked(List<Status> tasks, int changedLines) implements RepairResult {
+        /** Copies the list. */
+        public Marked {
+            tasks = List.copyOf(tasks);
+        }
+
+        /** How many tasks have this status. */
+        public int count(Status status) {
+            return Collections.frequency(tasks, status);
+        }
     }
 
+    /**
+     * The tests cannot decide the marks, so staff must.
+     *
+     * @param question what keeps them from it, on one line
+     */
+    record Undecided(String question) implements RepairResult {}
+
+    /** Reads either kind from an exam's folder. */
     static RepairResult of(JsonValue json) {
-        return new RepairResult(
+        if (json.get("question").ifPresent().isPresent()) {
+            return new Undecided(json.get("question").string());
+        }
+        return new Marked(
                 json.get("tasks").list(task -> task.oneOf(Status.values(), Status::name)),
-                json.get("changedLines").intValue(0, Integer.MAX_VALUE),
-                json.get("error").string());
-    }
-
-    /** How many tasks have this status. */
-    public int count(Status status) {
-        return Collections.frequency(tasks, status);
+                json.get("changedLines").intValue(0, Integer.MAX_VALUE));
     }
 }

@@ -100,7 +100,7 @@ record ReturnedWork(Map<Paper, Upload> latest, List<String> problems, List<Stude
                 .flatMap(finding -> switch (finding.kind()) {
                     case BRANCH, UPSTREAM -> Stream.of("the branch %s has other code".formatted(finding.name()));
                     case UNCOMMITTED, COMMITTED -> Stream.of("the repository has uncommitted edits");
-                    case UNREADABLE -> Stream.of("a part of the repository cannot be read");
+                    case UNREADABLE, LOST -> Stream.of("a part of the repository cannot be read");
                     case TOO_MANY_ATTEMPTS, SHALLOW, TOO_MANY_COMMITS -> Stream.empty();
                 })
                 .distinct()

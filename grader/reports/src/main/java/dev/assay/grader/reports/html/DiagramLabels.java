@@ -159,6 +159,9 @@ final class DiagramLabels {
             boxes.add(new Box(x, row.y() - 2, room, tall));
             boxes.add(new Box(x, row.y() - tall + 2, room, tall));
             boxes.add(new Box(x, row.y() - tall - MARK / 2, room, tall));
+            if (row.y() - tall - DiagramLayout.LEAST_FALL >= row.top()) {
+                boxes.add(new Box(x, row.y() - tall - DiagramLayout.LEAST_FALL, room, tall));
+            }
         }
         return boxes;
     }

@@ -27,6 +27,9 @@ final class DiagramLayout {
     /** Where the names of the lanes end. */
     static final int HEAD = 34;
 
+    /** How far an arrow falls at least. */
+    static final int LEAST_FALL = 19;
+
     private static final int LEAST_COLUMN = 84;
     private static final int LEAST_ROW = 38;
     private static final int LOOSE_STEP = 14;
@@ -88,9 +91,14 @@ final class DiagramLayout {
         List<Lane> used = words.lanesInUse();
         int name = used.isEmpty() ? 0 : halfOfName(used.getFirst());
         this.firstLane = times + Math.max((hasFaults ? 5 : 2) * MARK, name + MARK / 2);
-        this.width = columns();
+        int columns = columns();
         this.height = rows(minHeight);
         arrows();
+        // The label of an arrow that ends in the open needs room beyond its tip, or it would hide the arrow.
+        this.width = arrows.stream()
+                .filter(arrow -> arrow.fate() != Fate.ARRIVED && arrow.line().x2() > arrow.line().x1())
+                .mapToInt(arrow -> arrow.line().x2() + MARK + 2 + DiagramLabels.widthOf(arrow.words()))
+                .reduce(columns, Math::max);
     }
 
     int width() {
@@ -154,6 +162,7 @@ final class DiagramLayout {
         for (Event event : run.events()) {
             // So that a label has room above its event, where no message leaves from.
             int half = Math.max(LEAST_ROW / 2, labels.at(event).size() * DiagramLabels.TEXT + 6);
+            half += !labels.at(event).isEmpty() && hasUndrawnSenderToTheRight(event) ? LEAST_FALL : 0;
             int below = Math.max(LEAST_ROW / 2, MARK + (looseOf(event) + 1) * LOOSE_STEP);
             below = Math.max(below, minHeight.applyAsInt(event) - half);
             boolean isKnown = event.lane().isPresent() && lanes.containsKey(event.lane().getAsInt());
@@ -164,6 +173,14 @@ final class DiagramLayout {
             y += half + below;
         }
         return y + FOOT;
+    }
+
+    /** Such a message arrives almost level, across the place of the event's label, which then has to go above it. */
+    private boolean hasUndrawnSenderToTheRight(Event event) {
+        Message message = words.handledBy(event);
+        return message != null
+                && (message.sentBy().isEmpty() || !rows.containsKey(message.sentBy().getAsInt()))
+                && lanes.getOrDefault(message.from(), 0) > lanes.getOrDefault(event.lane().orElse(-1), Integer.MAX_VALUE);
     }
 
     /** How many messages from this event will be seen to come to nothing. */
@@ -183,7 +200,8 @@ final class DiagramLayout {
             if (message != null && lanes.containsKey(message.from())) {
                 boolean isCopy = words.isCopy(row.event());
                 handled.add(message.id());
-                int from = Math.min(start(message), row.y() - LEAST_ROW / 2);
+                boolean startsInRow = hasUndrawnSenderToTheRight(row.event()) && start(message) >= row.top();
+                int from = Math.min(startsInRow ? row.y() : start(message), row.y() - LEAST_FALL);
                 String suffix = isCopy ? " (duplicate)" : message.isDoubled() ? " (duplicated)" : "";
                 Line line = new Line(lanes.get(message.from()), from, row.x(), row.y());
                 arrows.add(new Arrow(line, Fate.ARRIVED, isCopy, DiagramLabels.cut(message.type()) + suffix));

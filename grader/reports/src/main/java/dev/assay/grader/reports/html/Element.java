@@ -97,6 +97,12 @@ public final class Element {
         return this;
     }
 
+    /** Adds a text of several lines that course staff may have written, at its full length. */
+    public Element remark(String content) {
+        children.add(PrintableText.prose(content));
+        return this;
+    }
+
     /** Like {@link #lines}, for Assay's own sentences, in which backticks mark code. Never pass it a user's text. */
     Element prose(String content) {
         String legible = PrintableText.lines(content, MOST_CHARS);

@@ -1,16 +1,16 @@
 package dev.assay.grader.reports.html;
 
-import dev.assay.grader.core.score.Points;
 import dev.assay.grader.core.score.Scorecard;
 import dev.assay.grader.input.intake.SourceFile;
 import dev.assay.grader.input.trace.TraceFile;
 import dev.assay.grader.reports.Advice;
-import dev.assay.grader.reports.FinalGrade;
+import dev.assay.grader.reports.GradeSummary;
 import dev.assay.grader.reports.PlotTable;
 import dev.assay.grader.reports.TerminalCard;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A scorecard as a page for people, in one file: light and dark, for a phone, a laptop and paper. The same scorecard
@@ -30,22 +30,15 @@ public final class HtmlReport {
      * @param traces recordings of failures, by the ids of their tests; one is shown if its test's score names its file
      */
     public static byte[] bytes(Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces) {
-        return bytes(card, sources, traces, List.of(), Optional.empty());
+        return bytes(card, sources, traces, GradeSummary.NONE);
     }
 
-    /**
-     * The same with something to say about the points, below the score.
-     *
-     * @param remarks a sentence or more each, on a line of its own: lateness, a teacher's correction
-     * @param grade shown as the page's large number instead of the score
-     */
+    /** The same with what a course says about the points. */
     public static byte[] bytes(
-            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, List<String> remarks,
-            Optional<FinalGrade> grade) {
+            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, GradeSummary grade) {
         return PAGE.bytes(
-                "%s: %s".formatted(grade.map(one -> Points.words(one.points()) + " / " + Points.words(one.max()))
-                        .orElse(ReportHeader.scoreInWords(card)), card.lab().title()),
-                page(card, sources, traces, remarks, grade));
+                "%s: %s".formatted(new ReportHeader(card, grade).headlineInWords(), card.lab().title()),
+                page(card, sources, traces, grade));
     }
 
     /**
@@ -57,7 +50,7 @@ public final class HtmlReport {
     public static byte[] ofCheck(
             Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, TerminalCard.Style origin,
             List<PlotTable> plots) {
-        Tests tests = new Tests(card, new Excerpt(sources), new FailureSections(traces, Optional.of(origin), new Excerpt(sources), card)::of);
+        Tests tests = new Tests(card, Set.of(), new Excerpt(sources), new FailureSections(traces, Optional.of(origin), new Excerpt(sources), card)::of);
         Element main = Element.of("main");
         tests.toMend().ifPresent(main::add);
         StepsSection.of(card).ifPresent(main::add);
@@ -70,21 +63,20 @@ public final class HtmlReport {
         findings.refusals().ifPresent(main::add);
         findings.unreached(true).ifPresent(main::add);
         return PAGE.bytes(
-                "Check: " + card.lab().title(), Element.of("div", "page").add(new ReportHeader(card).ofCheck(), main));
+                "Check: " + card.lab().title(), Element.of("div", "page").add(new ReportHeader(card, GradeSummary.NONE).ofCheck(), main));
     }
 
     private static Element page(
-            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, List<String> remarks,
-            Optional<FinalGrade> grade) {
+            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, GradeSummary grade) {
         Excerpt excerpt = new Excerpt(sources);
-        ReportHeader masthead = new ReportHeader(card);
+        ReportHeader masthead = new ReportHeader(card, grade);
         FindingsSection findings = new FindingsSection(card, excerpt);
         Element main = Element.of("main");
         if (card.status() == Scorecard.Status.UNGRADABLE) {
             findings.diagnostics().ifPresent(main::add);
             findings.refusals().ifPresent(main::add);
         } else {
-            Tests tests = new Tests(card, excerpt, new FailureSections(traces, Optional.empty(), excerpt, card)::of);
+            Tests tests = new Tests(card, grade.corrected(), excerpt, new FailureSections(traces, Optional.empty(), excerpt, card)::of);
             tests.toMend().ifPresent(main::add);
             main.add(masthead.parts());
             // Steps that are all named after parts would only repeat the table of parts.
@@ -102,7 +94,7 @@ public final class HtmlReport {
             main.add(tests.all());
             tests.passedCounts().ifPresent(main::add);
         }
-        return Element.of("div", "page").add(masthead.title(remarks, grade), main, colophon(card));
+        return Element.of("div", "page").add(masthead.title(), main, colophon(card));
     }
 
     /** What the grade depends on: with the same four, anybody gets the same page. */

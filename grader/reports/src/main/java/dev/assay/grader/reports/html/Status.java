@@ -1,6 +1,7 @@
 package dev.assay.grader.reports.html;
 
 import dev.assay.grader.core.score.Scorecard.TestScore;
+import java.util.Set;
 
 /**
  * How the end of a test is shown: by a sign, a word and a colour, so that none of them is needed to understand it.
@@ -11,6 +12,16 @@ import dev.assay.grader.core.score.Scorecard.TestScore;
  */
 record Status(String sign, String word, String style) {
     static final Status STOPPED = new Status("○", "stopped early", "skipped");
+    /** The status of a test in a report in which staff have set the points of the tests with these ids. */
+    static Status of(TestScore test, Set<String> corrected) {
+        if (!corrected.contains(test.id())) {
+            return of(test);
+        }
+        return test.score() == test.max()
+                ? new Status("✓", "corrected", "passed")
+                : new Status("✗", "corrected", "failed");
+    }
+
     static Status of(TestScore test) {
         if (test.notStarted()) {
             return new Status("○", "not started", "skipped");

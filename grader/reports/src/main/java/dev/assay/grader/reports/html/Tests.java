@@ -26,6 +26,7 @@ final class Tests {
     private static final int MAX_OUTPUT_CHARS = 32_000;
 
     private final Scorecard card;
+    private final Set<String> corrected;
     private final Excerpt excerpt;
     private final Function<TestScore, Optional<Element>> story;
     private final Map<String, TestScore> byId;
@@ -33,11 +34,13 @@ final class Tests {
 
     /**
      * @param card the scorecard
+     * @param corrected the ids of the tests whose points staff have set
      * @param excerpt shows the student's sources
      * @param story tells how a failure came about, where that is known
      */
-    Tests(Scorecard card, Excerpt excerpt, Function<TestScore, Optional<Element>> story) {
+    Tests(Scorecard card, Set<String> corrected, Excerpt excerpt, Function<TestScore, Optional<Element>> story) {
         this.card = card;
+        this.corrected = corrected;
         this.excerpt = excerpt;
         this.story = story;
         this.byId = card.tests().stream().collect(Collectors.toMap(TestScore::id, test -> test));
@@ -57,7 +60,7 @@ final class Tests {
 
     private Element failure(List<TestScore> sameCause) {
         TestScore test = sameCause.getFirst();
-        Status status = Status.of(test);
+        Status status = Status.of(test, corrected);
         Element body = Element.of("dl", "facts");
         test.message().map(Finished::withoutCalls).ifPresentOrElse(
                 message -> fact(body, "Why", test.isGoal()
@@ -97,7 +100,7 @@ final class Tests {
             if (test.isShownPass()) {
                 Element body = Element.of("dl", "facts");
                 output(body, test);
-                cards.add(article(test, Status.of(test), body));
+                cards.add(article(test, Status.of(test, corrected), body));
             }
         }
         return section("passed_tests", "Passed tests", cards);
@@ -107,7 +110,7 @@ final class Tests {
     Optional<Element> passedCounts() {
         return section("passed_counts", "Passed efficiency tests", card.tests().stream()
                 .filter(test -> test.status() == TestStatus.PASSED && test.measurement().isPresent())
-                .map(test -> article(test, Status.of(test), new GrowthPlot(test.measurement().orElseThrow()).figure()))
+                .map(test -> article(test, Status.of(test, corrected), new GrowthPlot(test.measurement().orElseThrow()).figure()))
                 .toList());
     }
 
@@ -133,7 +136,7 @@ final class Tests {
     }
 
     /** The later tests with the first one's failure, and the messages that it does not have. */
-    private static Element others(List<TestScore> sameCause) {
+    private Element others(List<TestScore> sameCause) {
         Set<String> shownMessages = new HashSet<>(sameCause.getFirst().message().map(Finished::withoutCalls).stream().toList());
         Element list = Element.of("ul", "others");
         for (TestScore test : sameCause.subList(1, sameCause.size())) {
@@ -142,7 +145,8 @@ final class Tests {
                     .text("span", "id", test.id())
                     .text(" " + test.title());
             if (test.max() > 0) {
-                item.text(" ").text("span", "points quiet", "%s / %s".formatted(Points.words(test.score()), Points.words(test.max())));
+                item.text(" ").text("span", "points quiet", "%s / %s%s".formatted(
+                        Points.words(test.score()), Points.words(test.max()), corrected.contains(test.id()) ? ", corrected" : ""));
             }
             test.message().map(Finished::withoutCalls).filter(shownMessages::add)
                     .ifPresent(message -> item.add(Element.of("p", "quiet").add(Element.of("bdi", "said").lines(message))));
@@ -202,7 +206,7 @@ final class Tests {
         }
         why.text(unmet.size() == 1 ? ", which did not pass" : ", which did not pass");
         return Element.of("li")
-                .add(Status.of(test).signOnly())
+                .add(Status.of(test, corrected).signOnly())
                 .text("span", "id", test.id())
                 .text(" " + test.title())
                 .add(test.isNotCounted() ? Element.of("span", "why").text(" " + test.message().orElseThrow()) : why);
@@ -259,7 +263,7 @@ final class Tests {
                 .add(cell)
                 .add(Element.of("td").add(isGoalAhead
                         ? Element.of("span", "status skipped").text("not reached")
-                        : (StressSummary.isStoppedEarly(card, test) ? Status.STOPPED : Status.of(test)).signAndWord()))
+                        : (StressSummary.isStoppedEarly(card, test) ? Status.STOPPED : Status.of(test, corrected)).signAndWord()))
                 .add(Element.of("td", "points").text(test.max() == 0
                         ? "–"
                         : "%s / %s".formatted(Points.words(test.score()), Points.words(test.max()))));

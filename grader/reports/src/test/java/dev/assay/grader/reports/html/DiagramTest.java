@@ -54,6 +54,21 @@ class DiagramTest {
         }
     }
 
+    @Test
+    @DisplayName("keeps labels off the arrows of a request and its reply that a test exchanges with a node")
+    void requestAndReplyInOneRow() throws Exception {
+        try (InputStream in = TraceFile.class.getResourceAsStream("vote-lost-in-crash-P6.json")) {
+            DiagramLayout layout = layout(TraceJson.read(in.readAllBytes()).run());
+            assertReadable(layout);
+            for (Label label : layout.texts()) {
+                for (Arrow arrow : layout.messages()) {
+                    boolean isOnItsOwnArrow = arrow.fate() == Fate.ARRIVED && label.lines().contains(arrow.words());
+                    assertTrue(isOnItsOwnArrow || !label.box().isCrossedBy(arrow.line()), label + " and " + arrow);
+                }
+            }
+        }
+    }
+
     private static void assertReadable(DiagramLayout layout) {
         List<Box> boxes = new ArrayList<>(layout.texts().stream().map(Label::box).toList());
         layout.events().forEach(row -> boxes.add(new Box(

@@ -79,8 +79,12 @@ final class ChildFactory implements ChildProcess.Source {
             return startMetered(lab, isPlain, List.of());
         }
         CacheUse cache = cacheUse(lab, isPlain);
-        Optional<Path> libraries = Optional.of(lab.librariesJar().toAbsolutePath()).filter(Files::exists);
-        return JvmChildProcess.startWriting(sandbox, confinement(), standard(lab), cache, libraries);
+        return JvmChildProcess.startWriting(sandbox, confinement(), standard(lab), cache, separateLibraries(lab));
+    }
+
+    /** The jar that the standard runtime loads apart from its class path. */
+    private static Optional<Path> separateLibraries(Lab lab) {
+        return Optional.of(lab.librariesJar().toAbsolutePath()).filter(Files::exists);
     }
 
     @Override
@@ -90,19 +94,22 @@ final class ChildFactory implements ChildProcess.Source {
 
     @Override
     public Optional<Launch> launch(Lab lab) throws IOException {
-        if (lab.manifest().has(Capability.PRIVATE_FOLDER)) {
+        boolean isStandard = lab.manifest().has(Capability.PRIVATE_FOLDER);
+        if (isStandard && reliesOnPermissions()) {
             return Optional.empty();
         }
         Optional<Path> cache = cacheUse(lab).file().filter(Files::isReadable);
-        JvmStart start = metered(lab, library(hasThreads(lab), false), List.of());
-        List<Path> readable = Stream.concat(start.classPath().stream(), cache.stream()).toList();
+        JvmStart start = isStandard ? standard(lab) : metered(lab, library(hasThreads(lab), false), List.of());
+        List<Path> readable = new ArrayList<>(start.classPath());
+        cache.ifPresent(readable::add);
+        separateLibraries(lab).filter(_ -> isStandard).ifPresent(readable::add);
         return Optional.of(Launch.of(start.command(List.of()), readable, sandboxStatus().layersOn()));
     }
 
     @Override
-    public ChildProcess.Source sharing(TestProcessPool pool) {
+    public ChildProcess.Source sharingProbes(TestProcessPool pool) {
         sandbox.shareProbes(pool);
-        return ChildProcess.Source.super.sharing(pool);
+        return this;
     }
 
     private ChildProcess startMetered(Lab lab, boolean isPlain, List<String> more) throws IOException {
@@ -138,19 +145,20 @@ final class ChildFactory implements ChildProcess.Source {
         return new JvmStart(flags, usual.classPath(), MAIN);
     }
 
+    /** Has the class path and the module options of a JUnit lab's test process, so that it can use its start-up cache. */
     @Override
     public ChildProcess startPlainRun(boolean usesMockito, int heapMegabytes) throws IOException {
-        List<String> flags = standardFlags(JvmChildProcess.FLAGS, usesMockito ? installation.testLibraries() : List.of(), heapMegabytes);
-        flags.add("--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED");
+        CacheUse cache = cacheUse(false, existing -> junitCache(false, existing));
+        JvmStart usual = junitStart(false, library(false, false));
+        List<String> flags = standardFlags(usual.flags(), usesMockito ? installation.testLibraries() : List.of(), heapMegabytes);
         // Most projects finish within seconds. A test that computes for longer still reaches the optimizing compiler.
         flags.addAll(JvmStart.LONG_RUN);
         flags.addAll(JvmStart.LATE_JIT);
         Path agent = installation.childJars().stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("assay-exam")).findFirst().orElseThrow();
         flags.add("-javaagent:" + agent.toAbsolutePath());
-        List<Path> classPath = Stream.concat(installation.childJars().stream(), installation.testLibraries().stream()).toList();
         return JvmChildProcess.startWriting(sandbox, Optional.of(confinement().orElseThrow()),
-                new JvmStart(flags, classPath, PLAIN_MAIN), CacheUse.none("different class path"), Optional.empty());
+                new JvmStart(flags, usual.classPath(), PLAIN_MAIN), cache, Optional.empty());
     }
 
     private static List<String> standardFlags(List<String> usual, List<Path> testLibraries, int heapMegabytes) {
@@ -230,32 +238,45 @@ final class ChildFactory implements ChildProcess.Source {
 
     @Override
     public CacheUse cacheUse(Lab lab) {
+        return cacheUse(hasThreads(lab), existing -> lab.manifest().has(Capability.LINKED_TESTS)
+                ? junitCache(hasThreads(lab), existing)
+                : labCache(lab, existing));
+    }
+
+    private interface CacheLookup {
+        /** @param existing the caches that a training run may use */
+        CacheUse with(AotCaches existing) throws IOException;
+    }
+
+    private CacheUse cacheUse(boolean hasThreads, CacheLookup lookup) {
         if (!moreFlags().isEmpty()) {
             return CacheUse.none("-D%s is set".formatted(FLAGS_PROPERTY));
         }
         try {
-            if (library(hasThreads(lab), caches.buildsMissing() && !isCacheUnwritable).isEmpty()) {
-                return caches.postponed();
-            }
-            AotCaches existing = AotCaches.postponedIn(installation.cache(), announce);
-            if (lab.manifest().has(Capability.LINKED_TESTS)) {
-                // All JUnit labs share a cache. Student projects share a folder of caches, but not their libraries.
-                boolean hasThreads = lab.manifest().has(Capability.SIMULATED_THREADS);
-                String name = "%s-%08x".formatted(hasThreads ? "threads" : "junit", installation.home().toString().hashCode());
-                return caches.use(name, start(lab), new JUnitTraining(installation, hasThreads, existing));
-            }
-            // CI builds a pack in every run, and may upload the caches, which must then hold no hidden tests.
-            if (sharesCache || (System.getenv("CI") != null && installation.packOf(lab.manifest().id()).isPresent())) {
-                // A JVM accepts a cache that was made for the beginning of its class path.
-                JvmStart whole = start(lab);
-                List<Path> shared = whole.classPath().subList(0, installation.childJars().size() + 1);
-                return caches.use("child", new JvmStart(whole.flags(), shared, MAIN), new WarmUpTraining());
-            }
-            return caches.use("child-" + lab.manifest().id(), start(lab), new ChildTraining(installation, lab, existing));
+            return library(hasThreads, caches.buildsMissing() && !isCacheUnwritable).isEmpty()
+                    ? caches.postponed()
+                    : lookup.with(AotCaches.postponedIn(installation.cache(), announce));
         } catch (IOException e) {
             isCacheUnwritable = true;
             return CacheUse.none(e.toString());
         }
+    }
+
+    /** All JUnit labs share a cache. Student projects share a folder of caches, but not their libraries. */
+    private CacheUse junitCache(boolean hasThreads, AotCaches existing) throws IOException {
+        String name = "%s-%08x".formatted(hasThreads ? "threads" : "junit", installation.home().toString().hashCode());
+        return caches.use(name, junitStart(hasThreads, library(hasThreads, false)), new JUnitTraining(installation, hasThreads, existing));
+    }
+
+    private CacheUse labCache(Lab lab, AotCaches existing) throws IOException {
+        // CI builds a pack in every run, and may upload the caches, which must then hold no hidden tests.
+        if (sharesCache || (System.getenv("CI") != null && installation.packOf(lab.manifest().id()).isPresent())) {
+            // A JVM accepts a cache that was made for the beginning of its class path.
+            JvmStart whole = start(lab);
+            List<Path> shared = whole.classPath().subList(0, installation.childJars().size() + 1);
+            return caches.use("child", new JvmStart(whole.flags(), shared, MAIN), new WarmUpTraining());
+        }
+        return caches.use("child-" + lab.manifest().id(), start(lab), new ChildTraining(installation, lab, existing));
     }
 
     /** A child that plays. The hidden tests are neither on its class path nor among the files that it may read. */
@@ -271,25 +292,34 @@ final class ChildFactory implements ChildProcess.Source {
     }
 
     private JvmStart start(Lab lab, Optional<Library> copies) {
+        if (lab.manifest().has(Capability.LINKED_TESTS)) {
+            return junitStart(hasThreads(lab), copies);
+        }
+        return start(copies, Stream.of(lab.contractJar(), lab.publicJar(), lab.hiddenJar()).filter(Files::exists).toList(), List.of());
+    }
+
+    /** A JUnit lab's tests come with the order, so the lab's jars need not be readable. */
+    private JvmStart junitStart(boolean hasThreads, Optional<Library> copies) {
+        // JUnit 4 runs a test with a Timeout rule on a thread of its own, which needs a deep stack too.
+        List<String> flags = new ArrayList<>(List.of("-Xss64m", "-Dassay.depth=25000"));
+        // An agent adds this module, and the JVM refuses a start-up cache that was built without it.
+        flags.add("--add-modules=java.instrument");
+        if (!hasThreads) {
+            // Not for tests that run many schedules: they keep the process busy long enough for compiling to pay.
+            flags.addAll(JvmStart.LATE_JIT);
+        }
+        if (!System.lineSeparator().equals("\n")) {
+            flags.add("-Dline.separator=\n");
+        }
+        return start(copies, installation.testLibraries(), flags);
+    }
+
+    private JvmStart start(Optional<Library> copies, List<Path> moreJars, List<String> ownFlags) {
         List<Path> classPath = new ArrayList<>(installation.childJars());
         copies.map(Library::jar).ifPresent(classPath::add);
+        classPath.addAll(moreJars);
         List<String> flags = new ArrayList<>(JvmChildProcess.FLAGS);
-        if (lab.manifest().has(Capability.LINKED_TESTS)) {
-            // Its tests come with the order, so the lab's jars need not be readable.
-            classPath.addAll(installation.testLibraries());
-            // JUnit 4 runs a test with a Timeout rule on a thread of its own, which needs a deep stack too.
-            flags.add("-Xss64m");
-            flags.add("-Dassay.depth=25000");
-            if (!lab.manifest().has(Capability.SIMULATED_THREADS)) {
-                // Not for tests that run many schedules: they keep the process busy long enough for compiling to pay.
-                flags.addAll(JvmStart.LATE_JIT);
-            }
-            if (!System.lineSeparator().equals("\n")) {
-                flags.add("-Dline.separator=\n");
-            }
-        } else {
-            Stream.of(lab.contractJar(), lab.publicJar(), lab.hiddenJar()).filter(Files::exists).forEach(classPath::add);
-        }
+        flags.addAll(ownFlags);
         flags.addAll(copies.map(Library::flags).orElseGet(OnDemandLibrary::flags));
         flags.addAll(tuning);
         flags.addAll(moreFlags());

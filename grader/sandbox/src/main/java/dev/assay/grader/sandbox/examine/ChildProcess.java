@@ -22,6 +22,11 @@ interface ChildProcess extends AutoCloseable {
     /** All is said: nobody waits for more answers. */
     void done();
 
+    /** The same for a child that is unfit for another examination. */
+    default void spent() {
+        done();
+    }
+
     /** Ends the child at once; reads and writes that wait for it fail. May be called from any thread. */
     void kill();
 
@@ -67,7 +72,12 @@ interface ChildProcess extends AutoCloseable {
 
         /** A source that reuses the children of a pool which outlives it. */
         default Source sharing(TestProcessPool pool) {
-            return new ReusedChildren(this, pool, false);
+            return new ReusedChildren(sharingProbes(pool), pool, false);
+        }
+
+        /** A source that takes the sandbox's probe from a pool, but starts its own children. */
+        default Source sharingProbes(TestProcessPool pool) {
+            return this;
         }
 
         /** Whether children for a lab are started with a cache; makes it when there is none, which takes seconds. */

@@ -1,5 +1,6 @@
 package dev.assay.grader.sandbox.examine;
 
+import dev.assay.exam.protocol.AnswerProbe;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.HiddenParts;
 import dev.assay.exam.protocol.Tracing;
@@ -10,6 +11,7 @@ import dev.assay.grader.input.lab.LabManifest;
 import dev.assay.grader.input.lab.ThreadOptions;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -97,6 +99,16 @@ public record ExaminationRequest(
                 tests, submission, reference, rootSeed, seedFactor, traces);
     }
 
+    /** A request that runs only the tests of these ids, whatever they need, each under its probe. */
+    public ExaminationRequest probing(Map<String, AnswerProbe> probes) {
+        SortedMap<String, byte[]> entries = new TreeMap<>(submission);
+        probes.forEach((id, probe) -> probe.addTo(entries, id));
+        return withSubmission(entries).withTests(tests.stream()
+                .filter(test -> probes.containsKey(test.id()))
+                .map(LabManifest.Test::withoutNeeds)
+                .toList());
+    }
+
     /** The same request with other schedules: another root seed, and so many times as many. */
     public ExaminationRequest withSeed(long otherRootSeed, int otherFactor) {
         return new ExaminationRequest(lab, tests, submission, reference, otherRootSeed, otherFactor, traces);
@@ -124,6 +136,9 @@ public record ExaminationRequest(
         SortedMap<String, byte[]> entries = new TreeMap<>(submission);
         if (!hasHidden) {
             HiddenParts.removeFrom(entries);
+        }
+        if (manifest.junit().filter(JUnitSettings::hasSeedPerTest).isPresent()) {
+            entries.put(ExaminationOrder.SEED_PER_TEST, new byte[0]);
         }
         ExaminationOrder order = new ExaminationOrder(
                 ExaminationOrder.Mode.EXAMINE,

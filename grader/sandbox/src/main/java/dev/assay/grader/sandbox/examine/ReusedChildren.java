@@ -1,6 +1,7 @@
 package dev.assay.grader.sandbox.examine;
 
 import dev.assay.grader.bytecode.aot.CacheUse;
+import dev.assay.grader.input.lab.Capability;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.sandbox.isolate.SandboxStatus;
 import java.io.IOException;
@@ -8,17 +9,26 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Takes test processes from a {@link TestProcessPool}, and returns those that have finished their examination.
  *
  * @param ownsPool false if the pool also serves other examiners, so that only its creator may end its processes
+ * @param includesStandard whether it also reuses the processes of the standard runtime. There, the JVM's warm-up counts
+ *     as a test's CPU time, and each JVM has its own order for {@code Set.of}, so only Assay's own tests do that.
  */
-record ReusedChildren(ChildProcess.Source source, TestProcessPool pool, boolean ownsPool) implements ChildProcess.Source {
+record ReusedChildren(ChildProcess.Source source, TestProcessPool pool, boolean ownsPool, boolean includesStandard)
+        implements ChildProcess.Source {
+    ReusedChildren(ChildProcess.Source source, TestProcessPool pool, boolean ownsPool) {
+        this(source, pool, ownsPool, false);
+    }
+
     @Override
     public ChildProcess start(Lab lab, boolean isPlain) throws IOException {
         // The process of a second attempt lacks the start-up cache, so it never enters a shared pool.
-        Optional<Launch> launch = isPlain && !ownsPool ? Optional.empty() : source.launch(lab);
+        boolean isReusable = (ownsPool || !isPlain) && (includesStandard || !lab.manifest().has(Capability.PRIVATE_FOLDER));
+        Optional<Launch> launch = isReusable ? source.launch(lab) : Optional.empty();
         if (launch.isEmpty()) {
             return source.start(lab, isPlain);
         }
@@ -36,9 +46,10 @@ record ReusedChildren(ChildProcess.Source source, TestProcessPool pool, boolean 
         return this;
     }
 
+    /** An examiner that already keeps its processes does not grade, so it may also share those of the standard runtime. */
     @Override
     public ChildProcess.Source sharing(TestProcessPool shared) {
-        return source.sharing(shared);
+        return new ReusedChildren(source.sharingProbes(shared), shared, false, ownsPool || includesStandard);
     }
 
     @Override
@@ -121,6 +132,11 @@ record ReusedChildren(ChildProcess.Source source, TestProcessPool pool, boolean 
         }
 
         @Override
+        public void spent() {
+            child.done();
+        }
+
+        @Override
         public void kill() {
             isKilled = true;
             child.kill();
@@ -129,6 +145,11 @@ record ReusedChildren(ChildProcess.Source source, TestProcessPool pool, boolean 
         @Override
         public String fate() {
             return child.fate();
+        }
+
+        @Override
+        public OptionalInt exitCode() {
+            return child.exitCode();
         }
 
         @Override

@@ -5,6 +5,7 @@ import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Frame;
 import dev.assay.exam.protocol.FrameCodec;
+import dev.assay.exam.protocol.Leftover;
 import dev.assay.exam.protocol.MalformedFrame;
 import dev.assay.exam.protocol.Printed;
 import dev.assay.exam.protocol.Ready;
@@ -99,12 +100,14 @@ final class StandardExamination {
         Optional<String> repeated = running;
         running = Optional.empty();
         int finishedBefore = transcript.outcomes().size();
+        boolean hasLeftover = false;
         try {
             FrameCodec.write(child.orders(), remaining());
             for (Frame frame = FrameCodec.read(child.answers());
                     !(frame instanceof Done);
                     frame = FrameCodec.read(child.answers())) {
                 silence.sign();
+                hasLeftover |= frame instanceof Leftover;
                 if (frame instanceof Started again && repeated.equals(Optional.of(again.testId()))) {
                     running = repeated;
                 } else {
@@ -112,7 +115,12 @@ final class StandardExamination {
                 }
                 transcript.measure(frame, child);
             }
-            child.done();
+            boolean isComplete = transcript.outcomes().size() == request.tests().size();
+            if (isComplete && !hasLeftover && transcript.brokenTests().isEmpty()) {
+                child.done();
+            } else {
+                child.spent();
+            }
             errors = PrintableText.lines(child.errors(), OutputTail.MOST_BYTES);
         } catch (MalformedFrame e) {
             throw e;

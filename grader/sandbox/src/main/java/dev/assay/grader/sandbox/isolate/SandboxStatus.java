@@ -107,4 +107,12 @@ public record SandboxStatus(int level, List<Wall> walls, List<String> breaches) 
         }
         return line.toString();
     }
+
+    /** The {@link #summary} if files or system calls are not confined, or the level is below this one; otherwise empty. */
+    public Optional<String> whyUnconfined(int minLevel) {
+        Set<SandboxLayer> layers = layersOn();
+        boolean confinesFiles = layers.contains(SandboxLayer.FILES) || layers.contains(SandboxLayer.NAMESPACES);
+        boolean isEnough = confinesFiles && layers.contains(SandboxLayer.CALLS) && level >= minLevel;
+        return isEnough ? Optional.empty() : Optional.of(summary());
+    }
 }

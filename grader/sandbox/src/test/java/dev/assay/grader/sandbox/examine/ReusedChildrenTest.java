@@ -2,12 +2,15 @@ package dev.assay.grader.sandbox.examine;
 
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import dev.assay.grader.input.lab.Capability;
+import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.SampleLab;
 import dev.assay.grader.sandbox.isolate.SandboxLayer;
 import java.io.IOException;
@@ -122,6 +125,33 @@ class ReusedChildrenTest {
         }
         verify(first).close();
         verify(second).close();
+    }
+
+    @Test
+    @DisplayName("is not used again when its tests have left it unfit")
+    void spent() throws IOException {
+        try (ChildProcess child = children.start(SampleLab.LAB, false)) {
+            child.spent();
+        }
+        assertReplaced();
+    }
+
+    @Test
+    @DisplayName("of the standard runtime is reused only in a shared pool, and never by an examiner that grades")
+    void standardRuntime() throws IOException {
+        Lab lab = mock(Lab.class, RETURNS_DEEP_STUBS);
+        when(lab.manifest().has(Capability.PRIVATE_FOLDER)).thenReturn(true);
+        when(source.sharingProbes(any())).thenReturn(source);
+        try (TestProcessPool pool = new TestProcessPool(1)) {
+            for (ChildProcess.Source one : List.of(children, new ReusedChildren(source, pool, false), children.sharing(pool))) {
+                for (int run = 0; run < 2; run++) {
+                    try (ChildProcess child = one.start(lab, false)) {
+                        child.done();
+                    }
+                }
+            }
+        }
+        assertStarted(2 + 2 + 1);
     }
 
     private void assertReplaced() throws IOException {

@@ -31,6 +31,9 @@ public final class ChildMain {
     private static final int DONE = 0;
     private static final int FAILED = 1;
 
+    /** Null until the first order in the standard runtime. Only one order is served at a time. */
+    private static volatile StandardTests standard;
+
     private ChildMain() {}
 
     /** Serves orders. Takes no arguments. */
@@ -71,7 +74,8 @@ public final class ChildMain {
             switch (order.mode()) {
                 case EXAMINE, REPLAY -> {
                     if (order.isJUnit() && RunningTest.IS_STANDARD) {
-                        new StandardTests(order, channel).run();
+                        standard = standard == null ? new StandardTests(channel) : standard;
+                        standard.run(order);
                     } else {
                         try (var _ = new CpuBackstop(channel, capture, order.seedFactor())) {
                             new Examination(order, channel, loaders).run();

@@ -89,6 +89,9 @@ public record ExaminationOrder(
     /** In a JUnit lab, an empty entry that asks for the coverage of the passing cases of each test that fails. */
     public static final String MEASURES_COVERAGE = "coverage:";
 
+    /** In a JUnit lab, an empty entry that gives each test its own random numbers. */
+    public static final String SEED_PER_TEST = "seed-per-test:";
+
     /** In a JUnit lab, marks an empty entry with the name of a class that the course supplies. */
     public static final String SUPPLIED_CLASS = "supplied:";
 

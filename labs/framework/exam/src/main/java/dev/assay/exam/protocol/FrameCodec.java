@@ -182,6 +182,7 @@ public final class FrameCodec {
         sink.texts(finished.observations().unsupportedCalls(), Finished.MAX_UNSUPPORTED_CALLS, MOST_NAME_CHARS);
         sink.texts(finished.observations().borrowed().methods(), Finished.MAX_STUBS, MOST_NAME_CHARS)
                 .texts(finished.observations().borrowed().stubs(), Finished.MAX_STUBS, MOST_NAME_CHARS);
+        sink.texts(finished.observations().probed(), AnswerProbe.MAX_EVENTS, MOST_NAME_CHARS);
     }
 
     private static void output(FrameWriter sink, TestOutput output) {
@@ -347,7 +348,8 @@ public final class FrameCodec {
                         source.list(Series.MAX_PER_TEST, () -> SeriesCodec.read(source)),
                         source.texts(Finished.MAX_UNSUPPORTED_CALLS, MOST_NAME_CHARS),
                         new Observations.Borrowed(source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS),
-                                source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS))));
+                                source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS)),
+                        source.texts(AnswerProbe.MAX_EVENTS, MOST_NAME_CHARS)));
     }
 
     private static TestOutput output(FrameReader source) throws MalformedFrame {

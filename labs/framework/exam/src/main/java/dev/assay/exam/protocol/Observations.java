@@ -23,6 +23,7 @@ import java.util.function.Consumer;
  * @param series what a public test has measured for its plots, if the order asks for them
  * @param unsupportedCalls the calls that the test has made although the loopback network cannot imitate them
  * @param borrowed the student's code that ran in place of the reference solution
+ * @param probed what the test's {@link AnswerProbe} has recorded
  */
 public record Observations(
         long elapsedNanos,
@@ -38,7 +39,8 @@ public record Observations(
         Reach reach,
         List<Series> series,
         List<String> unsupportedCalls,
-        Borrowed borrowed) {
+        Borrowed borrowed,
+        List<String> probed) {
     /** Nothing was noticed. */
     public static final Observations NONE = new Observations(
             0,
@@ -54,7 +56,8 @@ public record Observations(
             Reach.NONE,
             List.of(),
             List.of(),
-            new Borrowed(List.of(), List.of()));
+            new Borrowed(List.of(), List.of()),
+            List.of());
 
     /**
      * What an open test ran of the copy of a submission that replaces the reference solution.
@@ -88,6 +91,7 @@ public record Observations(
         stubs = List.copyOf(stubs);
         series = List.copyOf(series);
         unsupportedCalls = List.copyOf(unsupportedCalls);
+        probed = List.copyOf(probed);
         probes = (BitSet) probes.clone();
     }
 
@@ -143,6 +147,10 @@ public record Observations(
         return with(copy -> copy.borrowed = code);
     }
 
+    public Observations probing(List<String> events) {
+        return with(copy -> copy.probed = events);
+    }
+
     public Observations afterUnsupported(List<String> calls) {
         return with(copy -> copy.unsupportedCalls = calls);
     }
@@ -167,6 +175,7 @@ public record Observations(
         private List<Series> series = Observations.this.series;
         private List<String> unsupportedCalls = Observations.this.unsupportedCalls;
         private Borrowed borrowed = Observations.this.borrowed;
+        private List<String> probed = Observations.this.probed;
     }
 
     private Observations with(Consumer<Copy> change) {
@@ -186,6 +195,7 @@ public record Observations(
                 copy.reach,
                 copy.series,
                 copy.unsupportedCalls,
-                copy.borrowed);
+                copy.borrowed,
+                copy.probed);
     }
 }

@@ -93,7 +93,8 @@ class FrameCodecTest {
                             List.of(new Series(
                                     new Series.Chart(Series.Kind.CURVES, "Load", "ms", "ideal", List.of(new Series.Point(0, 1))),
                                     "ring", List.of(new Series.Point(-2.5, 1e12)), "", Optional.of(new Series.Statistic(2.5, "at most")))),
-                            List.of("InetAddress.isReachable"), new Observations.Borrowed(List.of("A.c"), List.of("A#b:3")))),
+                            List.of("InetAddress.isReachable"), new Observations.Borrowed(List.of("A.c"), List.of("A#b:3")),
+                            List.of("sort", "false!"))),
             new Skipped("A2", "A1"),
             new Printed("hello\n", 17),
             new Discovered(

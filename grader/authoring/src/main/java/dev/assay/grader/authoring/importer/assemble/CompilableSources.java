@@ -7,7 +7,6 @@ import dev.assay.grader.bytecode.compile.Compiled;
 import dev.assay.grader.bytecode.compile.Compiler;
 import dev.assay.grader.core.pack.JUnitSources;
 import dev.assay.grader.core.pack.JUnitSources.Source;
-import dev.assay.grader.core.stub.Stripper;
 import dev.assay.grader.input.intake.Diagnostic;
 import dev.assay.grader.input.intake.SourceFile;
 import dev.assay.grader.input.junit.TestLibraries;
@@ -99,12 +98,7 @@ public record CompilableSources(Installation program, Compiler compiler, Notes n
 
     /** The errors of the students' skeleton, each with its file and line. */
     public List<String> skeletonErrors(JUnitSources lab) {
-        List<Source> skeleton = new ArrayList<>(lab.starter());
-        if (skeleton.isEmpty()) {
-            lab.reference()
-                    .forEach(source -> Stripper.strip(source.place(), source.text())
-                            .ifPresent(text -> skeleton.add(new Source(source.path(), source.place(), text))));
-        }
+        List<Source> skeleton = lab.skeleton();
         return (skeleton.isEmpty()
                         ? List.<Diagnostic>of()
                         : errors(

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The handout of an imported lab. It follows the project's description until the instructor edits it in the pack. */
-record ImportedHandout(
+public record ImportedHandout(
         Path pack, String id, String title, Map<String, byte[]> hiddenFiles, PackEdits edits, Notes notes) {
     /** Has the digest of the handout that the last import generated. */
     private static final String RECORD = "imported-handout.sha256";
@@ -45,8 +45,7 @@ record ImportedHandout(
                 : new HandoutPictures(description.get().folder(), id, hiddenFiles, edits, notes)
                         .copiedFrom(hasTitle ? body + "\n" : titled);
 
-        Path record = pack.resolve("labs").resolve(id).resolve(RECORD);
-        String generated = Files.exists(record) ? Files.readString(record).strip() : "";
+        String generated = generatedDigest(pack, id);
         Optional<String> present = Files.exists(file) ? Optional.of(JUnitSources.text(file, place)) : Optional.empty();
         boolean isCurrent = present.equals(Optional.of(text));
         boolean isEdited = present.filter(old -> !digest(old).equals(generated) && !old.equals(titled))
@@ -59,13 +58,33 @@ record ImportedHandout(
             notes.add("%s may have your edits, so it was not updated from %s. Edit it, or delete it and update again."
                     .formatted(place, description.orElseThrow().origin()));
         }
-        Files.writeString(record, digest(text) + "\n");
+        Files.writeString(record(pack, id), digest(text) + "\n");
         String origin = description
                 .map(found -> "from " + found.origin() + "; review it")
                 .orElse("for you to write");
         return isCurrent || isEdited
                 ? Optional.empty()
                 : Optional.of("%s: the handout for students, %s".formatted(place, origin));
+    }
+
+    /** The text that an import would replace, or "" if there is none. The result is empty if that handout has edits. */
+    public static Optional<String> replaceable(Path pack, String id) throws IOException {
+        String place = "handouts/%s.md".formatted(id);
+        if (Files.notExists(pack.resolve(place))) {
+            return Optional.of("");
+        }
+        String present = JUnitSources.text(pack.resolve(place), place);
+        return digest(present).equals(generatedDigest(pack, id)) ? Optional.of(present) : Optional.empty();
+    }
+
+    private static String generatedDigest(Path pack, String id) throws IOException {
+        return Files.exists(record(pack, id))
+                ? Files.readString(record(pack, id)).strip()
+                : "";
+    }
+
+    private static Path record(Path pack, String id) {
+        return pack.resolve("labs").resolve(id).resolve(RECORD);
     }
 
     /** Students get the whole folder of figures, so it must not keep those of a replaced handout. */

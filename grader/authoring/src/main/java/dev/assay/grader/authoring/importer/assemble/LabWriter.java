@@ -8,6 +8,7 @@ import dev.assay.grader.authoring.scaffold.NewPack;
 import dev.assay.grader.core.pack.JUnitSources;
 import dev.assay.grader.core.pack.JUnitSources.Source;
 import dev.assay.grader.core.pack.LabReplacement;
+import dev.assay.grader.input.intake.ResourceVersions;
 import dev.assay.grader.input.intake.Wording;
 import dev.assay.grader.input.junit.TestMethod;
 import dev.assay.grader.input.lab.LabManifest;
@@ -35,6 +36,10 @@ public record LabWriter(Path pack, Notes notes) {
         PackEdits edits = new PackEdits(pack, id, notes);
         edits.save(LabReplacement.edits(pack, id, files));
         Optional<String> earlierHandout = ImportRecord.in(pack, id).handout();
+        ResourceVersions.recordReplaced(
+                JUnitSources.labFolder(pack, id),
+                JUnitSources.publicResources(pack, id),
+                sources.publicTests().resources());
         LabReplacement.write(pack, manifest, record.json(), files);
         long hidden =
                 manifest.tests().stream().filter(LabManifest.Test::isHidden).count();

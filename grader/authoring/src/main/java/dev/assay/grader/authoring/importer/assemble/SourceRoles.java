@@ -41,6 +41,7 @@ public final class SourceRoles {
     private final Surefire surefire;
     private final EarlierImport earlier;
     private final Set<String> furtherTests;
+    private final Set<String> markedTests;
     private final Notes notes;
 
     // The roles so far. Each rule that sources() applies refines them.
@@ -49,15 +50,20 @@ public final class SourceRoles {
     private List<JavaFile> testCode = List.of();
     private List<JavaFile> tests = List.of();
 
-    /** What an instructor should know about the decisions is added to {@code notes}. The files at {@code furtherTests} have tests. */
+    /**
+     * What an instructor should know about the decisions is added to {@code notes}. The files at {@code furtherTests} have
+     * tests, and those at {@code markedTests} have one that is marked as hidden.
+     */
     public SourceRoles(
             ProjectDescription description,
             ProjectFiles project,
             Surefire surefire,
             EarlierImport earlier,
             Set<String> furtherTests,
+            Set<String> markedTests,
             Notes notes) {
         this.furtherTests = furtherTests;
+        this.markedTests = markedTests;
         this.surefire = surefire;
         this.earlier = earlier;
         this.description = description;
@@ -376,7 +382,7 @@ public final class SourceRoles {
                 solution.stream().filter(file -> !stubs.contains(file.source())).toList();
         notes.addAboutSolution(
                 "The project has no starter code, so the skeleton is the solution without method bodies and private"
-                        + " members. It keeps headers, TODOs and Javadoc; review them. Students have to write all of these files. If the course"
+                        + " members. It keeps headers, Javadoc and the TODOs outside methods; review them. Students have to write all of these files. If the course"
                         + " provides one, repeat the import with --update --supplied NAME: ",
                 emptied.stream().map(file -> file.source().place()).toList());
         List<String> generated = reference.stream()
@@ -466,7 +472,7 @@ public final class SourceRoles {
                 new JUnitSources.Tests(JavaFile.sources(hidden), new TreeMap<>()));
     }
 
-    /** The other files whose names say that they are hidden, and the tests that cannot be compiled without them. */
+    /** The other files whose names or tags say that they are hidden, and the tests that cannot be compiled without them. */
     private List<JavaFile> hiddenByName(List<JavaFile> all, List<JavaFile> hidden, Globs published) {
         HiddenNames names = new HiddenNames(solution);
         List<JavaFile> undecided = JavaFile.without(all, hidden).stream()
@@ -475,17 +481,26 @@ public final class SourceRoles {
         List<JavaFile> named = undecided.stream()
                 .filter(file -> names.select(file.source().place()))
                 .toList();
-        List<JavaFile> users = JavaFile.without(undecided, named).stream()
-                .filter(file -> tests.contains(file) && !named.isEmpty())
-                .filter(file -> !Collections.disjoint(JavaFile.usedBy(List.of(file), all), named))
+        List<JavaFile> marked = tests.stream()
+                .filter(file -> markedTests.contains(file.source().place()))
+                .toList();
+        List<JavaFile> secret = concat(named, marked);
+        List<JavaFile> users = JavaFile.without(undecided, secret).stream()
+                .filter(file -> tests.contains(file) && !secret.isEmpty())
+                .filter(file -> !Collections.disjoint(JavaFile.usedBy(List.of(file), all), secret))
                 .toList();
         if (!named.isEmpty()) {
             notes.addCause("Hidden, because their names say so; --public GLOB publishes them: " + Notes.places(named));
         }
+        if (!marked.isEmpty()) {
+            notes.addCause(
+                    "Hidden with all their tests, because the tag hidden or a nested class's name marks one; --public GLOB publishes them: "
+                            + Notes.places(marked));
+        }
         if (!users.isEmpty()) {
             notes.addCause("Hidden, because they use those files: " + Notes.places(users));
         }
-        return concat(named, users);
+        return concat(secret, users);
     }
 
     private static void requireDistinct(List<JavaFile> files) {

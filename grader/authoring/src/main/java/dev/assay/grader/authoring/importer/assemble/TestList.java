@@ -161,15 +161,7 @@ public final class TestList {
                 old.guidance().closed().stream()
                         .filter(id -> parts.stream().anyMatch(part -> part.id().equals(id)))
                         .toList(),
-                new JUnitSettings(
-                        testedClasses,
-                        settings.fuel(),
-                        settings.runWithClass(),
-                        settings.timeoutFactors(),
-                        settings.waitSeconds(),
-                        settings.unsupportedCalls(),
-                        skipped,
-                        settings.setup()));
+                settings.testing(testedClasses).skipping(skipped));
         return updated.offeringStressTests(stress)
                 .withRulesAndSteps(
                         old.guidance().rules(), StepUpdate.of(old.guidance().steps(), updated));

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Lists the files in folders, and recognizes kinds of folders. */
 public final class FileTree {
-    static final String MAIN = "src/main/java";
+    public static final String MAIN = "src/main/java";
     public static final String TEST = "src/test/java";
 
     /** How the name of a saved description ends. Such a file never becomes part of a lab. */

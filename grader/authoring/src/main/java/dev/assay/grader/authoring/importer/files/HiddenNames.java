@@ -20,6 +20,8 @@ public final class HiddenNames {
 
     private static final Pattern TELLING = Pattern.compile("(?:auto|tests?)?(hidden|secret|grading)(?:test|case)?s?");
 
+    private static final Pattern PRIVATE_TEST = Pattern.compile("(?i)\\bprivate ?tests?\\b");
+
     private final Set<String> ofClasses;
     private final Set<String> ofPackages;
 
@@ -39,7 +41,15 @@ public final class HiddenNames {
         // Tests are in the solution's packages, so those excuse a folder. They do not excuse a file's own name.
         Stream<String> inFolders = words(folder).filter(word -> !ofPackages.contains(word));
         return Stream.concat(inFolders, words(path.substring(folder.length())))
-                .anyMatch(word -> !ofClasses.contains(word));
+                        .anyMatch(word -> !ofClasses.contains(word))
+                || Stream.of(path.split("/", -1)).anyMatch(HiddenNames::saysPrivateTest);
+    }
+
+    /** Elsewhere the word usually means the modifier, as in {@code PrivateFieldsTest}. */
+    private static boolean saysPrivateTest(String name) {
+        return PRIVATE_TEST
+                .matcher(String.join(" ", WORD_BOUNDARY.split(name, -1)))
+                .find();
     }
 
     private static String folder(String path) {

@@ -23,12 +23,19 @@ import java.util.stream.Stream;
  * @param tests what the sources said about each test
  * @param handout the file of {@code --handout}, by its path from the project
  * @param mainResources the public resources that come from {@code src/main/resources}, by their paths in that folder
+ * @param undeclaredTests by path, the places in the project of the public sources that the instructor has not declared
+ *     public; empty for a lab that was first imported without this record
  */
 public record ImportRecord(
-        double unit, List<Declared> tests, AddedData data, Optional<String> handout, List<String> mainResources) {
+        double unit,
+        List<Declared> tests,
+        AddedData data,
+        Optional<String> handout,
+        List<String> mainResources,
+        Optional<Map<String, String>> undeclaredTests) {
     /** The record of a new lab, and of one that was imported before records were kept. */
-    public static final ImportRecord NONE =
-            new ImportRecord(0, List.of(), new AddedData(List.of(), List.of()), Optional.empty(), List.of());
+    public static final ImportRecord NONE = new ImportRecord(
+            0, List.of(), new AddedData(List.of(), List.of()), Optional.empty(), List.of(), Optional.empty());
 
     /**
      * What the source of a test declares.
@@ -77,15 +84,22 @@ public record ImportRecord(
                                     json.get("data").list(JsonValue::string),
                                     json.get("hidden").list(JsonValue::string)),
                             json.get("handout").optional().map(JsonValue::string),
-                            json.get("mainResources").list(JsonValue::string)));
+                            json.get("mainResources").list(JsonValue::string),
+                            json.get("undeclaredTests").optional().map(ImportRecord::strings)));
         } catch (InvalidJson e) {
             throw new InvalidLab(List.of("%s is damaged; restore or delete it: %s".formatted(file, e.getMessage())));
         }
     }
 
+    private static Map<String, String> strings(JsonValue object) {
+        Map<String, String> values = new TreeMap<>();
+        object.fields().forEach((name, value) -> values.put(name, value.string()));
+        return values;
+    }
+
     /** This record with other tests. */
     public ImportRecord with(double otherUnit, List<Declared> otherTests) {
-        return new ImportRecord(otherUnit, otherTests, data, handout, mainResources);
+        return new ImportRecord(otherUnit, otherTests, data, handout, mainResources, undeclaredTests);
     }
 
     /** The text of the file. */
@@ -102,6 +116,7 @@ public record ImportRecord(
                 "mainResources",
                 mainResources));
         handout.ifPresent(path -> json.put("handout", path));
+        undeclaredTests.ifPresent(places -> json.put("undeclaredTests", new TreeMap<>(places)));
         return new GsonBuilder()
                         .setPrettyPrinting()
                         .disableHtmlEscaping()

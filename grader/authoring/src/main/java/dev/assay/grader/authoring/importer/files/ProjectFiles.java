@@ -218,6 +218,11 @@ public final class ProjectFiles {
                 .toList();
     }
 
+    /** All sources below a folder, including tests. */
+    public List<JavaFile> sourcesIn(Path folder) throws IOException {
+        return read(FileTree.files(folder));
+    }
+
     /** Whether a source of the project is in a folder for tests. */
     public boolean isInTestFolder(JavaFile file) {
         Path path = named.resolve(file.source().place());

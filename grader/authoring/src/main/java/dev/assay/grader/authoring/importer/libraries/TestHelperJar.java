@@ -3,6 +3,7 @@ package dev.assay.grader.authoring.importer.libraries;
 import dev.assay.grader.core.pack.JUnitBuild;
 import dev.assay.grader.core.pack.JUnitSources;
 import dev.assay.grader.input.junit.ClassReferences;
+import dev.assay.grader.input.junit.CourseJar;
 import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.junit.TestLibraries;
 import java.lang.classfile.ClassFile;
@@ -41,9 +42,6 @@ import java.util.stream.Stream;
  * @param closed internal names
  */
 public record TestHelperJar(NavigableSet<String> open, NavigableSet<String> closed) {
-    /** A jar with more top-level classes is a general library, of which students may choose any part. */
-    private static final int MAX_CLASSES_OF_COURSE = 50;
-
     private static final Pattern NAMED_LIKE_ANSWERS =
             Pattern.compile("(?i).*(answer|expected|oracle|reference|solution)[^/]*");
     private static final Set<String> COMMON_METHODS = Set.of("equals", "hashCode", "toString", "main");
@@ -63,15 +61,15 @@ public record TestHelperJar(NavigableSet<String> open, NavigableSet<String> clos
         NavigableSet<String> closed = new TreeSet<>(classes);
         closed.removeIf(
                 name -> references.get(name).stream().noneMatch(TestLibraries.FRAMEWORK_CLASS.asMatchPredicate()));
-        boolean isOfCourse = !JUnitSources.isDependency(jar)
-                && classes.stream().filter(name -> !name.contains("$")).count() <= MAX_CLASSES_OF_COURSE;
+        boolean isOfCourse = !JUnitSources.isDependency(jar) && CourseJar.isSmall(classes);
         if (closed.isEmpty() && !isOfCourse) {
             return Optional.empty();
         }
         TestJar tests = build.publicTests().with(build.hiddenTests());
         List<String> roots = new ArrayList<>(tests.classes().keySet());
         roots.removeIf(name -> !tests.sources().containsKey(tests.sourceOf(name)));
-        Set<String> ofTests = reached(roots, name -> tests.classes().getOrDefault(name, library.apply(name)), build);
+        Set<String> ofTests =
+                reached(roots, name -> tests.classes().getOrDefault(name, library.apply(name)), build.libraries());
         List<String> onlyOfTests = classes.stream()
                 .filter(name -> !ofSolution.contains(name) && (ofTests.contains(name) || isSuspect.test(name)))
                 .toList();
@@ -118,14 +116,19 @@ public record TestHelperJar(NavigableSet<String> open, NavigableSet<String> clos
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The classes that some classes name, also in strings or through a service that they load, to any depth. */
-    private static Set<String> reached(List<String> roots, Function<String, byte[]> classFiles, JUnitBuild build) {
+    /**
+     * The classes that some classes name, also in strings or through a service that they load, to any depth.
+     *
+     * @param classFiles returns a class file by internal name, or null
+     * @param libraries the entries of the libraries' jar
+     */
+    public static Set<String> reached(
+            List<String> roots, Function<String, byte[]> classFiles, Map<String, byte[]> libraries) {
         Set<String> names = new HashSet<>(roots);
         while (true) {
             SortedMap<String, byte[]> found = ClassReferences.closure(names, classFiles);
             Stream<String> providers = found.keySet().stream()
-                    .flatMap(name ->
-                            Stream.ofNullable(build.libraries().get("META-INF/services/" + name.replace('/', '.'))))
+                    .flatMap(name -> Stream.ofNullable(libraries.get("META-INF/services/" + name.replace('/', '.'))))
                     .flatMap(file -> Stream.of(new String(file, StandardCharsets.UTF_8).split("[\\s#]+", -1)));
             Stream<String> literals = new TestJar(found, new TreeMap<>(), new TreeMap<>()).literals();
             if (!names.addAll(Stream.concat(providers, literals)

@@ -29,6 +29,8 @@ import java.util.Optional;
  * @param data globs for further data files
  * @param handout a Markdown or PDF file
  * @param heapMegabytes empty for the default, or the lab's present heap
+ * @param acceptsWeakTests whether the import goes on although a program that computes nothing earns most points. This
+ *     concerns one import, so it is no part of the description.
  */
 public record ImportOptions(
         Path project,
@@ -47,7 +49,8 @@ public record ImportOptions(
         Optional<CaseOptions> cases,
         List<String> data,
         Optional<Path> handout,
-        Optional<Integer> heapMegabytes) {
+        Optional<Integer> heapMegabytes,
+        boolean acceptsWeakTests) {
     /** What the options say about the project in {@code root}, apart from its cases. */
     ProjectDescription describe(Path root) {
         var found = new ProjectDescription.Builder(root, "the command line");

@@ -130,7 +130,7 @@ public record ImportReview(RuntimeChoice.Tried tried, Notes notes) {
         List<String> guarded =
                 HiddenParts.recordedFiles(lab.sources.hiddenTests().resources());
         list(
-                "With your solution, only tests open these hidden files, so a test fails if student code opens one. To allow that, update with --data FILE:",
+                "With your solution, only tests open these hidden files, so a test fails if student code opens one that the test has not passed to it. To allow that, update with --data FILE:",
                 files(guarded.stream()));
         list(
                 "Warning: during hidden tests, student code can read and change these hidden files, including any expected output:",

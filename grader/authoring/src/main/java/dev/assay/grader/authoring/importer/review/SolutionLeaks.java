@@ -4,6 +4,7 @@ import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.authoring.importer.files.Globs;
 import dev.assay.grader.authoring.importer.files.JavaFile;
 import dev.assay.grader.authoring.importer.files.Notes;
+import dev.assay.grader.authoring.importer.files.ProjectFiles;
 import dev.assay.grader.core.pack.JUnitSources;
 import dev.assay.grader.core.pack.JUnitSources.Source;
 import dev.assay.grader.input.intake.PrintableText;
@@ -90,6 +91,26 @@ public final class SolutionLeaks {
                     String.join("\n", found.values()),
                     "Remove that code, or hide the tests that use it with --hidden. If students may have it, add --public "
                             + String.join(" --public ", found.keySet())));
+        }
+    }
+
+    /**
+     * Refuses a handout that Assay has chosen, if it has code of the solution.
+     *
+     * @param present the pack's handout so far, or "" for a new lab; students already have its code
+     * @throws InvalidLab with the passage
+     */
+    public static void requireNoneInHandout(JUnitSources lab, ProjectFiles.Instructions handout, String present) {
+        List<Secret> secrets = secrets(lab);
+        Set<String> known = leak("", present, secrets).map(Leak::methods).orElse(Set.of());
+        Optional<Leak> leak =
+                leak(handout.origin(), handout.text(), secrets).filter(found -> !known.containsAll(found.methods()));
+        if (leak.isPresent()) {
+            throw new InvalidLab(List.of(
+                    "Students would get code of the solution with the handout:",
+                    leak.get().message(),
+                    "Remove that code, or name the handout with --handout FILE. If students may have the code, that can be"
+                            + " this file."));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.assay.grader.authoring.importer.trial;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.authoring.importer.assemble.LibraryAccess;
 import dev.assay.grader.authoring.importer.assemble.TestList;
+import dev.assay.grader.authoring.importer.cheats.FooledTests;
 import dev.assay.grader.authoring.importer.files.Notes;
 import dev.assay.grader.authoring.importer.stack.StackChoice;
 import dev.assay.grader.authoring.solution.SolutionExaminer;
@@ -16,6 +17,7 @@ import dev.assay.grader.core.pack.JUnitBuild;
 import dev.assay.grader.core.pack.JUnitSources;
 import dev.assay.grader.core.pack.JUnitSources.Source;
 import dev.assay.grader.input.intake.SubmittedSources;
+import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.InvalidLab;
 import dev.assay.grader.input.lab.JUnitRuntime;
@@ -193,7 +195,7 @@ public final class Candidate {
         return Optional.of(run);
     }
 
-    /** Makes tests of this lab, with its final manifest, depend on those that expose a lying {@code equals} or checker. */
+    /** Protects this lab, with its final manifest, from programs that compute nothing. */
     public FooledTests.Result secured(
             LabManifest manifest,
             Installation program,
@@ -201,7 +203,8 @@ public final class Candidate {
             Function<ExaminationRequest, ExaminationResult> examine,
             Notes notes) {
         SolutionExaminer examiner = new SolutionExaminer(program, new Lab(manifest, lab.folder()), compiler, examine);
-        return new FooledTests(this, manifest, examiner, compile(program, compiler), notes).secure();
+        TestJar all = build.publicTests().with(build.hiddenTests());
+        return new FooledTests(manifest, sources, all, compile(program, compiler), examiner, notes).secure();
     }
 
     /** Checks the solution and the tests without running them. The result is empty if they cannot run at all. */

@@ -2,6 +2,7 @@ package dev.assay.grader.authoring.importer.trial;
 
 import dev.assay.grader.authoring.importer.assemble.LibraryAccess;
 import dev.assay.grader.authoring.importer.assemble.ProjectLibraries.MainClassPath;
+import dev.assay.grader.authoring.importer.cheats.Weakness;
 import dev.assay.grader.authoring.importer.files.ImportRecord;
 import dev.assay.grader.authoring.importer.files.Notes;
 import dev.assay.grader.bytecode.compile.Compiler;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Builds the lab that an update replaces, to find out what its pack does not record. */
@@ -40,8 +42,8 @@ public record EarlierTests(Installation program, Compiler compiler, Examiner exa
                 .toList();
     }
 
-    /** Whether no test of the earlier lab could keep a lying method from earning most of the points. */
-    public boolean wereFooled(Path pack, LabManifest lab, Path scratch) throws IOException {
+    /** What let a program that computes nothing earn too much in the earlier lab. The instructor has accepted that. */
+    public Optional<Weakness> weakness(Path pack, LabManifest lab, Path scratch) throws IOException {
         Candidate earlier = build(pack, lab, scratch.resolve("fooled"));
         TestProgress watcher = new TestProgress("the lab before this update", progress);
         return earlier.secured(
@@ -50,8 +52,7 @@ public record EarlierTests(Installation program, Compiler compiler, Examiner exa
                         compiler,
                         request -> examiner.examine(request, watcher),
                         new Notes())
-                .weakness()
-                .isPresent();
+                .weakness();
     }
 
     private Candidate build(Path pack, LabManifest lab, Path folder) throws IOException {

@@ -3,12 +3,16 @@ package dev.assay.grader.authoring.importer.trial;
 import dev.assay.grader.authoring.importer.assemble.PointEdits;
 import dev.assay.grader.authoring.importer.assemble.PointUpdate;
 import dev.assay.grader.authoring.importer.assemble.TestList;
+import dev.assay.grader.authoring.importer.cheats.FooledTests;
 import dev.assay.grader.authoring.importer.files.ImportRecord;
+import dev.assay.grader.authoring.importer.files.Notes;
 import dev.assay.grader.authoring.solution.SolutionExaminer;
+import dev.assay.grader.bytecode.compile.Compiled;
 import dev.assay.grader.bytecode.compile.Compiler;
 import dev.assay.grader.core.pack.JUnitSources;
 import dev.assay.grader.core.pack.LabReplacement;
 import dev.assay.grader.input.intake.SubmittedSources;
+import dev.assay.grader.input.junit.TestJar;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.InvalidLab;
 import dev.assay.grader.input.lab.Lab;
@@ -32,7 +36,7 @@ public final class ManifestUpdate {
 
     /**
      * Lists new tests with budgets from the reference solution, and removes tests that no longer exist. Points and titles
-     * follow the sources unless they were edited. The file stays as it is if nothing has changed.
+     * follow the sources unless they were edited, and trusted methods follow the tests. The file stays as it is if nothing has changed.
      *
      * @param report gets a message about the tests that have changed, or differ from their annotations
      * @return the file, if it has changed
@@ -90,18 +94,53 @@ public final class ManifestUpdate {
         ImportRecord earlier = record.tests().isEmpty() ? record.with(0, tests.declared(old, cases)) : record;
         PointUpdate points = PointUpdate.of(PointEdits.in(pack, old, earlier), updated, tests, cases);
         points.report().ifPresent(report);
-        if (isListed && points.changes().isEmpty()) {
+        boolean isOutdated = !old.trustedMethods().isEmpty() && (!isListed || hasOutdatedAnswers(lab));
+        if (isListed && points.changes().isEmpty() && !isOutdated) {
             return Optional.empty();
         }
         requireValid(points.manifest());
+        LabManifest manifest = points.manifest();
+        if (isOutdated) {
+            Lab current = new Lab(manifest, lab.folder());
+            manifest =
+                    secured(current, sources, new SolutionExaminer(installation, current, compiler, examine), report);
+        }
         Path file = JUnitSources.labFolder(pack, old.id()).resolve(Lab.MANIFEST);
         if (tests.hasGradedTests() || !record.tests().isEmpty()) {
             Files.writeString(
                     file.resolveSibling(LabReplacement.IMPORTED),
                     record.with(points.unit(), points.declared()).json());
         }
-        Files.writeString(file, points.manifest().json());
+        Files.writeString(file, manifest.json());
         return Optional.of(file);
+    }
+
+    /** Whether a test has been edited since the answers of a trusted method were recorded in it. */
+    public static boolean hasOutdatedAnswers(Lab lab) {
+        return lab.stated().trustedMethods().stream()
+                .anyMatch(method -> !tests(lab)
+                        .sourceDigest(lab.stated().test(method.rejectingTest()).orElseThrow())
+                        .equals(method.sourceDigest()));
+    }
+
+    private static LabManifest secured(
+            Lab lab, JUnitSources sources, SolutionExaminer examiner, Consumer<String> report) {
+        SubmittedSources solution = SubmittedSources.of(
+                sources.reference().stream().map(JUnitSources.Source::file).toList(), List.of());
+        if (!(examiner.compile(solution) instanceof Compiled.Classes reference)) {
+            // The verification that follows reports the errors.
+            return lab.manifest();
+        }
+        Notes notes = new Notes();
+        FooledTests.Result result =
+                new FooledTests(lab.manifest(), sources, tests(lab), reference, examiner, notes).secure();
+        notes.ofSuccess().forEach(report);
+        result.weakness().ifPresent(weakness -> report.accept("Warning: " + weakness.message()));
+        return result.lab();
+    }
+
+    private static TestJar tests(Lab lab) {
+        return TestJar.read(lab.publicJar()).with(TestJar.read(lab.hiddenJar()));
     }
 
     private static void requireValid(LabManifest lab) {

@@ -169,10 +169,12 @@ class SourceRolesTest {
                         Optional.empty(),
                         List.of(),
                         Optional.empty(),
-                        Optional.empty()),
+                        Optional.empty(),
+                        false),
                 PomRepository.NONE);
         ProjectFiles files = new ProjectFiles(description);
-        JUnitSources lab = new SourceRoles(description, files, Surefire.ALL, earlier, Set.of(), notes).sources();
+        JUnitSources lab =
+                new SourceRoles(description, files, Surefire.ALL, earlier, Set.of(), Set.of(), notes).sources();
         return NamedFiles.in(lab, files)
                 .addTo(lab, files, description, EarlierImport.NONE, ImportRecord.NONE.data(), new Notes());
     }

@@ -252,7 +252,8 @@ class CaseFilesTest {
                         Optional.of(cases),
                         List.of(),
                         Optional.empty(),
-                        Optional.empty()),
+                        Optional.empty(),
+                        false),
                 PomRepository.NONE);
     }
 
@@ -263,7 +264,7 @@ class CaseFilesTest {
         CaseFiles files = new CaseFiles(description);
         files.removeFrom(project);
         JUnitSources found =
-                new SourceRoles(description, project, Surefire.ALL, earlier, Set.of(), new Notes()).sources();
+                new SourceRoles(description, project, Surefire.ALL, earlier, Set.of(), Set.of(), new Notes()).sources();
         return new CaseTests(files, description, earlier, found.reference())
                 .addTo(new UsedFiles(Map.of(), List.of())
                         .addTo(found, project, description, earlier, ImportRecord.NONE.data(), new Notes()));

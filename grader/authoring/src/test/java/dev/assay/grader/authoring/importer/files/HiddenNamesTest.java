@@ -15,6 +15,11 @@ class HiddenNamesTest {
             test/fee_HIDDEN_2.java           | class Fee {}                      | true
             test/AutogradingTest.java        | class Fee {}                      | true
             test/hiddentests/FeeTest.java    | class Fee {}                      | true
+            test/FeePrivateTest.java         | class Fee {}                      | true
+            test/private_tests/FeeTest.java  | class Fee {}                      | true
+            test/PrivateFieldsTest.java      | class Fee {}                      | false
+            test/PrivateTesterTest.java      | class Fee {}                      | false
+            private/test/FeeTest.java        | class Fee {}                      | false
             test/SecretaryTest.java          | class Fee {}                      | false
             test/UpgradingTest.java          | class Fee {}                      | false
             test/SecretTest.java             | class Secretary {}                | true

@@ -203,13 +203,15 @@ class ProjectLayoutTest {
                         Optional.empty(),
                         List.of(),
                         Optional.empty(),
-                        Optional.empty()),
+                        Optional.empty(),
+                        false),
                 PomRepository.NONE);
         JUnitSources lab = new SourceRoles(
                         description,
                         new ProjectFiles(description),
                         Surefire.ALL,
                         EarlierImport.NONE,
+                        Set.of(),
                         Set.of(),
                         new Notes())
                 .sources();

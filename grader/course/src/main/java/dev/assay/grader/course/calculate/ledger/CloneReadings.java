@@ -5,6 +5,7 @@ import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Submission;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -29,12 +30,11 @@ final class CloneReadings {
                 if (fact.kind() == Fact.Kind.UNMERGED_BRANCHES) {
                     byAccount
                             .computeIfAbsent(fact.account(), _ -> new TreeMap<>())
-                            .put(
-                                    run.number(),
-                                    fact.value()
-                                            .lines()
-                                            .map(CloneFinding::parse)
-                                            .toList());
+                            .computeIfAbsent(run.number(), _ -> new ArrayList<>())
+                            .addAll(fact.value()
+                                    .lines()
+                                    .map(CloneFinding::parse)
+                                    .toList());
                 }
             }
         }
@@ -44,13 +44,16 @@ final class CloneReadings {
         return byAccount.getOrDefault(account, Collections.emptyNavigableMap());
     }
 
-    /** The findings of the last run that counts. */
+    /** The findings of the last run that counts, and the lost rows of the account's other submission lists. */
     List<CloneFinding> latest(String account) {
-        return of(account).descendingMap().entrySet().stream()
-                .filter(run -> !replaced.contains(run.getKey()))
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElse(List.of());
+        List<CloneFinding> findings = new ArrayList<>();
+        of(account).forEach((run, found) -> {
+            if (!replaced.contains(run)) {
+                findings.removeIf(earlier -> earlier.kind() != CloneFinding.Kind.LOST);
+                findings.addAll(found);
+            }
+        });
+        return findings;
     }
 
     /** Whether the last run that counts has found something that the first of these runs did not. */
@@ -75,7 +78,7 @@ final class CloneReadings {
         return in(run, row.account()).anyMatch(finding -> switch (finding.kind()) {
             case BRANCH, UPSTREAM, COMMITTED, TOO_MANY_ATTEMPTS ->
                 finding.sources().equals(row.digest());
-            case UNCOMMITTED -> false;
+            case UNCOMMITTED, LOST -> false;
             case SHALLOW, TOO_MANY_COMMITS, UNREADABLE -> !time.isAfter(finding.time());
         });
     }

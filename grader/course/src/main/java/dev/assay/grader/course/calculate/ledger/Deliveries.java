@@ -60,7 +60,7 @@ final class Deliveries {
         this.replaced = replaced;
         this.receipts = receipts;
         runs.stream()
-                .filter(run -> counts(run) && !run.is(Source.Role.PUSHES))
+                .filter(run -> counts(run) && !run.onlyAdds())
                 .forEach(run -> run.source().ofSameFile(runs).stream()
                         .map(Run::number)
                         .filter(number -> number < run.number())
@@ -178,7 +178,7 @@ final class Deliveries {
         for (Delivery one : readings) {
             Submission row = one.submission();
             if (!row.isReceived()) {
-                // Before schema 5, such a row marked an attempt that an interrupted run had not reached.
+                // Without ordinals, such a row marks an attempt that an interrupted run has not reached.
                 if (isCurrent(one) && of(row.account()).stream().allMatch(other -> other.ordinal() == 0)) {
                     ungraded.add(row);
                 }

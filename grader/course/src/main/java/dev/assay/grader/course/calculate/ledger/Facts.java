@@ -1,7 +1,6 @@
 package dev.assay.grader.course.calculate.ledger;
 
 import dev.assay.grader.course.model.Fact;
-import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.Membership;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.model.Revision;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The accounts in a store, and what a set of runs says about them. */
@@ -29,6 +27,7 @@ final class Facts {
     private final Map<String, Map<String, Map<Fact.Kind, Stated>>> byLab = new HashMap<>();
     private final Set<String> groups = new HashSet<>();
     private final Set<String> formerlyListed = new HashSet<>();
+    private final Map<String, List<Fact>> listRows = new HashMap<>();
     private final Map<LabAccount, List<Membership>> memberships = new HashMap<>();
     private final Map<LabAccount, List<String>> doubtfulRows = new HashMap<>();
 
@@ -66,19 +65,21 @@ final class Facts {
                             .filter(other -> other.number() < run.number())
                             .forEach(lists::add);
                 });
-        Map<Run, List<Fact>> rowsOfLists = new HashMap<>();
-        Map<String, Long> versionByIdentifier = new HashMap<>();
-        for (Run run : runs.reversed()) {
-            if (lists.contains(run)) {
-                List<Fact> kept = unreplacedRows(run, byRun.get(run.number()), versionByIdentifier);
-                rowsOfLists.put(run, kept);
-                if (run.revision() != classListRevision.orElseThrow().number()) {
-                    kept.forEach(fact -> formerlyListed.add(fact.account()));
-                }
-            }
-        }
+        Map<Run, List<Fact>> rowsOfLists = ListVersions.unreplacedRows(
+                runs.stream().filter(lists::contains).toList(), byRun);
+        Set<String> stillListed = new HashSet<>();
+        rowsOfLists.forEach((run, kept) -> {
+            boolean isCurrent =
+                    run.revision() == classListRevision.orElseThrow().number();
+            kept.forEach(fact -> (isCurrent ? stillListed : formerlyListed).add(fact.account()));
+        });
+        formerlyListed.removeAll(stillListed);
         for (Run run : runs) {
             List<Fact> facts = lists.contains(run) ? rowsOfLists.get(run) : byRun.get(run.number());
+            if (run.labId().isEmpty()) {
+                facts.forEach(fact -> listRows.computeIfAbsent(fact.account(), _ -> new ArrayList<>())
+                        .add(fact));
+            }
             // Moodle's ordinary deadline is in every row or in none.
             List<Fact> dates = facts.stream()
                     .filter(fact -> fact.kind() == Fact.Kind.DEADLINE)
@@ -115,25 +116,6 @@ final class Facts {
         }
     }
 
-    /** A row is replaced by a row of a later version that shares any identifier with it, so a corrected id leaves nothing. */
-    private static List<Fact> unreplacedRows(Run run, List<Fact> facts, Map<String, Long> versionByIdentifier) {
-        Long version = run.revision() == 0 ? -run.number() : run.revision();
-        Set<String> replaced = facts.stream()
-                .filter(fact -> !versionByIdentifier
-                        .getOrDefault(identifier(fact), version)
-                        .equals(version))
-                .map(Fact::account)
-                .collect(Collectors.toSet());
-        facts.forEach(fact -> versionByIdentifier.putIfAbsent(identifier(fact), version));
-        return facts.stream().filter(fact -> !replaced.contains(fact.account())).toList();
-    }
-
-    private static String identifier(Fact fact) {
-        boolean isIdentifier = fact.kind() == Fact.Kind.ALIAS
-                || (fact.kind() == Fact.Kind.EMAIL && Identifier.isAddress(fact.value()));
-        return isIdentifier ? fact.value() : fact.account();
-    }
-
     /** Whether only an earlier version of the class list has a person. */
     boolean hasLeftList(Person person) {
         return person.isListed()
@@ -141,6 +123,31 @@ final class Facts {
                         .filter(Account::isListed)
                         .map(Account::key)
                         .allMatch(formerlyListed::contains);
+    }
+
+    /** A person's accounts on the current class list, with only the addresses and aliases that class lists state. */
+    List<Account> listedAccounts(Person person) {
+        List<Account> listed = new ArrayList<>();
+        for (Account account : person.accounts()) {
+            if (account.isListed() && !formerlyListed.contains(account.key())) {
+                List<String> emails = listedValues(account, Fact.Kind.EMAIL);
+                listed.add(new Account(
+                        account.key(),
+                        account.name(),
+                        emails.isEmpty() ? "" : emails.getLast(),
+                        Set.copyOf(listedValues(account, Fact.Kind.ALIAS)),
+                        account.runs(),
+                        true));
+            }
+        }
+        return listed;
+    }
+
+    private List<String> listedValues(Account account, Fact.Kind kind) {
+        return listRows.getOrDefault(account.key(), List.of()).stream()
+                .filter(fact -> fact.kind() == kind)
+                .map(Fact::value)
+                .toList();
     }
 
     /** Every row that puts a person into a team or into none, oldest first. */

@@ -64,7 +64,10 @@ final class LabLedger {
         }
     }
 
-    /** @param decisions the decisions about submissions in this lab, by student id */
+    /**
+     * @param decisions the decisions about submissions in this lab, by student id
+     * @param unfiled the uploads that are in no run yet; their students wait for them
+     */
     LabLedger(
             String labId,
             Snapshot.Lab lab,
@@ -75,7 +78,8 @@ final class LabLedger {
             Map<String, List<Entry>> decisions,
             Receipts receipts,
             Function<String, Optional<String>> settings,
-            List<Decision.Repair> repairs) {
+            List<Decision.Repair> repairs,
+            List<Submission> unfiled) {
         this.receipts = receipts;
         this.settings = settings;
         this.repairs = repairs;
@@ -99,7 +103,8 @@ final class LabLedger {
         }
         // This recognizes the names of teams that have no attempt yet.
         lab.repositories().forEach(repository -> recipients(repository.account()));
-        ungraded().forEach(row -> recipients(row.account()).forEach(person -> add(waiting, person.id(), row)));
+        Stream.concat(ungraded().stream(), unfiled.stream())
+                .forEach(row -> recipients(row.account()).forEach(person -> add(waiting, person.id(), row)));
         Map<String, List<Delivery>> owned = new HashMap<>();
         for (Delivery stored : withRepaired(deliveries.graded())) {
             recipients(stored.submission().account()).stream()

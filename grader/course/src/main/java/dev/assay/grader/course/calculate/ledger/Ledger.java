@@ -6,10 +6,12 @@ import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Delivery;
+import dev.assay.grader.course.model.DesignVersion;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.LoweredScore;
 import dev.assay.grader.course.model.Membership;
+import dev.assay.grader.course.model.Outage;
 import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Release;
@@ -22,6 +24,8 @@ import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.Waiver;
+import dev.assay.grader.course.people.Account;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
 import java.time.Instant;
@@ -49,12 +53,13 @@ import java.util.stream.Stream;
  */
 public final class Ledger {
     private static final Snapshot.Lab NO_SUBMISSIONS =
-            new Snapshot.Lab(List.of(), Map.of(), Set.of(), List.of(), List.of(), Map.of());
+            new Snapshot.Lab(List.of(), Map.of(), Set.of(), List.of(), List.of(), Map.of(), List.of());
 
     private final Snapshot snapshot;
     private final Set<Long> withdrawn;
     private final Set<Long> replaced;
     private final Facts facts;
+    private final List<Entry> history;
     private final List<Entry> entries;
     private final List<Run> countingRuns;
     private final Enrollment enrollment;
@@ -64,13 +69,25 @@ public final class Ledger {
     private final Map<String, Map<String, List<Entry>>> decisions = new HashMap<>();
     private final SortedMap<String, LabLedger> labs = new ConcurrentSkipListMap<>();
     private final Map<String, Map<String, List<Person>>> groups = new ConcurrentHashMap<>();
+    private final Map<Waiver, Set<String>> waivers = new ConcurrentHashMap<>();
+    // A served lab has thousands of runs, and these are needed for each student.
+    private final Map<String, List<Run>> runsByLab = new ConcurrentHashMap<>();
+    private final Map<String, List<Run>> deliveringRuns = new ConcurrentHashMap<>();
+    private final Map<String, List<Run>> withdrawnSources = new ConcurrentHashMap<>();
+    private final Map<String, List<String>> skippedEntries = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> uploadedTo = new ConcurrentHashMap<>();
+    private final Map<String, List<Grouping>> groupings = new ConcurrentHashMap<>();
     private ClassList ofAllRuns;
+    private Reviews reviews;
 
     /** Applies the history and the course file to what is stored. */
     public Ledger(Snapshot snapshot) {
         this.snapshot = snapshot;
-        entries = Entry.inForce(snapshot.history());
-        withdrawn = Entry.withdrawnRuns(snapshot.history());
+        history = snapshot.history().stream()
+                .filter(entry -> !(entry.decision() instanceof Decision.Review))
+                .toList();
+        entries = Entry.inForce(history);
+        withdrawn = Entry.withdrawnRuns(history);
         List<Run> kept = snapshot.runs().stream()
                 .filter(run -> !withdrawn.contains(run.number()))
                 .toList();
@@ -104,6 +121,7 @@ public final class Ledger {
     /** A command that has just written often needs only one lab, so each is built when it is first used. */
     private SortedMap<String, LabLedger> allLabs() {
         snapshot.labs().keySet().forEach(this::lab);
+        snapshot.uploads().unfiled().forEach(one -> lab(one.labId()));
         return labs;
     }
 
@@ -142,8 +160,47 @@ public final class Ledger {
                                             && one.labId().equals(labId)
                                     ? Stream.of(one)
                                     : Stream.empty())
-                            .toList());
+                            .toList(),
+                    unfiled(labId));
         });
+    }
+
+    private List<Submission> unfiled(String labId) {
+        return snapshot.uploads().unfiled().stream()
+                .filter(one -> one.labId().equals(labId))
+                .map(one -> new Submission(
+                        one.account(),
+                        Submission.NOT_RECEIVED,
+                        Optional.of(one.receivedAt()),
+                        Submission.originOfUpload(one.id()),
+                        0,
+                        0))
+                .toList();
+    }
+
+    /**
+     * Whether students submit an assignment to the course's server. One that merely names no other source may be marked
+     * by hand, so it needs a first upload.
+     */
+    public boolean isUploadedTo(String labId) {
+        return uploadedTo.computeIfAbsent(
+                labId,
+                _ -> course().filter(course -> course.uploads(labId).isPresent())
+                        .filter(course -> course.labs().get(labId).uploads().isPresent()
+                                || !unfiled(labId).isEmpty()
+                                || runs(labId).stream().anyMatch(run -> run.is(Source.Role.UPLOADS)))
+                        .isPresent());
+    }
+
+    /** The periods in which the server could not accept an assignment's uploads, including one that has not ended. */
+    public List<Outage> outages(String labId) {
+        if (!isUploadedTo(labId)) {
+            return List.of();
+        }
+        Stream<Outage> current = snapshot.uploads().receivedUntil().stream()
+                .filter(last -> last.plus(Outage.MAX_GAP).isBefore(loadedAt()))
+                .map(last -> new Outage(last, loadedAt()));
+        return Stream.concat(snapshot.uploads().outages().stream(), current).toList();
     }
 
     /** Every upload that was ever read for a lab, including those of withdrawn and replaced runs. */
@@ -253,9 +310,11 @@ public final class Ledger {
 
     /** The runs that delivered submissions for a lab, including replaced and withdrawn ones, oldest first. */
     public List<Run> deliveringRuns(String labId) {
-        return snapshot.runs().stream()
-                .filter(run -> run.labId().equals(labId) && run.submissions() > 0)
-                .toList();
+        return deliveringRuns.computeIfAbsent(
+                labId,
+                _ -> snapshot.runs().stream()
+                        .filter(run -> run.labId().equals(labId) && run.submissions() > 0)
+                        .toList());
     }
 
     /** The time up to which all of a person's submissions have been read; 1970 if unknown, and empty if they can get no 0. */
@@ -270,19 +329,26 @@ public final class Ledger {
             return Optional.empty();
         }
         CourseFile.LabSettings lab = course().orElseThrow().labs().get(labId);
-        return Stream.of(Setting.FILES_SAVED, Setting.GITHUB_READ)
+        Stream<Instant> read = Stream.of(Setting.FILES_SAVED, Setting.GITHUB_READ)
                 .filter(name -> name.equals(Setting.GITHUB_READ)
                         ? lab.github().isPresent()
                         : !lab.submissions().isEmpty())
                 .map(name -> setting(labId, name)
                         .filter(_ -> withdrawnSources(labId).isEmpty())
                         .map(Instant::parse)
-                        .orElse(Instant.EPOCH))
-                .min(Comparator.naturalOrder());
+                        .orElse(Instant.EPOCH));
+        Stream<Instant> received = isUploadedTo(labId)
+                ? Stream.of(snapshot.uploads().receivedUntil().orElse(Instant.EPOCH))
+                : Stream.empty();
+        return Stream.concat(read, received).min(Comparator.naturalOrder());
     }
 
     /** The entries that the latest reading of each of a lab's downloads has skipped, as "download: entry". */
     public List<String> skippedEntries(String labId) {
+        return skippedEntries.computeIfAbsent(labId, this::findSkippedEntries);
+    }
+
+    private List<String> findSkippedEntries(String labId) {
         Map<String, Run> latest = new TreeMap<>();
         runs(labId).forEach(run -> latest.put(run.source().name(), run));
         return latest.values().stream()
@@ -294,7 +360,14 @@ public final class Ledger {
 
     /** The withdrawn runs among a listed assignment's last run and the last run of each file that it names. */
     public List<Run> withdrawnSources(String labId) {
-        List<Run> runs = deliveringRuns(labId).reversed();
+        return withdrawnSources.computeIfAbsent(labId, this::findWithdrawnSources);
+    }
+
+    private List<Run> findWithdrawnSources(String labId) {
+        // A run of uploads is never read again, so withdrawing it leaves nothing unread.
+        List<Run> runs = deliveringRuns(labId).reversed().stream()
+                .filter(run -> !run.is(Source.Role.UPLOADS))
+                .toList();
         Stream<Run> ofFiles = course().orElseThrow().labs().get(labId).submissions().stream()
                 .flatMap(path -> runs.stream()
                         .filter(run -> run.hasCourseSubmissions()
@@ -323,7 +396,11 @@ public final class Ledger {
 
     /** The runs of a lab that are neither withdrawn nor replaced, oldest first. */
     public List<Run> runs(String labId) {
-        return countingRuns.stream().filter(run -> run.labId().equals(labId)).toList();
+        return runsByLab.computeIfAbsent(
+                labId,
+                _ -> countingRuns.stream()
+                        .filter(run -> run.labId().equals(labId))
+                        .toList());
     }
 
     /** The decisions about submissions in a lab, by student id, oldest first. */
@@ -346,6 +423,11 @@ public final class Ledger {
         return facts.hasLeftList(person);
     }
 
+    /** A person's accounts on the current class list, with only the addresses and aliases that class lists state. */
+    public List<Account> listedAccounts(Person person) {
+        return facts.listedAccounts(person);
+    }
+
     /** Every row that states a person's team in a lab, oldest first. The last one counts. */
     public List<Membership> memberships(String labId, Person person) {
         return facts.memberships(labId, person);
@@ -356,7 +438,7 @@ public final class Ledger {
         return List.copyOf(lab(labId).ungraded());
     }
 
-    /** Those of them that count for a student. */
+    /** Those of them that count for a student, and the student's uploads that are not filed yet. */
     public List<Submission> ungraded(String labId, String studentId) {
         return lab(labId).waiting().getOrDefault(studentId, List.of());
     }
@@ -401,12 +483,25 @@ public final class Ledger {
                 .toList();
     }
 
-    /** All actions, oldest first, including undone ones. */
-    public List<Entry> history() {
-        return snapshot.history();
+    /** The marks, comments and regrade requests. There are many, so they are kept apart from the other actions. */
+    public synchronized Reviews reviews() {
+        if (reviews == null) {
+            reviews = new Reviews(this, snapshot.history());
+        }
+        return reviews;
     }
 
-    /** The actions that have not been undone, oldest first. */
+    /** Which design answers a lab's uploads and commits have. */
+    public List<DesignVersion> designVersions(String labId) {
+        return lab(labId).stored().designVersions();
+    }
+
+    /** All actions except the {@link #reviews}, oldest first, including undone ones. */
+    public List<Entry> history() {
+        return history;
+    }
+
+    /** Those of them that have not been undone, oldest first. */
     public List<Entry> entries() {
         return entries;
     }
@@ -428,19 +523,13 @@ public final class Ledger {
         return lab(labId).deliveries(studentId);
     }
 
-    /** Whether a run is from before schema 10, whose rules for equal attempts and withdrawals then do not apply. */
-    public boolean predatesSchema10(Run run) {
-        return isAtMost(run.number(), Setting.LAST_RUN_OF_SCHEMA_9);
+    /** Whether the run or action with this number is exempt from a rule. */
+    public boolean isWaived(Waiver waiver, long number) {
+        return waivers.computeIfAbsent(waiver, _ -> Set.copyOf(Setting.words(setting("", waiver.setting()))))
+                .contains(Long.toString(number));
     }
 
-    /** Whether a number is at most that of a setting such as {@link Setting#LAST_RUN_OF_SCHEMA_10}. */
-    public boolean isAtMost(long number, String setting) {
-        return setting("", setting)
-                .filter(last -> number <= Long.parseLong(last))
-                .isPresent();
-    }
-
-    /** A student's scores for the sources with this digest that regrades have lowered since schema 11, oldest first. */
+    /** A student's scores for the sources with this digest that regrades have lowered, oldest first. */
     public List<LoweredScore> loweredScores(String labId, Student student, String digest) {
         return lab(labId).stored().loweredScores().getOrDefault(digest, List.of()).stream()
                 .filter(fall -> fall.account().isEmpty()
@@ -459,9 +548,9 @@ public final class Ledger {
         return lab(labId).clones().latest(account);
     }
 
-    /** Whether an account's clones have something that they lacked when the upgrade to schema 12 first read them. */
-    public boolean hasNewCloneFindings(String labId, String account) {
-        return lab(labId).clones().hasGrownSince(account, run -> !isAtMost(run, Setting.LAST_RUN_OF_SCHEMA_11));
+    /** Whether an account's clones have something that they lacked when they were first read after this run. */
+    public boolean hasNewCloneFindings(String labId, String account, long lastRun) {
+        return lab(labId).clones().hasGrownSince(account, run -> run > lastRun);
     }
 
     /** Why an attempt may be older than its time; empty if the history before it was read. */
@@ -514,6 +603,11 @@ public final class Ledger {
                         .filter(person -> group(labId, person).isPresent())
                         .collect(Collectors.groupingBy(
                                 person -> group(labId, person).orElseThrow()))));
+    }
+
+    /** Every version of a lab's groups files, oldest first. Removing the files makes a version without groups. */
+    public List<Grouping> groupings(String labId) {
+        return groupings.computeIfAbsent(labId, _ -> Grouping.all(snapshot, labId, this));
     }
 
     /** The attempts that count in a lab, by student and time. Attempts without a time come first. */

@@ -105,7 +105,7 @@ final class Blackboard implements Platform {
             LocalDateTime time = LocalDateTime.parse(text, TIME);
             if (zone.isEmpty()) {
                 remarks.say("Blackboard's timestamps have no time zone, so they were read as UTC. If late penalties"
-                        + " apply, run this again with --time-zone, for example --time-zone Europe/Berlin");
+                        + " apply, set timeZone in the course file, for example to Europe/Berlin");
             }
             return Optional.of(time.atZone(zone.orElse(ZoneOffset.UTC)).toInstant());
         } catch (DateTimeParseException e) {

@@ -60,8 +60,8 @@ final class Canvas implements Platform {
             if (isGuess) {
                 folder.remarks().say(
                         "%s (as user %s)".formatted(UnpackedNames.of(entry), file.user()),
-                        "several numbers in the file name could be the Canvas user id; import the Canvas gradebook"
-                                + " with `assay class import` to resolve this");
+                        "several numbers in the file name could be the Canvas user id; name the Canvas gradebook"
+                                + " as the classList in the course file to resolve this");
             }
             if (ClassListFile.isCanvasTestStudent(file.name())
                     && known.people().stream().anyMatch(Person::isListed)
@@ -92,7 +92,7 @@ final class Canvas implements Platform {
             folder.remarks().sayOfProblem(
                     file.user(),
                     "marked LATE by Canvas, but the download has no submission times. To apply late penalties, write a"
-                            + " roster with the columns student, path and submitted_at, or use `assay class retime`");
+                            + " submission list with the columns student, path and submitted_at, or use `assay class retime`");
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.assay.grader.input.intake.IntakeLimits;
 import dev.assay.grader.input.io.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -36,6 +37,7 @@ public final class ContentDigest {
     private static final Pattern READ = Pattern.compile("(?i).*\\.(?:java[. ]*|txt|csv|tsv|yml)");
 
     private static final int MAX_DEPTH = 64;
+    private static final int MAX_CLONE_DEPTH = 6;
 
     private final MessageDigest digest = Sha256.newDigest();
     private final byte[] buffer = new byte[1 << 16];
@@ -69,7 +71,39 @@ public final class ContentDigest {
                 HexFormat.of().formatHex(main.digest.digest()), HexFormat.of().formatHex(others.digest.digest()));
     }
 
-    /** The download or roster itself, and then the files and folders with its uploads. */
+    /**
+     * A digest of the names of the git objects and packs in all clones. It changes when a commit is fetched by its id,
+     * which {@link #of(Path)} cannot see.
+     *
+     * @throws UnusableDataException if it is named like a submission list but is none
+     */
+    public static String ofGitObjects(Path place) throws IOException, UnusableDataException {
+        List<Path> paths = files(place);
+        if (DelimitedTable.isNamedLikeOne(place)) {
+            paths.addAll(Roster.enclosingRepositories(place, Roster.headed(place)));
+        }
+        ContentDigest objects = new ContentDigest();
+        paths.forEach(path -> objects.addObjects(path, 0));
+        return HexFormat.of().formatHex(objects.digest.digest());
+    }
+
+    private void addObjects(Path folder, int depth) {
+        Path git = Files.exists(folder.resolve(".git")) ? folder.resolve(".git") : folder;
+        try {
+            if (Files.isDirectory(git.resolve("objects")) && Files.exists(git.resolve("HEAD"))) {
+                try (Stream<Path> files = Files.walk(git.resolve("objects"))) {
+                    files.map(file -> git.relativize(file).toString()).sorted().forEach(this::add);
+                }
+            } else if (depth < MAX_CLONE_DEPTH && attributes(folder, depth).isDirectory()) {
+                DownloadFolder.entries(folder).forEach(entry -> addObjects(entry, depth + 1));
+            }
+        } catch (IOException | UncheckedIOException e) {
+            // Reading the submissions reports what is wrong with this one.
+            add(e.getClass().getName());
+        }
+    }
+
+    /** The download or submission list itself, and then the files and folders with its uploads. */
     public static List<Path> files(Path place) throws IOException, UnusableDataException {
         List<Path> paths = new ArrayList<>(List.of(TableFile.of(place).file()));
         Matcher part = ClassArchive.PART.matcher(String.valueOf(place.getFileName()));

@@ -152,7 +152,7 @@ final class GitAttempts {
                         ""));
         doubtTime(repository, history, true);
         whyIncomplete(history)
-                .ifPresent(kind -> add(repository, kind, "", all.getFirst().committedAt(), ""));
+                .ifPresent(kind -> add(repository, kind, "", all.getFirst().committedAt(), detail(history)));
         return IntStream.range(0, all.size())
                 .filter(i -> kept.contains(all.get(i)))
                 .mapToObj(i -> attempt(
@@ -177,7 +177,8 @@ final class GitAttempts {
         SourceHistory.Commit first = history.commits().getFirst();
         if (isFirstAnAttempt && first.digest().isPresent()) {
             whyIncomplete(history)
-                    .ifPresent(kind -> add(repository, kind, first.digest().get(), first.committedAt(), ""));
+                    .ifPresent(
+                            kind -> add(repository, kind, first.digest().get(), first.committedAt(), detail(history)));
         }
     }
 
@@ -185,8 +186,15 @@ final class GitAttempts {
         return switch (history.extent()) {
             case COMPLETE -> Optional.empty();
             case SHALLOW -> Optional.of(CloneFinding.Kind.SHALLOW);
+            case MISSING_OBJECTS -> Optional.of(CloneFinding.Kind.UNREADABLE);
             case TOO_LONG -> Optional.of(CloneFinding.Kind.TOO_MANY_COMMITS);
         };
+    }
+
+    private static String detail(SourceHistory history) {
+        return history.extent() == SourceHistory.Extent.MISSING_OBJECTS
+                ? "it lacks the files of earlier commits, as a partial clone does"
+                : "";
     }
 
     private void findBranches(Upload repository, String revision, SourceHistory graded) {

@@ -27,14 +27,19 @@ final class GitHubClassroom implements Platform {
 
     @Override
     public void read(DownloadFolder folder) {
-        List<Path> clones = folder.rest().stream().filter(entry -> Files.isDirectory(entry.resolve(".git"))).toList();
+        List<Path> clones = folder.rest().stream().filter(entry -> Files.exists(entry.resolve(".git"))).toList();
         if (clones.isEmpty()) {
             return;
         }
-        String common = commonPrefix(clones.stream().map(UnpackedNames::of).toList());
+        List<String> names = clones.stream().map(UnpackedNames::of).toList();
+        String common = commonPrefix(names);
+        // An earlier run may have guessed without the class list.
+        Optional<String> earlier = options.earlierPrefix()
+                .filter(prefix -> !names.stream().allMatch(name -> name.startsWith(prefix) && !name.equals(prefix))
+                        || listed(names, prefix) >= listed(names, common));
         for (Path clone : clones) {
             String name = UnpackedNames.of(clone);
-            String prefix = statedPrefix(folder.path(), name).orElseGet(() -> {
+            String prefix = statedPrefix(folder.path(), name, earlier).orElseGet(() -> {
                 explain(common, name, folder.remarks());
                 return common;
             });
@@ -47,7 +52,7 @@ final class GitHubClassroom implements Platform {
     }
 
     /** A prefix that does not depend on the other repositories in the folder. */
-    private Optional<String> statedPrefix(Path folder, String name) {
+    private Optional<String> statedPrefix(Path folder, String name, Optional<String> earlier) {
         String parent = UnpackedNames.of(folder.toAbsolutePath().normalize());
         String lab = options.labId() + "-";
         int labAt = options.labId().isEmpty() ? -1 : name.indexOf(lab);
@@ -57,7 +62,7 @@ final class GitHubClassroom implements Platform {
                         Optional.of(parent)
                                 .filter(one -> one.endsWith(CLONES))
                                 .map(one -> one.substring(0, one.length() - CLONES.length() + 1)),
-                        options.earlierPrefix(),
+                        earlier,
                         Optional.of(labAt).filter(at -> at >= 0).map(at -> name.substring(0, at) + lab))
                 .flatMap(Optional::stream)
                 .filter(prefix -> name.startsWith(prefix) && name.length() > prefix.length())
@@ -91,12 +96,12 @@ final class GitHubClassroom implements Platform {
 
     private static void explain(String prefix, String name, Remarks remarks) {
         if (!prefix.isEmpty()) {
-            remarks.say(("the GitHub account is assumed to follow \"%s\" in each repository name; use"
-                    + " --repository-prefix to set a different prefix")
+            remarks.say(("the GitHub account is assumed to follow \"%s\" in each repository name; for"
+                    + " a different prefix, set the lab's repositoryPrefix in the course file")
                     .formatted(prefix));
         } else if (name.contains("-")) {
-            remarks.say(name, "the whole repository name is used as the GitHub account; use --repository-prefix to"
-                    + " remove a prefix");
+            remarks.say(name, "the whole repository name is used as the GitHub account; to remove a prefix, set"
+                    + " the lab's repositoryPrefix in the course file");
         }
     }
 }

@@ -32,7 +32,7 @@ record OtherPlatforms(DownloadOptions options) implements Platform {
             if (BRIGHTSPACE.matcher(name).matches()) {
                 throw UnusableDataException.withoutSubject(
                         ("is a Brightspace download (%s), which Assay cannot read; put each student's files into a"
-                                        + " folder, and list the folders in a roster with the columns student, path and submitted_at")
+                                        + " folder, and list the folders in a submission list with the columns student, path and submitted_at")
                                 .formatted(name));
             }
             Optional<String> login = Stream.of(SAKAI, ILIAS)

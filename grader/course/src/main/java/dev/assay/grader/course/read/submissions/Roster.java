@@ -178,7 +178,7 @@ public final class Roster {
         }
         if (MoodleWorksheet.isOne(file)) {
             throw new UnusableDataException(
-                    "%s is a Moodle grading worksheet; pass the .zip with --submissions and this file with --worksheet"
+                    "%s is a Moodle grading worksheet; in the course file, name the .zip as the lab's submissions and this file as its worksheet"
                             .formatted(file));
         }
         List<String> header = table.rows().getFirst().values().stream().map(String::strip).toList();
@@ -264,7 +264,7 @@ public final class Roster {
             } catch (TimeText.Unclear e) {
                 doubts.reject(student, row, "has the time \"%s\": %s%s".formatted(
                         DelimitedTable.cell(row, time), e.offeringOrder(),
-                        e.lacksZone() ? ", or set the time zone, for example --time-zone Europe/Berlin" : ""));
+                        e.lacksZone() ? ", or set timeZone in the course file, for example to Europe/Berlin" : ""));
             }
         }
         if (deliveries.isEmpty() && doubts.firstError().isPresent()) {

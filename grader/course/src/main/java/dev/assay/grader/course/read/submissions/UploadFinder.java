@@ -55,7 +55,6 @@ public final class UploadFinder implements AutoCloseable {
     private final List<Platform> platforms;
     private final DownloadOptions options;
     private final GitAttempts git;
-    private boolean isRoster;
     private Optional<String> rowError = Optional.empty();
     private Optional<String> repositoryPrefix = Optional.empty();
 
@@ -97,17 +96,16 @@ public final class UploadFinder implements AutoCloseable {
         } else if (TableFile.of(place).exists() && DelimitedTable.isNamedLikeOne(place)) {
             if (options.worksheet().isPresent()) {
                 throw new UnusableDataException(
-                        "%s is a table; with --worksheet, pass Moodle's download of the submissions instead"
+                        "%s is a table; with a worksheet, name Moodle's download as the lab's submissions instead"
                                 .formatted(place));
             }
             Roster roster = new Roster(place, options, grouping, archives, remarks);
-            isRoster = true;
             rowError = roster.firstError();
             students.putAll(roster.students());
             facts.addAll(roster.facts());
             addAll(roster.uploads(), git::ofRow);
         } else {
-            throw new UnusableDataException("%s is not a folder, an archive or a .csv roster".formatted(place));
+            throw new UnusableDataException("%s is not a folder, an archive or a .csv submission list".formatted(place));
         }
         if (deliveries.isEmpty() && students.isEmpty()) {
             throw new UnusableDataException(
@@ -181,11 +179,6 @@ public final class UploadFinder implements AutoCloseable {
         }
     }
 
-    /** Whether the instructor wrote the source as a roster. */
-    public boolean isRoster() {
-        return isRoster;
-    }
-
     /** What preceded the account in the names of all repositories; empty if there were none, or it varied. */
     public Optional<String> repositoryPrefix() {
         return repositoryPrefix;
@@ -249,7 +242,7 @@ public final class UploadFinder implements AutoCloseable {
     private void passOver(Path entry) {
         String name = UnpackedNames.of(entry);
         remarks.skip(name, TABLES.stream().anyMatch(name.toLowerCase(Locale.ROOT)::endsWith)
-                ? "skipped, because it is not a submission; if it is a roster, pass it with --submissions"
+                ? "skipped, because it is not a submission; if it is a submission list, add it to submissions in the course file"
                 : "skipped, because it is not a submission");
     }
 

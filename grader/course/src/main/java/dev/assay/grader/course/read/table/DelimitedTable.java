@@ -216,7 +216,7 @@ public record DelimitedTable(String place, List<CsvRow> rows, Text text, List<De
     private Optional<DelimitedTable> headed(Predicate<DelimitedTable> isHeaded) {
         Optional<DelimitedTable> found = Optional.empty();
         for (int row = 0; row < Math.min(LOOKED_AT_ROWS, rows.size()); row++) {
-            DelimitedTable rest = new DelimitedTable(place, rows.subList(row, rows.size()), text, List.of());
+            DelimitedTable rest = from(row);
             // In a header of two rows, merged cells repeat the id column's title, and the lower row has the details.
             boolean isCandidate = found.map(above -> above.idColumn() >= 0 && above.idColumn() == rest.idColumn()
                             && rest.rows.getFirst().text(rest.idColumn()).equals(above.rows.getFirst().text(rest.idColumn())))
@@ -228,6 +228,11 @@ public record DelimitedTable(String place, List<CsvRow> rows, Text text, List<De
             }
         }
         return found;
+    }
+
+    /** The table whose header is the row at this index, counted from 0. */
+    public DelimitedTable from(int index) {
+        return new DelimitedTable(place, rows.subList(index, rows.size()), text, List.of());
     }
 
     /** The rows of this file that are above a part of it, in the same sheet. */
@@ -263,6 +268,11 @@ public record DelimitedTable(String place, List<CsvRow> rows, Text text, List<De
      */
     public static String cell(CsvRow row, int column) {
         return clean(row.text(column));
+    }
+
+    /** A cell as its author wrote it, with LF for each line break and without the white space around it. */
+    public static String lines(CsvRow row, int column) {
+        return Normalizer.normalize(row.text(column), Normalizer.Form.NFC).replaceAll("\\R", "\n");
     }
 
     /** Like {@link #cell}, but also empty for a placeholder such as "n/a" or "-". */

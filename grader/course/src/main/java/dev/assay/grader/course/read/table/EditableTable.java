@@ -7,12 +7,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.commons.csv.CSVFormat;
 
 /**
@@ -26,6 +30,7 @@ public final class EditableTable {
     private final char separator;
     private final List<CsvRow> rows;
     private final Map<CsvRow, List<String>> changed = new TreeMap<>(Comparator.comparingInt(CsvRow::start));
+    private final Set<Integer> written = new HashSet<>();
 
     private EditableTable(DelimitedTable table) {
         file = table.text().file();
@@ -63,17 +68,30 @@ public final class EditableTable {
         List<String> cells = changed.computeIfAbsent(row, _ -> new ArrayList<>(row.values()));
         cells.addAll(Collections.nCopies(Math.max(0, column + 1 - cells.size()), ""));
         cells.set(column, text);
+        written.add(column);
+    }
+
+    /** Whether a cell of this column has been replaced, even by the same text. */
+    public boolean isWritten(int column) {
+        return written.contains(column);
     }
 
     /** The file with what was replaced. */
     public byte[] bytes() {
+        return bytes(_ -> true);
+    }
+
+    /** The same with only some columns, which are counted from 0. */
+    public byte[] bytes(IntPredicate isKept) {
         CSVFormat format = CSVFormat.DEFAULT.builder().setDelimiter(separator).get();
         StringBuilder text = new StringBuilder();
         int copied = 0;
-        for (Map.Entry<CsvRow, List<String>> row : changed.entrySet()) {
-            if (!row.getValue().equals(row.getKey().values())) {
-                text.append(file.text(), copied, row.getKey().start()).append(format.format(row.getValue().toArray()));
-                copied = end(row.getKey());
+        for (CsvRow row : rows) {
+            List<String> cells = changed.getOrDefault(row, row.values());
+            List<String> kept = IntStream.range(0, cells.size()).filter(isKept).mapToObj(cells::get).toList();
+            if (!kept.equals(row.values())) {
+                text.append(file.text(), copied, row.start()).append(format.format(kept.toArray()));
+                copied = end(row);
             }
         }
         return file.encode(text.append(file.text(), copied, file.text().length()).toString());

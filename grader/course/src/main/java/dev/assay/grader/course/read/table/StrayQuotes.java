@@ -2,6 +2,7 @@ package dev.assay.grader.course.read.table;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -34,10 +35,19 @@ final class StrayQuotes {
         return false;
     }
 
-    /** Each mark was a whole cell. A comment may well start and end with a line break, but hardly with a separator. */
+    /**
+     * Whether each mark around a cell of several lines was itself a whole cell. A comment may well start and end with
+     * a line break, but hardly with a separator.
+     */
     private static boolean isBetweenDittoMarks(String cell, char separator) {
-        String quoted = Pattern.quote(String.valueOf(separator));
-        return cell.matches("(?s) *(%1$s.*\\R.*%1$s|\\R.*%1$s|%1$s.*\\R) *".formatted(quoted));
+        char first = (char) cell.chars().filter(c -> c != ' ').findFirst().orElseThrow();
+        int end = cell.length() - 1;
+        while (cell.charAt(end) == ' ') {
+            end--;
+        }
+        char last = cell.charAt(end);
+        IntPredicate endsCell = c -> c == separator || c == '\n' || c == '\r';
+        return endsCell.test(first) && endsCell.test(last) && (first == separator || last == separator);
     }
 
     /** Whether the cell's first line completes the row, and a later line starts like that row. */

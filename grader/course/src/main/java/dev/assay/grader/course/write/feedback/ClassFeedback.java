@@ -47,31 +47,39 @@ public record ClassFeedback(
      */
     public static ClassFeedback of(
             ClassStore store, LabManifest lab, List<Mark> marks, Optional<UploadPackages> packages, Audience audience) {
-        return of(store, lab, marks, packages, audience, new RenderedFeedback(Path.of(""), "", ""));
+        FeedbackSettings settings = new FeedbackSettings(lab, audience, "");
+        return of(store, settings, marks, packages, new RenderedFeedback(Path.of(""), ""));
     }
 
-    /** The same, but renders only what {@code rendered} lacks, and adds it there. */
+    /** Identifies what {@link #of} would write, without rendering it: the records, and where each is returned. */
+    public static String digest(FeedbackSettings settings, List<Mark> marks, Optional<UploadPackages> packages) {
+        return FeedbackRecord.digestOf(marks.stream()
+                .map(mark -> List.of(FeedbackRecord.of(mark, settings), packages.map(all -> all.destination(mark))))
+                .toList());
+    }
+
+    /** Writes the feedback for a lab, but renders only what {@code rendered} lacks, and adds it there. */
     public static ClassFeedback of(
-            ClassStore store, LabManifest lab, List<Mark> marks, Optional<UploadPackages> packages, Audience audience,
+            ClassStore store, FeedbackSettings settings, List<Mark> marks, Optional<UploadPackages> packages,
             RenderedFeedback rendered) {
-        FeedbackWriter writer = new FeedbackWriter(store, lab, audience);
         FolderNames folders = new FolderNames();
         Bundle files = new Bundle(Readers.STAFF);
         List<List<String>> table = new ArrayList<>(List.of(List.of("student", "name", "email", "folder", "feedback")));
         List<Student> silent = new ArrayList<>();
         List<Boolean> areBare = new ArrayList<>();
         for (Mark mark : marks) {
-            String inputs = audience + writer.inputs(mark);
-            rendered.find(inputs).or(() -> writer.write(mark)).ifPresentOrElse(one -> {
-                Student student = mark.student();
+            FeedbackRecord.of(mark, settings).ifPresentOrElse(feedback -> {
+                String digest = feedback.digest();
+                StudentFeedback one = rendered.find(digest).orElseGet(() -> feedback.render(store));
+                Student student = feedback.student();
                 String folder = STUDENTS + folders.of(student.id());
-                rendered.add(inputs, folder, one);
+                rendered.add(digest, folder, one);
                 one.files().items().forEach((path, file) -> files.add(folder + "/" + path, file.bytes()));
                 table.add(List.of(student.id(), student.name(), student.email(), folder, one.cell()));
                 areBare.addAll(one.areBare());
                 // A platform shows a group's file to every member, so it must not have one member's corrections.
                 packages.filter(_ -> !mark.basis().isWithheld() || mark.reportedAttempt().isPresent()).ifPresent(all ->
-                        all.add(mark, parcel(one), (_, _) -> parcel(writer.writeForGroup(mark).orElse(one))));
+                        all.add(mark, parcel(one), (_, _) -> parcel(feedback.forGroup().render(store))));
             }, () -> silent.add(mark.student()));
         }
         files.add(TABLE, CsvText.forSpreadsheet(table));

@@ -47,6 +47,11 @@ public record FullFeedback(Term term, Optional<CourseFile> course, Function<Stri
         if (stated.isPresent() && !stated.get().toInstant().isAfter(now)) {
             return Optional.empty();
         }
+        return whyOpen(name, now);
+    }
+
+    /** The same whatever date the course file states; empty if nobody can earn points from its hidden tests any more. */
+    public Optional<String> whyOpen(String name, Instant now) {
         Optional<Problem> unclear = term.problems().stream()
                 .filter(problem -> problem.isBlocking() && HIDE_EXTENSIONS.contains(problem.type()))
                 .filter(problem -> problem.type() != ProblemType.UNKNOWN_LAB

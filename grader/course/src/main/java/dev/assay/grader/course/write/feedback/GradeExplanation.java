@@ -1,67 +1,55 @@
 package dev.assay.grader.course.write.feedback;
 
 import dev.assay.grader.core.score.Points;
-import dev.assay.grader.core.score.Scorecard;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Step;
-import dev.assay.grader.course.model.Cap;
-import dev.assay.grader.input.intake.Wording;
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.reports.FinalGrade;
+import dev.assay.grader.reports.Headline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * What a student reads about a final grade, on the assignment's scale.
- *
- * @param grade empty if there is none, or it is simply the test score
- */
-record GradeExplanation(List<String> sentences, Optional<FinalGrade> grade) {
-    static final GradeExplanation NONE = new GradeExplanation(List.of(), Optional.empty());
+/** What a student reads about a final grade, on the assignment's scale. */
+public final class GradeExplanation {
+    private GradeExplanation() {}
 
-    /** Only names the attempt, because everything else may differ between the members. */
-    static GradeExplanation forGroup(Mark mark) {
-        return new GradeExplanation(mark.basis().choice().stream().limit(1).toList(), Optional.empty());
-    }
-
-    static GradeExplanation of(Mark mark) {
-        GradeExplanation points = ofPoints(mark);
-        List<String> sentences = new ArrayList<>(points.sentences());
-        if (!mark.basis().choice().isEmpty()) {
-            sentences.add(String.join(" ", mark.basis().choice()));
+    /** The points that the exports have for a released mark, or why they have none. */
+    static Headline headline(Mark mark) {
+        if (mark.points().isPresent()) {
+            return new FinalGrade(mark.points().get(), mark.lab().maxPoints(), rows(mark));
+        } else if (mark.isExcused()) {
+            return new Headline.NoGrade("excused");
+        } else if (mark.isTooLate() && !mark.basis().isWithheld() && !mark.isWaiting()) {
+            return new Headline.NoGrade("too late to count");
         }
-        return new GradeExplanation(sentences, points.grade());
+        return new Headline.NoGrade("not available yet");
     }
 
-    /** Names the rules behind a cap, as far as the student's own scorecard shows them. */
-    GradeExplanation withCappedRules(Mark mark, Scorecard told) {
-        boolean isCapped = mark.steps().stream().anyMatch(step -> step.topic().equals(Step.CAP));
-        List<String> all = new ArrayList<>(sentences);
-        for (Cap cap : isCapped ? mark.lab().caps() : List.<Cap>of()) {
-            mark.attempt().stream()
-                    .flatMap(attempt -> attempt.failures().stream())
-                    .filter(test -> cap.kind() == Cap.Kind.RULE && cap.covers(test))
-                    .filter(test -> told.tests().stream()
-                            .anyMatch(shown ->
-                                    shown.id().equals(test.id()) && shown.rule().isPresent()))
-                    .findFirst()
-                    .ifPresent(test -> all.add("Test %s found a violation of the rule %s, which has a cap of %s points."
-                            .formatted(test.id(), cap.name(), Points.words(cap.max()))));
-        }
-        return new GradeExplanation(all, grade);
+    /** What the headline and its table leave unsaid. */
+    public static List<String> sentences(Mark mark) {
+        return Stream.concat(
+                        aboutPoints(mark).stream(),
+                        Stream.of(String.join(" ", mark.basis().choice())))
+                .filter(text -> !text.isEmpty())
+                .toList();
     }
 
-    private static GradeExplanation ofPoints(Mark mark) {
+    private static Optional<String> aboutPoints(Mark mark) {
         if (mark.basis().isWithheld()) {
-            return new GradeExplanation(List.of("Your final grade is not available yet."), Optional.empty());
+            return Optional.of("Your final grade is not available yet.");
+        } else if (mark.isExcused()) {
+            return Optional.of("You are excused from this assignment, so it does not count.");
         }
         int max = mark.lab().maxPoints();
-        Optional<FinalGrade> grade = mark.points().map(points -> new FinalGrade(points, max, rows(mark)));
-        boolean hasTable = grade.filter(one -> one.rows().size() > 1).isPresent();
+        boolean hasTable = mark.points().isPresent() && rows(mark).size() > 1;
         boolean isLate = mark.daysLate() > 0 || mark.basis().hasTooLateWork();
-        if (mark.attempt().isPresent() && !hasTable && !isLate && mark.lab().testPoints() == max) {
-            return NONE;
+        boolean isTestScore = mark.attempt().filter(Attempt::hasPoints).isPresent()
+                && mark.lab().testPoints() == max;
+        if (isTestScore && !hasTable && !isLate) {
+            return Optional.empty();
         }
         List<String> sentences = new ArrayList<>();
         mark.points()
@@ -85,7 +73,7 @@ record GradeExplanation(List<String> sentences, Optional<FinalGrade> grade) {
                 sentences.add(step.remark());
             }
         }
-        return new GradeExplanation(List.of(sentences.isEmpty() ? mark.remark() : String.join(" ", sentences)), grade);
+        return Optional.of(sentences.isEmpty() ? mark.remark() : String.join(" ", sentences));
     }
 
     private static List<FinalGrade.Row> rows(Mark mark) {
@@ -105,7 +93,7 @@ record GradeExplanation(List<String> sentences, Optional<FinalGrade> grade) {
                             ? mark.attempt().orElseThrow().scaledPoints(scale, 0)
                             : Points.scaled(total, scale);
                 }
-                rows.add(new FinalGrade.Row(Wording.oneLine(reason(mark, step)), total - before));
+                rows.add(new FinalGrade.Row(reason(mark, step), total - before));
                 before = total;
             }
         }

@@ -3,6 +3,7 @@ package dev.assay.grader.course.write.feedback;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Receipt;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.input.intake.IntakeReport;
 import dev.assay.grader.input.intake.SourceFile;
@@ -20,24 +21,43 @@ public final class GradedFiles {
 
     /** The graded files, and what became of the others. */
     public static List<String> sentences(Attempt attempt, ClassStore store) {
-        return sentences(attempt, store, remarks(attempt).toList());
+        return sentences(attempt.graded().digest(), remarks(attempt).toList(), store);
     }
 
-    private static List<String> sentences(Attempt attempt, ClassStore store, List<String> remarks) {
+    /** The same for the sources with this digest, with only these remarks. */
+    static List<String> sentences(String graded, List<String> remarks, ClassStore store) {
         List<String> sentences = new ArrayList<>();
-        store.submission(attempt.graded().digest())
+        store.submission(graded)
                 .ifPresent(sources -> sentences.add("Graded files: "
                         + sources.files().stream().map(SourceFile::path).collect(Collectors.joining(", ")) + "."));
         remarks.forEach(remark -> sentences.add("Upload: " + remark + "."));
         return sentences;
     }
 
-    /** Like {@link #sentences}, but only about code; empty if all code was graded as it was uploaded. */
-    static List<String> forStudent(Attempt attempt, ClassStore store) {
-        List<String> remarks = remarks(attempt)
+    /** What became of an upload's code; empty if all of it was graded as it was uploaded. */
+    public static List<String> remarksAboutCode(Attempt attempt) {
+        return remarks(attempt)
                 .filter(remark -> !remark.startsWith(IntakeReport.WITHOUT_CODE))
                 .toList();
-        return remarks.isEmpty() ? List.of() : sentences(attempt, store, remarks);
+    }
+
+    /** The same, and which classes the attempt lacks although another of the student's attempts has them. */
+    static List<String> remarksForStudent(Attempt attempt, List<Attempt> all) {
+        List<String> remarks = new ArrayList<>(remarksAboutCode(attempt));
+        List<Receipt> others = all.stream()
+                .filter(other -> other.stored().wasRead())
+                .flatMap(other -> other.receipt().stream())
+                .toList();
+        List<String> lacking = attempt.receipt().filter(_ -> attempt.repair().isEmpty()).stream()
+                .flatMap(receipt -> receipt.unwritten().stream())
+                .filter(name ->
+                        others.stream().anyMatch(other -> !other.unwritten().contains(name)))
+                .toList();
+        if (!lacking.isEmpty()) {
+            remarks.add("it lacks %s, which another of your uploads has; upload all of your files together"
+                    .formatted(String.join(", ", lacking)));
+        }
+        return remarks;
     }
 
     private static Stream<String> remarks(Attempt attempt) {
@@ -45,18 +65,22 @@ public final class GradedFiles {
                 .flatMap(receipt -> Stream.concat(receipt.doubts().stream(), receipt.notes().stream()));
     }
 
-    /** The unified diff from the submitted sources to the repaired ones. */
-    static String diff(Attempt attempt, ClassStore store) {
-        Map<String, List<String>> before = lines(attempt.digest(), store);
-        Map<String, List<String>> after = lines(attempt.graded().digest(), store);
+    /** The unified diff from the submitted sources to the repaired ones, which are given by their digests. */
+    static String diff(String submitted, String repaired, ClassStore store) {
+        return diff("submitted/", lines(submitted, store), "repaired/", lines(repaired, store));
+    }
+
+    /** A unified diff of two sets of files, whose paths get these prefixes. */
+    public static String diff(
+            String oldPrefix, Map<String, List<String>> before, String newPrefix, Map<String, List<String>> after) {
         return Stream.concat(before.keySet().stream(), after.keySet().stream())
                 .distinct()
                 .sorted()
                 .flatMap(path -> {
                     List<String> old = before.getOrDefault(path, List.of());
                     return UnifiedDiffUtils.generateUnifiedDiff(
-                            "submitted/" + path,
-                            "repaired/" + path,
+                            oldPrefix + path,
+                            newPrefix + path,
                             old,
                             DiffUtils.diff(old, after.getOrDefault(path, List.of())),
                             CONTEXT_LINES)
@@ -66,7 +90,8 @@ public final class GradedFiles {
                 .collect(Collectors.joining());
     }
 
-    private static Map<String, List<String>> lines(String digest, ClassStore store) {
+    /** The lines of stored sources, by path; empty if none have this digest. */
+    public static Map<String, List<String>> lines(String digest, ClassStore store) {
         return store.submission(digest).stream()
                 .flatMap(sources -> sources.files().stream())
                 .collect(Collectors.toMap(

@@ -16,6 +16,7 @@ import dev.assay.grader.input.io.Bundle;
 import dev.assay.grader.input.io.Readers;
 import dev.assay.grader.input.trace.TraceFile;
 import dev.assay.grader.input.trace.TraceJson;
+import dev.assay.grader.reports.GradeSummary;
 import dev.assay.grader.reports.ScoreJson;
 import dev.assay.grader.reports.html.HtmlReport;
 import java.util.ArrayList;
@@ -61,7 +62,8 @@ public record MarkerFolders(Bundle files, Map<String, Mark> marks) {
             String folder = "";
             Optional<Attempt> attempt = mark.attempt();
             // The first push is the template. A design answer may follow long before any code.
-            if (attempt.isPresent() || term.pushes(mark).size() > 1) {
+            boolean hasAnswer = ledger.counted(labId, student.id()).stream().anyMatch(Attempt::isDesignAlone);
+            if (attempt.isPresent() || hasAnswer || term.pushes(mark).size() > 1) {
                 String sources = attempt.map(one -> one.graded().digest()).orElse("");
                 Work work = new Work(group.orElse(student.id()), group.isPresent(), sources);
                 if (!folders.containsKey(work)) {
@@ -93,19 +95,38 @@ public record MarkerFolders(Bundle files, Map<String, Mark> marks) {
             new TreeMap<>(store.leftOutFiles().of(attempt))
                     .forEach((path, bytes) -> files.add(folder + "/sources/" + paths.of(path), bytes));
         }
-        List<String> remarks = new ArrayList<>(List.of("For staff only: this report reveals hidden tests."));
-        remarks.addAll(GradedFiles.sentences(attempt, store));
+        List<String> remarks = new ArrayList<>();
         if (attempt.repair().isPresent()) {
             remarks.add("These results are for the repaired code. repair.diff shows what was changed.");
-            files.add(folder + "/repair.diff", GradedFiles.diff(attempt, store));
+            files.add(
+                    folder + "/repair.diff",
+                    GradedFiles.diff(attempt.digest(), attempt.graded().digest(), store));
         }
         Scorecard card = ScoreJson.read(store.scoreJson(attempt.grade()));
-        Scorecard scaled = card.asAssignment(card.lab().title(), testPoints > 0 ? testPoints : card.max());
         Map<String, TraceFile> traces = store.recordings().of(attempt.grade().key());
         card.tests().stream()
                 .filter(test -> traces.containsKey(test.id()))
                 .forEach(test -> test.trace()
                         .ifPresent(path -> files.add(folder + "/" + path, TraceJson.bytes(traces.get(test.id())))));
-        files.add(folder + "/report.html", HtmlReport.bytes(scaled, sources, traces, remarks, Optional.empty()));
+        files.add(folder + "/report.html", report(attempt, testPoints, remarks, store));
+    }
+
+    /**
+     * The staff report on an attempt, with further remarks.
+     *
+     * @param testPoints what a full score is worth, in hundredths of a point; 0 if the tests do not count
+     */
+    public static byte[] report(Attempt attempt, int testPoints, List<String> further, ClassStore store) {
+        List<String> remarks = new ArrayList<>(List.of("For staff only: this report reveals hidden tests."));
+        remarks.addAll(GradedFiles.sentences(attempt, store));
+        remarks.addAll(further);
+        Scorecard card = ScoreJson.read(store.scoreJson(attempt.grade()));
+        return HtmlReport.bytes(
+                card.asAssignment(card.lab().title(), testPoints > 0 ? testPoints : card.max()),
+                store.submission(attempt.graded().digest())
+                        .map(SubmittedSources::files)
+                        .orElse(List.of()),
+                store.recordings().of(attempt.grade().key()),
+                GradeSummary.ofTests(remarks));
     }
 }

@@ -48,7 +48,7 @@ final class PlatformNames {
     /**
      * Reads them.
      *
-     * @param submissions what {@code assay class grade} was given: a .zip, a folder, or a roster with paths in it
+     * @param submissions what was graded: a .zip, a folder, or a roster with paths in it
      */
     static PlatformNames in(Path submissions) throws IOException, UnusableDataException {
         PlatformNames names = new PlatformNames();

@@ -15,30 +15,28 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** An index of a feedback folder, which finds a student's files by what they were rendered from. */
+/** An index of a feedback folder, which finds a student's files by the digest of their {@link FeedbackRecord}. */
 public final class RenderedFeedback {
     private static final Gson JSON = new Gson();
 
     private final Path folder;
-    private final String rules;
     private final Map<String, Entry> earlier;
     private final Map<String, Entry> current = new TreeMap<>();
 
     /** A {@link StudentFeedback} with the names and a checksum of its files. */
     private record Entry(String folder, String text, String cell, List<Boolean> areBare, Set<String> files, int sum) {}
 
-    /** The last {@link #text} is ignored unless it is whole and has the same {@code rules}, on which all feedback depends. */
-    public RenderedFeedback(Path folder, String rules, String text) {
+    /** The last {@link #text} is ignored unless it is whole. */
+    public RenderedFeedback(Path folder, String text) {
         this.folder = folder;
-        this.rules = rules;
         String json = text.substring(text.indexOf(' ') + 1);
         earlier =
                 text.startsWith(digest(json)) ? JSON.fromJson(json, new TypeToken<Map<String, Entry>>() {}) : Map.of();
     }
 
     /** Empty if the feedback has to be rendered, as it does if a file has been edited or deleted. */
-    Optional<StudentFeedback> find(String inputs) {
-        Entry entry = earlier.get(digest(inputs));
+    Optional<StudentFeedback> find(String recordDigest) {
+        Entry entry = earlier.get(recordDigest);
         if (entry == null) {
             return Optional.empty();
         }
@@ -55,10 +53,10 @@ public final class RenderedFeedback {
                 : Optional.empty();
     }
 
-    void add(String inputs, String place, StudentFeedback one) {
+    void add(String recordDigest, String place, StudentFeedback one) {
         Set<String> names = one.files().items().keySet();
         Entry entry = new Entry(place, one.standaloneText(), one.cell(), one.areBare(), names, checksum(one.files()));
-        current.put(digest(inputs), entry);
+        current.put(recordDigest, entry);
     }
 
     /** The index of what has been added, as one line. */
@@ -72,7 +70,7 @@ public final class RenderedFeedback {
                 files.items().values().stream().map(Bundle.Item::bytes).toArray());
     }
 
-    private String digest(String text) {
-        return Sha256.hex((rules + text).getBytes(StandardCharsets.UTF_8));
+    private static String digest(String text) {
+        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -11,9 +11,12 @@ import java.util.List;
  * @param files all files, by their paths: the text, the report, recordings of failures
  * @param areBare for each failure, whether it says only that an assertion failed
  */
-record StudentFeedback(String standaloneText, String cell, Bundle files, List<Boolean> areBare) {
+public record StudentFeedback(String standaloneText, String cell, Bundle files, List<Boolean> areBare) {
     /** The name of the short text. */
-    static final String TEXT = "feedback.txt";
+    public static final String TEXT = "feedback.txt";
     /** The name of the report. */
-    static final String PAGE = "report.html";
+    public static final String PAGE = "report.html";
+
+    /** The name of the page with the student's code and the markers' comments. It exists only if there are comments. */
+    public static final String REVIEW = "review.html";
 }

@@ -50,7 +50,7 @@ public final class UploadPackages {
         this.ledger = ledger;
         if (names.isEmpty()) {
             throw new UnusableDataException(("%s contains no file names in Canvas or Moodle format; pass the"
-                            + " original download, or the roster that lists its files")
+                            + " original download, or the submission list that lists its files")
                     .formatted(submissions));
         }
     }
@@ -67,7 +67,7 @@ public final class UploadPackages {
     }
 
     /** The paths of a lab's stored submissions, the latest run first. */
-    public static Stream<String> origins(ClassStore store, Ledger ledger, String labId) {
+    private static Stream<String> origins(ClassStore store, Ledger ledger, String labId) {
         return ledger.runs(labId).reversed().stream()
                 .flatMap(run -> store.readings().rows(run, Set.of()).stream())
                 .map(Submission::origin);
@@ -79,12 +79,9 @@ public final class UploadPackages {
      * @param forGroup combines them with those of another member, because a platform shows a group one set of files
      */
     public void add(Mark mark, Parcel parcel, BinaryOperator<Parcel> forGroup) {
-        Person person = ledger.classList().withId(mark.student().id()).orElseThrow();
-        List<Attempt> own = mark.basis().isWithheld()
-                ? mark.basis().standing().attempts()
-                : ledger.counted(mark.labId(), mark.student().id());
-        Optional<String> file = names.canvas(person, own);
-        Optional<String> folder = names.moodle(person, own);
+        Destination destination = destination(mark);
+        Optional<String> file = destination.canvasFile();
+        Optional<String> folder = destination.moodleFolder();
         if (file.isPresent() && ReturnedType.of(file.get()) == ReturnedType.NOTHING) {
             withOtherFileType.add(mark.student().label());
         } else if (file.isPresent()) {
@@ -98,6 +95,17 @@ public final class UploadPackages {
         if (file.isEmpty() && folder.isEmpty()) {
             unreturned.add(mark.student());
         }
+    }
+
+    /** The names by which the platforms know whose files they get. */
+    record Destination(Optional<String> canvasFile, Optional<String> moodleFolder) {}
+
+    Destination destination(Mark mark) {
+        Person person = ledger.classList().withId(mark.student().id()).orElseThrow();
+        List<Attempt> own = mark.basis().isWithheld()
+                ? mark.basis().standing().attempts()
+                : ledger.counted(mark.labId(), mark.student().id());
+        return new Destination(names.canvas(person, own), names.moodle(person, own));
     }
 
     /** Adds the packages that have something in them to a folder. */

@@ -170,7 +170,7 @@ class RosterTest {
         assertTrue(message("student,paths\na,b\n").endsWith("is \"paths\" a misspelling of path?"));
         String time = message("Autumn\n\nstudent,path,submitted_at\n,,\na,b,2026-10-09 20:00\n");
         assertTrue(time.contains("row 5 has the time \"2026-10-09 20:00\": it has no UTC offset"), time);
-        assertTrue(time.contains("--time-zone"), time);
+        assertTrue(time.contains("timeZone"), time);
         assertTrue(message("student,path\n\"two\nlines\",b\n,c\n").contains("row 3 has no student id"));
         assertTrue(message("").contains("is empty"));
     }

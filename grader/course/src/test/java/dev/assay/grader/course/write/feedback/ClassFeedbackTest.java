@@ -201,6 +201,9 @@ class ClassFeedbackTest {
         assertTrue(text(files, "students/ann/report.html").contains(sentence + "&lt;oral&gt; exam."));
         assertTrue(text(files, "students/ann/report.html").contains("<strong class=\"total\">40</strong>"));
         assertFalse(text(files, "students/ann/feedback.txt").contains("(action "));
+        assertTrue(text(files, "students/ann/feedback.txt").contains("A1 (40 / 100), corrected by course staff"));
+        assertTrue(text(files, "students/ann/report.html").contains(">corrected</span><span class=\"points\">40 / 100<"));
+        assertFalse(text(files, "students/ann/report.html").contains(">0 / 100<"));
     }
 
     @Test

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,6 +61,12 @@ public final class FileObserver implements ClassFileTransformer {
     /** Called by the JVM. */
     public static void premain(String options, Instrumentation given) {
         instrumentation = given;
+    }
+
+    /** Opens a package of {@code java.base} to the class path. Doing so on the command line would rule out the start-up cache. */
+    static void open(String packageName) {
+        Map<String, Set<Module>> opens = Map.of(packageName, Set.of(FileObserver.class.getModule()));
+        instrumentation.redefineModule(Object.class.getModule(), Set.of(), Map.of(), opens, Set.of(), Map.of());
     }
 
     /** Reports each use of a path below the root from now on. */

@@ -127,6 +127,7 @@ public final class PlainRun implements TestExecutionListener {
         }
         ClassLoader system = ClassLoader.getSystemClassLoader();
         system.setDefaultAssertionStatus(true);
+        FileObserver.open(system.getClass().getPackageName());
         Method append = system.getClass().getDeclaredMethod("appendToClassPathForInstrumentation", String.class);
         append.setAccessible(true);
         for (Path place : places) {

@@ -97,11 +97,15 @@ final class GuardCalls {
                 "FileHandler",
                 "createNewFile");
 
-        static final Hook TO_SUBMISSION = new Hook("passes", ".*", false, ".*");
+        static final Hook TO_SUBMISSION = new Hook("gives", ".*", false, ".*");
 
-        /** A test may also put its class into a collection, or call the submission by reflection or through an interface. */
-        static final Hook TO_JDK = new Hook(
-                "passes", "(.*/)?java/(util/(?!Objects|logging/)|lang/reflect/).*", false, "Object(\\[])?|Class");
+        /** A test may call the submission by reflection or through a function. */
+        static final Hook INDIRECT =
+                new Hook("gives", "(.*/)?java/(util/function|lang/reflect)/.*", false, "Object(\\[])?|Class");
+
+        /** A test may also put its class into a collection, or call the submission through an interface. */
+        static final Hook TO_JDK =
+                new Hook("passes", "(.*/)?java/util/(?!Objects|logging/).*", false, "Object(\\[])?|Class");
     }
 
     private final HiddenGuard guard;
@@ -124,7 +128,7 @@ final class GuardCalls {
     private Optional<byte[]> rewrite(String name, byte[] classFile) {
         boolean isTest = guard.isTestCode(name);
         String text = new String(classFile, StandardCharsets.ISO_8859_1);
-        if (isTest ? guard.classes.isEmpty() : Hooks.SIGNS.stream().noneMatch(text::contains)) {
+        if (!isTest && Hooks.SIGNS.stream().noneMatch(text::contains)) {
             return Optional.empty();
         }
         ClassFile files = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
@@ -170,8 +174,11 @@ final class GuardCalls {
 
     private Optional<Hook> hook(MemberRefEntry called, boolean isInTest) {
         String owner = called.owner().asInternalName();
+        Stream<Hook> ofTest = guard.isSubmitted(owner.replace('/', '.'))
+                ? Stream.of(Hooks.TO_SUBMISSION)
+                : Stream.of(Hooks.INDIRECT, Hooks.TO_JDK);
         Stream<Hook> hooks = isInTest
-                ? Stream.of(guard.isSubmitted(owner.replace('/', '.')) ? Hooks.TO_SUBMISSION : Hooks.TO_JDK)
+                ? ofTest
                 : Stream.concat(
                         Hooks.REFLECTION.stream().filter(_ -> !guard.classes.isEmpty()),
                         Hooks.FILES.stream().filter(_ -> !guard.files.isEmpty()));

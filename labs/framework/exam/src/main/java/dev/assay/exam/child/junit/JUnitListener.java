@@ -169,7 +169,7 @@ public final class JUnitListener implements TestExecutionListener {
 
     /** The verdict, after JUnit has finished; empty if the test has passed. */
     Optional<Verdict> verdict() {
-        return verdict;
+        return verdict.or(() -> RunningTest.overruled().map(reason -> verdicts.of(new AssertionError(reason), "")));
     }
 
     Optional<Measurement> measurement() {

@@ -39,6 +39,7 @@ final class JUnitLoader extends ClassLoader {
     private final List<String> prefixes;
     private final Optional<PrivateFolder> folder;
     private final GuardCalls guardCalls;
+    private final Optional<ProbeCalls> probeCalls;
 
     /**
      * Creates a loader.
@@ -52,11 +53,13 @@ final class JUnitLoader extends ClassLoader {
             boolean withOwnTests,
             Optional<PrivateFolder> folder,
             GuardCalls guardCalls,
+            Optional<ProbeCalls> probeCalls,
             ClassLoader parent) {
         super(SolutionLoader.SUBMISSION, parent);
         this.entries = entries;
         this.folder = folder;
         this.guardCalls = guardCalls;
+        this.probeCalls = probeCalls;
         this.prefixes = withOwnTests
                 ? List.of("", ExaminationOrder.OWN_CLASS, ExaminationOrder.TEST_CLASS)
                 : List.of("", ExaminationOrder.TEST_CLASS);
@@ -84,14 +87,17 @@ final class JUnitLoader extends ClassLoader {
         Optional<byte[]> bytes = classFile(name);
         if (bytes.isPresent()) {
             byte[] guarded = guardCalls.addedTo(name, bytes.get()).orElse(bytes.get());
-            byte[] code =
+            byte[] redirected =
                     folder.flatMap(_ -> ChannelStreams.redirected(guarded)).orElse(guarded);
+            byte[] code =
+                    probeCalls.map(calls -> calls.addedTo(name, redirected)).orElse(redirected);
             Class<?> defined = defineClass(name, code, 0, code.length);
             startUp.defined(defined, bytes.get().length);
             return defined;
         }
         boolean isCalledByRewrittenCode = name.startsWith(TIMEOUTS)
                 || name.equals(HiddenGuard.class.getName())
+                || (probeCalls.isPresent() && name.equals(RunningProbe.class.getName()))
                 || name.equals(EscapedException.class.getName())
                 || name.equals(HttpClients.class.getName())
                 || name.equals(UnsupportedCall.class.getName())

@@ -4,12 +4,14 @@ import dev.assay.exam.child.io.TestOutputs;
 import dev.assay.exam.child.verdict.BudgetReport;
 import dev.assay.exam.child.verdict.TestResult;
 import dev.assay.exam.efficiency.Measurements;
+import dev.assay.exam.protocol.AnswerProbe;
 import dev.assay.exam.protocol.DeclaredStatements;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.FuelBudget;
 import dev.assay.exam.timeouts.JupiterTimeouts;
 import dev.assay.exam.timeouts.TimeLimits;
+import dev.assay.simulator.Mix;
 import dev.assay.simulator.fuel.Chance;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
@@ -119,8 +121,10 @@ public final class JUnitTests {
         long maxBytes = RunningTest.IS_ON_SOLUTION ? minBytes(test) : Math.max(minBytes(test), bytesFor(fuel));
         long bytes = fullHeaps >= MAX_FULL_HEAPS ? minBytes(test) : maxBytes;
         PassingCases cases = new PassingCases();
-        Supplier<Finished> once =
-                () -> run(test, fuel, bytes, order.rootSeedOf(test), () -> loader(test), () -> {}, cases);
+        long seed = order.submission().containsKey(ExaminationOrder.SEED_PER_TEST)
+                ? Mix.of(order.rootSeedOf(test), test.id())
+                : order.rootSeedOf(test);
+        Supplier<Finished> once = () -> run(test, fuel, bytes, seed, () -> loader(test), () -> {}, cases);
         Finished finished = once.get();
         boolean keptTooMuch = heapLimit != null && heapLimit.wasExceeded();
         boolean filledHeap = (isOutOfMemory(finished) && finished.line() == 0)
@@ -131,7 +135,7 @@ public final class JUnitTests {
             // Unlike the heap, a smaller budget runs out at a reproducible line, which the student can be told.
             fullHeaps++;
             PrintLog.beginTest();
-            finished = run(test, fuel, order.rootSeedOf(test), () -> loader(test), () -> {});
+            finished = run(test, fuel, seed, () -> loader(test), () -> {});
         }
         if (isNearLimit && isOutOfMemory(finished)) {
             finished = finished.withRule(Finished.HEAP);
@@ -209,7 +213,11 @@ public final class JUnitTests {
 
     JUnitLoader loader(ExaminationOrder.Test test) {
         ClassLoader parent = libraries.isPresent() ? libraries.get() : JUnitTests.class.getClassLoader();
-        return new JUnitLoader(classes.entriesFor(test), test.isOwn(), folder, guardCalls, parent);
+        return new JUnitLoader(classes.entriesFor(test), test.isOwn(), folder, guardCalls, probeCalls(test), parent);
+    }
+
+    private Optional<ProbeCalls> probeCalls(ExaminationOrder.Test test) {
+        return AnswerProbe.in(order.submission(), test.id()).map(probe -> new ProbeCalls(probe, order.submission()));
     }
 
     /** Whether the next test would meet two copies of the libraries. */
@@ -273,6 +281,7 @@ public final class JUnitTests {
             TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         }
         OptionalInt timeoutPercent = TimeLimits.takeUsedPercent();
+        List<String> probed = probeCalls(test).map(_ -> RunningProbe.end()).orElse(List.of());
         // A test with threads gets a part of its budget for each schedule, and a timeout can end a test earlier.
         boolean usedWholeBudget = test.threads().isEmpty() && listener.fuelSpent() >= fuel;
         return listener.verdict()
@@ -281,6 +290,7 @@ public final class JUnitTests {
                 .orElseGet(() -> Finished.passed(test.id(), 1, listener.fuelSpent())
                         .observing(seen -> seen.passing(listener.passedCases()).covering(CoverageProbes.reached())))
                 .observing(seen -> seen.usingOfTimeout(timeoutPercent).measuring(listener.measurement()))
+                .observing(seen -> seen.probing(probed))
                 .printing(TestOutputs.current());
     }
 
@@ -300,6 +310,7 @@ public final class JUnitTests {
         listener.refill();
         RunningTest.begin(loader, order.submission().keySet());
         guard.begin(test);
+        probeCalls(test).ifPresent(RunningProbe::begin);
         boolean isReference = order.submission().containsKey(ExaminationOrder.IS_REFERENCE);
         Measurements.use(isReference ? Measurements.Mode.VALIDATE : Measurements.Mode.GRADE);
         loader.prepareTest();

@@ -31,29 +31,37 @@ final class LibraryLoader extends URLClassLoader {
         registerAsParallelCapable();
     }
 
-    private final WeakReference<LibraryLoader> predecessor;
+    private static volatile WeakReference<LibraryLoader> latest = new WeakReference<>(null);
+
+    private final WeakReference<LibraryLoader> predecessor = latest;
     private final GuardCalls guardCalls;
     private volatile Optional<JUnitLoader> test = Optional.empty();
     private volatile boolean hasClassOfTest;
     private volatile boolean usesHttpClients;
 
-    private LibraryLoader(URL[] jars, GuardCalls guardCalls, LibraryLoader predecessor) {
+    private LibraryLoader(URL[] jars, GuardCalls guardCalls) {
         super("libraries", jars, LibraryLoader.class.getClassLoader());
         this.guardCalls = guardCalls;
-        this.predecessor = new WeakReference<>(predecessor);
     }
 
-    /** The first loader of this process; empty if the grader has named no libraries. */
+    private static LibraryLoader next(URL[] jars, GuardCalls guardCalls) {
+        LibraryLoader loader = new LibraryLoader(jars, guardCalls);
+        latest = new WeakReference<>(loader);
+        return loader;
+    }
+
+    /** The first loader of an order; empty if the grader has named no libraries. */
     static Optional<LibraryLoader> first(GuardCalls guardCalls) {
         String jar = System.getProperty(ExaminationOrder.LIBRARIES_PROPERTY);
         if (jar == null) {
             return Optional.empty();
         }
         // A test may give the class path to a compiler.
-        System.setProperty("java.class.path", System.getProperty("java.class.path") + File.pathSeparator + jar);
+        String classPath = System.getProperty("java.class.path");
+        System.setProperty(
+                "java.class.path", classPath.endsWith(jar) ? classPath : classPath + File.pathSeparator + jar);
         try {
-            return Optional.of(
-                    new LibraryLoader(new URL[] {new File(jar).toURI().toURL()}, guardCalls, null));
+            return Optional.of(next(new URL[] {new File(jar).toURI().toURL()}, guardCalls));
         } catch (MalformedURLException e) {
             throw new UncheckedIOException(jar + " cannot be opened", e);
         }
@@ -67,7 +75,7 @@ final class LibraryLoader extends URLClassLoader {
     LibraryLoader endTest() {
         test = Optional.empty();
         boolean isStale = hasClassOfTest || (usesHttpClients && HttpClients.anyAreOpen());
-        return isStale ? new LibraryLoader(getURLs(), guardCalls, this) : this;
+        return isStale ? next(getURLs(), guardCalls) : this;
     }
 
     /** Whether the JVM still uses the previous copy of the libraries, as it does after a JDBC driver has registered. */

@@ -37,31 +37,36 @@ public final class StandardTests {
     /** A test that leaves fewer file descriptors than this could make the next one fail. */
     private static final int SPARE_DESCRIPTORS = 64;
 
-    private final ExaminationOrder order;
     private final Channel channel;
     private final PrivateFolder folder = new PrivateFolder();
 
-    /** The threads that existed before the first test, and the watchdogs. A student's thread may override equals. */
+    /** The threads that existed before the first test, and Assay's later ones. A student's thread may override equals. */
     private final Set<Thread> ownThreads =
             Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
 
     private final Loopback loopback;
+    private volatile Thread tested;
 
-    /** Must be called on the thread that runs the tests, and at most once in a process. */
-    public StandardTests(ExaminationOrder order, Channel channel) throws IOException {
-        this.order = order;
+    /** Must be called before any test has run, and at most once in a process. */
+    public StandardTests(Channel channel) throws IOException {
         this.channel = channel;
         ownThreads.addAll(TestWatchdog.threads());
         if (Boolean.getBoolean("assay.confined")) {
             folder.requireConfined();
         }
-        Thread tested = Thread.currentThread();
+        tested = Thread.currentThread();
         loopback = Loopback.install(
                 thread -> tested.equals(thread) || !ownThreads.contains(thread), TimeLimits::hasTimeToSpare);
     }
 
-    public void run() throws IOException, InterruptedException {
+    /** Runs an order's tests on the calling thread. Another order may follow only if all of them left the process clean. */
+    public void run(ExaminationOrder order) throws IOException, InterruptedException {
+        tested = Thread.currentThread();
+        ownThreads.add(tested);
         JUnitTests junit = new JUnitTests(order, Optional.of(folder));
+        if (junit.hasStaleLibraries()) {
+            return;
+        }
         Set<String> passed = new HashSet<>();
         boolean hasRunHidden = false;
         for (ExaminationOrder.Test test : order.tests()) {
@@ -72,7 +77,7 @@ public final class StandardTests {
                 continue;
             }
             // A public test's message could repeat what a hidden test has left in a library or in the JDK.
-            if ((hasRunHidden && !test.isHidden()) || !reset(test)) {
+            if ((hasRunHidden && !test.isHidden()) || !reset(order, test)) {
                 return;
             }
             hasRunHidden = test.isHidden();
@@ -82,7 +87,7 @@ public final class StandardTests {
             loopback.beginTest();
             EscapedException.begin(order.submission().keySet());
             channel.send(new Started(test.id()));
-            Finished finished = run(junit, test).printing(TestOutputs.current());
+            Finished finished = run(order, junit, test).printing(TestOutputs.current());
             channel.send(TestOutputs.asOrdered(order, ReachedStubs.addedTo(finished)));
             if (finished.status() == Finished.Status.PASSED) {
                 passed.add(test.id());
@@ -118,7 +123,7 @@ public final class StandardTests {
         return junit.hasStaleLibraries() ? Optional.of("a library registered with the JVM") : Optional.empty();
     }
 
-    private boolean reset(ExaminationOrder.Test test) {
+    private boolean reset(ExaminationOrder order, ExaminationOrder.Test test) {
         try {
             folder.reset(order.submission(), test.isHidden());
             return true;
@@ -128,7 +133,8 @@ public final class StandardTests {
         }
     }
 
-    private Finished run(JUnitTests junit, ExaminationOrder.Test test) throws IOException, InterruptedException {
+    private Finished run(ExaminationOrder order, JUnitTests junit, ExaminationOrder.Test test)
+            throws IOException, InterruptedException {
         long start = System.nanoTime();
         long limitNanos = order.fuelPerTest() + test.minFuel();
         try (var watchdog = new TestWatchdog(

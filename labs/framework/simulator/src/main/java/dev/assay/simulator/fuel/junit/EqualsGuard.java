@@ -8,6 +8,7 @@ import java.util.Objects;
 /**
  * Keeps a submission from passing assertions with an {@code equals} method that lies. Equality is symmetric, so an
  * object of the JDK or of a test, such as the expected list, has to agree. It is asked before the student's method runs.
+ * A test that got the corrected answer cannot pass, because it may be the one that checks for this mistake.
  */
 public final class EqualsGuard {
     /** Set while the other object is asked, which may ask the student's object in turn. */
@@ -30,10 +31,21 @@ public final class EqualsGuard {
         if (!(asked instanceof Answer before) || before.isEqual()) {
             return isEqual;
         }
+        if (isEqual && isCalledByTest()) {
+            RunningTest.overruled("An equals method of your code returned true for "
+                    + (before.other() == null ? "null." : "an object that does not consider itself equal to yours."));
+        }
         if (before.other() != null && agrees(before.other(), self)) {
             throw RunningTest.stop("An equals method of your code changed one of the objects that it compared.");
         }
         return false;
+    }
+
+    /** The submission then has no frames except those of {@code equals} methods. */
+    private static boolean isCalledByTest() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.filter(frame -> RunningTest.isSubmitted(frame.getDeclaringClass()))
+                        .allMatch(frame -> frame.getMethodName().startsWith("equals")));
     }
 
     /** A test's stub of one of the student's types need not implement {@code equals}, so its answer means nothing. */

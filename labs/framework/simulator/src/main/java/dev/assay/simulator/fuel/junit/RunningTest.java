@@ -25,6 +25,7 @@ public final class RunningTest {
     private static ClassLoader loader;
     private static Set<String> submitted = Set.of();
     private static Obstacle obstacle;
+    private static volatile String overruled;
     private static PrintStream out;
     private static PrintStream err;
 
@@ -35,7 +36,8 @@ public final class RunningTest {
     public enum Rule {
         API,
         UNSUPPORTED,
-        FORBIDDEN
+        FORBIDDEN,
+        ACCEPTED
     }
 
     private RunningTest() {}
@@ -50,6 +52,7 @@ public final class RunningTest {
         submitted = submittedClasses;
         bindDescriptors();
         obstacle = null;
+        overruled = null;
         KeyOrder.addLast(true);
         VirtualClock.restart();
         CoverageProbes.restart();
@@ -115,11 +118,26 @@ public final class RunningTest {
         throw trap(new Obstacle(reason, Rule.FORBIDDEN));
     }
 
+    /** Ends a test that is run again only to see whether the submission accepts what the solution rejects. It has. */
+    public static Exhausted accepted() {
+        throw trap(new Obstacle("Your code accepted what the solution rejects.", Rule.ACCEPTED));
+    }
+
     private static Exhausted trap(Obstacle reached) {
         if (!Fuel.tripped()) {
             obstacle = reached;
         }
         throw Fuel.forbidden();
+    }
+
+    /** Notes that the test has received another answer than the submission gave, and why that answer was wrong. */
+    static void overruled(String reason) {
+        overruled = reason;
+    }
+
+    /** Why the last test must not pass, although none of its assertions may have failed. */
+    public static Optional<String> overruled() {
+        return Optional.ofNullable(overruled);
     }
 
     /** The reason of the trap that stopped the test, if one did. */

@@ -1,0 +1,3 @@
+import { sendFormsInPlace } from './forms.js';
+
+sendFormsInPlace();
