@@ -92,6 +92,19 @@ public final class AotCaches {
         }
     }
 
+    /** The cache for JVMs that are started like this, if it exists. It is neither built nor recorded as missing. */
+    public synchronized Optional<CacheUse> existing(String name, JvmStart start) throws IOException {
+        if (isOff()) {
+            return Optional.empty();
+        }
+        String stem = name + "-" + key(start);
+        if (!known.containsKey(stem)) {
+            Path place = Files.createDirectories(folder.get());
+            CacheFiles.find(place, stem, SUFFIX, announce).ifPresent(file -> known.put(stem, CacheUse.of(file)));
+        }
+        return Optional.ofNullable(known.get(stem)).filter(cache -> cache.file().isPresent());
+    }
+
     private CacheUse unusable(IOException cause) {
         return CacheUse.none("%s: %s".formatted(folder.orElseThrow(), cause));
     }

@@ -118,6 +118,18 @@ class AotCachesTest {
     }
 
     @Test
+    @DisplayName("can be looked for without being built or missed")
+    void existing() throws Exception {
+        AotCaches caches = AotCaches.in(folder.resolve("cache"), said::add);
+        assertEquals(Optional.empty(), caches.existing("echo", start()));
+        assertEquals(List.of(), said);
+        assertFalse(caches.hasMissing());
+        CacheUse made = use(start());
+        assertEquals(Optional.of(made), caches.existing("echo", start()));
+        assertEquals(Optional.empty(), AotCaches.none().existing("echo", start()));
+    }
+
+    @Test
     @DisplayName("is made once, said to be, and found by whoever comes later")
     void once() throws Exception {
         CacheUse made = use(start());

@@ -37,6 +37,9 @@ final class ChildFactory implements ChildProcess.Source {
     private static final String FOLDER_TRIAL_MAIN = "dev.assay.exam.child.junit.FolderTrialMain";
     private static final String FLAGS_PROPERTY = "assay.child.flags";
 
+    /** The start-up cache that contains no lab's classes, and so serves every lab that is not a JUnit lab. */
+    private static final String SHARED_CACHE = "child";
+
     /** The standard runtime's young generation. A smaller one slows down tests that allocate much. */
     private static final int YOUNG_MEGABYTES = 128;
 
@@ -271,20 +274,24 @@ final class ChildFactory implements ChildProcess.Source {
     private CacheUse labCache(Lab lab, AotCaches existing) throws IOException {
         // CI builds a pack in every run, and may upload the caches, which must then hold no hidden tests.
         if (sharesCache || (System.getenv("CI") != null && installation.packOf(lab.manifest().id()).isPresent())) {
-            // A JVM accepts a cache that was made for the beginning of its class path.
-            JvmStart whole = start(lab);
-            List<Path> shared = whole.classPath().subList(0, installation.childJars().size() + 1);
-            return caches.use("child", new JvmStart(whole.flags(), shared, MAIN), new WarmUpTraining());
+            return caches.use(SHARED_CACHE, sharedStart(lab), new WarmUpTraining());
         }
-        return caches.use("child-" + lab.manifest().id(), start(lab), new ChildTraining(installation, lab, existing));
+        CacheUse own = caches.use("child-" + lab.manifest().id(), start(lab), new ChildTraining(installation, lab, existing));
+        return own.file().isPresent() ? own : caches.existing(SHARED_CACHE, sharedStart(lab)).orElse(own);
+    }
+
+    /** The start without the lab's jars. A JVM accepts a cache that was made for the beginning of its class path. */
+    private JvmStart sharedStart(Lab lab) throws IOException {
+        JvmStart whole = start(lab);
+        return new JvmStart(whole.flags(), whole.classPath().subList(0, installation.childJars().size() + 1), MAIN);
     }
 
     /** A child that plays. The hidden tests are neither on its class path nor among the files that it may read. */
     ChildProcess startForPlays(Lab lab) throws IOException {
         JvmStart usual = start(lab, library(hasThreads(lab), true));
         List<Path> classPath = usual.classPath().stream().filter(jar -> !jar.equals(lab.hiddenJar())).toList();
-        return JvmChildProcess.start(
-                sandbox, new JvmStart(usual.flags(), classPath, PLAY_MAIN), CacheUse.none("different class path"));
+        CacheUse cache = caches.existing(SHARED_CACHE, sharedStart(lab)).orElse(CacheUse.none("not built yet"));
+        return JvmChildProcess.start(sandbox, new JvmStart(usual.flags(), classPath, PLAY_MAIN), cache);
     }
 
     private JvmStart start(Lab lab) throws IOException {
