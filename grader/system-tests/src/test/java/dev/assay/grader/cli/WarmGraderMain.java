@@ -32,10 +32,13 @@ final class WarmGraderMain {
     static final List<String> FLAGS = List.of(
             "--add-opens=java.base/java.io=ALL-UNNAMED",
             "--add-opens=java.base/java.lang=ALL-UNNAMED",
-            "--add-opens=java.base/sun.nio.fs=ALL-UNNAMED");
+            "--add-opens=java.base/sun.nio.fs=ALL-UNNAMED",
+            // Unlike a launch, this JVM runs long enough for the usual thresholds of the JIT compiler.
+            "-XX:CompileThresholdScaling=1",
+            "-XX:Tier3BackEdgeThreshold=60000");
 
-    /** A test class alternates between a few labs, and each idle process takes up to 512 MB. */
-    private static final int MAX_LAUNCHES = 3;
+    /** The tests alternate between a few labs and runtimes, and each idle process takes up to 512 MB. */
+    private static final int MAX_LAUNCHES = 6;
 
     /** The names of the shutdown hooks that would end what the pool keeps. */
     private static final Set<String> POOLED = Set.of("end test process", "close sandbox");
