@@ -9,6 +9,7 @@ import dev.assay.grader.cli.LoopbackGitHub.Repository;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.input.io.Bundle;
+import dev.assay.grader.input.io.Folders;
 import dev.assay.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,15 +53,18 @@ class GitHubIT {
     /** The course with its published repositories, of which each test gets a copy. */
     private static Path original;
 
+    /** Shared, because its address is part of the environment, and each environment needs its own warm grader. */
+    private static LoopbackGitHub github;
+
     private Path folder;
-    private LoopbackGitHub github;
     private Path grading;
     private Program assay;
     private Map<String, String> skeleton;
     private Map<String, String> solution;
 
     @BeforeAll
-    static void publish(@TempDir Path temporary) throws Exception {
+    static void serveAndPublish(@TempDir Path temporary) throws Exception {
+        github = new LoopbackGitHub(temporary.resolve("server"));
         original = temporary.resolve("course");
         SmallLab.CHEAPEST.writeOverrides(Files.createDirectory(original));
         Files.writeString(original.resolve("course.json"), """
@@ -84,17 +89,28 @@ class GitHubIT {
     }
 
     @BeforeEach
-    void copyAndServe(@TempDir Path temporary) throws Exception {
+    void copyCourse(@TempDir Path temporary) throws Exception {
         folder = Published.copy(original, temporary.resolve("course"));
         grading = folder.resolve("out/grading");
-        github = new LoopbackGitHub(folder.resolve("server"));
         assay = new Program(folder, github.environment());
         skeleton = sources(Checkout.root().resolve("skeletons").resolve(LAB));
         solution = sources(StudentProject.REFERENCE);
     }
 
     @AfterEach
-    void stop() {
+    void resetServer() throws IOException {
+        github.fault = (_, normal) -> normal.get();
+        for (Repository repository : github.repositories) {
+            if (Files.exists(repository.gitDir)) {
+                Folders.delete(repository.gitDir);
+            }
+        }
+        github.repositories.clear();
+        github.requests.clear();
+    }
+
+    @AfterAll
+    static void stop() {
         github.close();
     }
 
