@@ -105,7 +105,12 @@ class ImportedMaterialsIT {
             assertTrue(first.contains(part), part + "\n" + first);
         }
 
+        // Filling the heap is slow, and the last update can only keep the heap that this one has kept.
+        Path openTest = folder.resolve("project/src/test/java/OpenTest.java");
+        String fillingHeap = Files.readString(openTest);
+        Files.writeString(openTest, fillingHeap.replace("1024 * 1024 * 9 / 10", "1"));
         importProject("--update", "--data", "exam/*", "--handout", "hw 1.pdf");
+        Files.writeString(openTest, fillingHeap);
         write("project", "//// db/secret2.csv\n1\n");
         importProject("--update");
 
