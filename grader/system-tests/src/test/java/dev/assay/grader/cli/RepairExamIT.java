@@ -56,7 +56,25 @@ final class RepairExamIT {
 
     @Test
     @FreshProcesses
-    void raftTasksFailIndependentlyAndLeakNothing() throws Exception {
+    void theExamProjectLeaksNothing() throws Exception {
+        Path exam = publishRaftExam();
+
+        Map<String, byte[]> project = Jars.read(folder.resolve("packages/raft-election-exam.zip"), _ -> true);
+        assertEquals(
+                List.of(),
+                project.keySet().stream()
+                        .filter(path -> path.matches(".*(handouts/|src/main/|hidden|originals|solution-digests).*"))
+                        .toList());
+        Path lab = folder.resolve("packages/raft-election-exam/.assay/labs/raft-election/lab.json");
+        assertFalse(Files.readString(lab).matches("(?s).*\"hint\":\"[^\"].*"));
+        assertFalse(Files.readString(exam.resolve("src/test/resources/assay-tests.properties"))
+                .contains("hint."));
+        assertTrue(Files.readString(exam.resolve("pom.xml"))
+                .contains("<sourceDirectory>../tasks/src/main/java</sourceDirectory>"));
+    }
+
+    @Test
+    void raftTasksFailIndependently() throws Exception {
         StudentProject.copyOf(
                 Checkout.root().resolve("skeletons/raft-election/src/main"), folder.resolve("in/ben/src/main"));
         Path reference = Checkout.root().resolve("solutions/raft-election/reference");
@@ -82,20 +100,7 @@ final class RepairExamIT {
                 .replaceFirst("// Exam paper \\w+\n$", "");
         assertFalse(server.contains("//") || server.contains("/*") || server.contains("\n\n"), server);
 
-        expect(0, "raft-election-exam.zip", "publish students raft-election --exam --ignore-course --out packages");
-        Map<String, byte[]> project = Jars.read(folder.resolve("packages/raft-election-exam.zip"), _ -> true);
-        assertEquals(
-                List.of(),
-                project.keySet().stream()
-                        .filter(path -> path.matches(".*(handouts/|src/main/|hidden|originals|solution-digests).*"))
-                        .toList());
-        Path lab = folder.resolve("packages/raft-election-exam/.assay/labs/raft-election/lab.json");
-        assertFalse(Files.readString(lab).matches("(?s).*\"hint\":\"[^\"].*"));
-        Path exam = folder.resolve("packages/raft-election-exam");
-        assertFalse(Files.readString(exam.resolve("src/test/resources/assay-tests.properties"))
-                .contains("hint."));
-        assertTrue(Files.readString(exam.resolve("pom.xml"))
-                .contains("<sourceDirectory>../tasks/src/main/java</sourceDirectory>"));
+        Path exam = publishRaftExam();
         Program.Result early = new Program(exam).runWithoutTraining("check");
         assertTrue(early.exitCode() == 2 && early.err().contains("Unpack your own zip"), early.toString());
         // An installed Assay uses the lab of the project that it runs in.
@@ -271,6 +276,11 @@ final class RepairExamIT {
     void aLabWithThreadsIsRefused() throws Exception {
         expect(2, "uses the threads runtime", "class exam --lab concurrent-gateway");
         assertFalse(Files.exists(folder.resolve("exam")));
+    }
+
+    private Path publishRaftExam() throws Exception {
+        expect(0, "raft-election-exam.zip", "publish students raft-election --exam --ignore-course --out packages");
+        return folder.resolve("packages/raft-election-exam");
     }
 
     private void git(String... commands) throws Exception {
