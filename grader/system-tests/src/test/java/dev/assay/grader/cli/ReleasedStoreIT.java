@@ -33,10 +33,9 @@ class ReleasedStoreIT {
             Files.write(folder.resolve("class.db"), new GZIPInputStream(packed).readAllBytes());
         }
         run(0, "class", "correct", "anna", "--lab", "raft-election", "--points", "80", "--reason", "Shown in the exam.");
-        // The lab without a test is another lab, so all grades are made again from the store.
-        Files.writeString(folder.resolve("overrides.json"), """
-                { "schema": "assay/overrides/v1", "lab": "raft-election", "off": ["A2"] }
-                """);
+        // The lab with fewer tests is another lab, so all grades are made again from the store.
+        // Anna's first attempt has 6 points there, and cannot keep them with two tests of 50 points.
+        SmallLab.CHEAPEST.writeOverrides(folder);
         String changes =
                 run(1, "class", "regrade", "--lab", "raft-election", "--overrides", "overrides.json").out();
         assertTrue(changes.contains("because of the lab"), changes);
