@@ -221,8 +221,9 @@ class GradeIT {
                 "GITHUB_WORKSPACE", folder.toString(),
                 "GITHUB_STEP_SUMMARY", folder.resolve("summary.md").toString()));
         Files.writeString(folder.resolve("summary.md"), "What another step has said.\n");
+        // A launch is cheaper than a warm grader for an environment that no other test has.
         Program.Result result =
-                step.run("grade", "raft-election", project.folder().toString(), "--formats", "github");
+                step.launch(List.of(), "grade", "raft-election", project.folder().toString(), "--formats", "github");
         assertEquals(3, result.exitCode(), result.out() + result.err());
         assertTrue(
                 result.out().contains("\n::error file=a project/src/main/java/raft/RaftServer.java,line="),
@@ -234,7 +235,10 @@ class GradeIT {
 
     @Test
     void outsideOfAWorkflowNothingIsPrintedForOne() throws Exception {
-        Program elsewhere = new Program(folder.resolve("scratch"), Map.of("GITHUB_ACTIONS", ""));
+        // Each environment has its own warm graders, so the variable is cleared only where it is set.
+        Program elsewhere = System.getenv("GITHUB_ACTIONS") == null
+                ? assay
+                : new Program(folder.resolve("scratch"), Map.of("GITHUB_ACTIONS", ""));
         Program.Result result = elsewhere.run(
                 "grade", "raft-election", project.folder().toString(), "--formats", "github", "--out", "out",
                 "--overrides", SmallLab.CHEAPEST.writeOverrides(folder));
