@@ -108,13 +108,16 @@ class SocketLabIT {
                 Examiner.on(Installation.fromSystemProperties(), _ -> {}).confinesStandardRuntime(),
                 "there is no sandbox");
         // Each pair of tests passes only if the first leaves nothing behind. Plain JUnit gets them after the import.
-        String alone = (TESTS + NETWORK_TESTS)
+        // The import repeats every test, and each leftover costs a new process, so only the registry stays open there.
+        String alone = (ECHO + TESTS + NETWORK_TESTS)
+                .replace("read());", "read()); client.close();")
+                .replace("read() == 7;", "read() == 7; client.close(); server.close();")
+                .replace("(new CookieManager());", "(new CookieManager()); CookieHandler.setDefault(null);")
                 .replace("new ServerSocket(80);", "new ServerSocket(0);")
                 .replace("host, 80", "host, server.getLocalPort()")
                 .replace("{ registry(); }", "{ assertNotNull(this); }")
                 .replace("{ handler(); }", "{ assertNotNull(this); }");
-        JUnitProject.write(
-                folder.resolve("project"), JUnitProject.files("//// src/main/java/Echo.java\n" + ECHO + alone));
+        JUnitProject.write(folder.resolve("project"), JUnitProject.files("//// src/main/java/Echo.java\n" + alone));
         Program.Result result = new Program(folder)
                 .run("new-lab echo --from project --dir pack --hidden Grading* --runtime standard --allow all"
                         .split(" ", -1));
