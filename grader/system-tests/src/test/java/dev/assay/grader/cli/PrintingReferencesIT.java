@@ -43,7 +43,7 @@ class PrintingReferencesIT {
         }
         assertTrue(prints > 10, "too few places were found");
 
-        Program.Result result = new Program(folder).run("grade", lab, "project");
+        Program.Result result = new Program(folder).runWithoutTraining("grade", lab, "project");
 
         assertEquals(0, result.exitCode(), result.out() + result.err());
         Scorecard card = ScoreJson.read(Files.readAllBytes(folder.resolve("assay-out/score.json")));
