@@ -84,7 +84,7 @@ class AllowAllIT {
         Files.createDirectory(imported.resolve("project/lib"));
         JUnitProject.run("jar", "-cf", imported + "/project/lib/campus.jar", "-C", imported + "/classes", ".");
         Program.Result result = new Program(imported)
-                .run(
+                .setUp(
                         "new-lab work --from project --dir pack --runtime standard --allow java.lang.Class --accept-weak-tests"
                                 .split(" ", -1));
         assertEquals(0, result.exitCode(), result.out() + result.err());
