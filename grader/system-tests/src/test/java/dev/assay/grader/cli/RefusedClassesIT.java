@@ -143,7 +143,7 @@ class RefusedClassesIT {
                 //// course.json
                 {"schema": "assay/course/v1", "packs": ["pack"], "timeZone": "UTC", "labs": {"counter": {"submissions": "uploads"}}}
                 """));
-        run(0, "new-lab", "counter", "--from", "project", "--dir", "pack", "--runtime", "standard");
+        importLab();
         Path manifest = folder.resolve("pack/labs/counter/lab.json");
         Files.writeString(manifest, Files.readString(manifest).replaceFirst("\"runtime\":", GOAL + "\"runtime\":"));
 
@@ -159,7 +159,7 @@ class RefusedClassesIT {
         JUnitProject.write(folder, JUnitProject.files(COURSE));
         buildLibrary();
 
-        String imported = run(0, "new-lab", "counter", "--from", "project", "--dir", "pack", "--runtime", "standard");
+        String imported = importLab();
         assertTrue(imported.indexOf("use reflection") > imported.indexOf("all checks passed"), imported);
 
         String update = run(1, "class", "update");
@@ -187,6 +187,14 @@ class RefusedClassesIT {
             assertTrue(grades.contains(student + ",,counter,100,"), grades);
         }
         assertTrue(grades.contains("exits,,counter,0,"), grades);
+    }
+
+    /** The import runs only trusted code, so it may reuse test processes. */
+    private String importLab() throws Exception {
+        Program.Result result = new Program(folder)
+                .setUp("new-lab", "counter", "--from", "project", "--dir", "pack", "--runtime", "standard");
+        assertEquals(0, result.exitCode(), result.out() + result.err());
+        return result.out();
     }
 
     private void buildLibrary() throws Exception {
