@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.bytecode.aot.AotCaches;
+import dev.assay.grader.bytecode.compile.Compiler;
 import dev.assay.grader.core.Grader;
 import dev.assay.grader.core.score.Scorecard;
 import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.LabManifest;
 import dev.assay.grader.input.lab.LabPack;
+import dev.assay.grader.sandbox.examine.Examiner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +37,9 @@ class VerdictsIT {
 
     private static Installation program;
     private static Grader grader;
+
+    /** Keeps its test process, so it is only for correct solutions. */
+    private static Grader reusingGrader;
 
     @BeforeAll
     static void importLabs() throws Exception {
@@ -64,11 +70,16 @@ class VerdictsIT {
         }
         program = Installation.fromSystemProperties()
                 .with(List.of(LabPack.in(folder.resolve("pack")).orElseThrow()));
-        grader = PreparedCache.grader(program);
+        AotCaches caches = PreparedCache.existing();
+        Compiler compiler = PreparedCache.compiler();
+        Examiner examiner = Examiner.on(program, caches, _ -> {});
+        grader = new Grader(program, caches, compiler, examiner);
+        reusingGrader = new Grader(program, caches, compiler, examiner.keepingChildren());
     }
 
     @AfterAll
     static void end() {
+        reusingGrader.close();
         grader.close();
     }
 
@@ -83,7 +94,8 @@ class VerdictsIT {
         "full-heap-passes, lru, 0"
     })
     void scores(String sample, String lab, int points) throws Exception {
-        Scorecard card = grade(sample, program.labFolders().lab(lab));
+        Grader chosen = points == 100 ? reusingGrader : grader;
+        Scorecard card = grade(chosen, sample, program.labFolders().lab(lab));
 
         assertEquals(
                 points * 100,
@@ -107,11 +119,11 @@ class VerdictsIT {
     void fails(String sample, String lab, String testId, String message) throws Exception {
         Lab whole = program.labFolders().lab(lab);
         LabManifest.Test only = whole.manifest().test(testId).orElseThrow().withoutNeeds();
-        Scorecard.TestScore test =
-                grade(sample, new Lab(whole.manifest().withTests(List.of(only)), whole.folder())).tests().stream()
-                        .filter(one -> one.id().equals(testId))
-                        .findFirst()
-                        .orElseThrow();
+        Lab reduced = new Lab(whole.manifest().withTests(List.of(only)), whole.folder());
+        Scorecard.TestScore test = grade(grader, sample, reduced).tests().stream()
+                .filter(one -> one.id().equals(testId))
+                .findFirst()
+                .orElseThrow();
 
         assertEquals(Scorecard.TestStatus.FAILED, test.status(), test::toString);
         assertTrue(
@@ -160,8 +172,8 @@ class VerdictsIT {
                 result.exitCode() <= 1 && !result.out().contains("NullPointerException"), result.out() + result.err());
     }
 
-    private static Scorecard grade(String sample, Lab lab) throws Exception {
-        Grader.Graded graded = grader.grade(lab, project(sample, lab.manifest().id()), Grader.Watcher.NOBODY);
+    private static Scorecard grade(Grader chosen, String sample, Lab lab) throws Exception {
+        Grader.Graded graded = chosen.grade(lab, project(sample, lab.manifest().id()), Grader.Watcher.NOBODY);
         Scorecard card = assertInstanceOf(Grader.Graded.Verdict.class, graded, graded::toString)
                 .card();
         assertFalse(card.dependsOnMachine());
