@@ -31,9 +31,9 @@ final class TutorialReader {
     private static final Pattern METHOD = Pattern.compile("(?ms)^( {4}public [^\n]*\\{\n).*?^ {4}}\n");
     private static final long TIMEOUT_SECONDS = 480;
 
-    /** A call of Assay in which a shell would only split words. */
-    private static final Pattern PLAIN_CALL =
-            Pattern.compile("(?<program>(?:\\./)?assay) (?<arguments>(?<name>[a-z-]+)(?: [\\w./-]+)*)");
+    /** A call of Assay in which a shell would only split words and remove quotes. */
+    private static final Pattern PLAIN_CALL = Pattern.compile(
+            "(?<program>(?:\\./)?assay) (?<arguments>(?<name>[a-z-]+)(?: [\\w.,/-]+| \"[\\w*]+\")*)");
 
     /** The commands that a tutorial has started through a launcher that a warm grader can replace. */
     private static final Set<String> LAUNCHED = ConcurrentHashMap.newKeySet();
@@ -146,11 +146,13 @@ final class TutorialReader {
         }
         // The launcher unsets the first. The others are the shell's own, and would keep folders from sharing a grader.
         environment.keySet().removeAll(Set.of("JDK_JAVA_OPTIONS", "PWD", "OLDPWD"));
+        // So would the clone's folders on the PATH, which only the shell needs to find the launcher.
+        environment.put("PATH", System.getenv("PATH"));
         return WarmGrader.run(
                 new WarmGrader.Settings(environment, true),
                 Path.of(run("pwd").strip()),
                 List.of("-Dassay.name=assay"),
-                List.of(arguments.split(" ")));
+                List.of(arguments.replace("\"", "").split(" ")));
     }
 
     private Program.Result runInShell(String command) throws Exception {
