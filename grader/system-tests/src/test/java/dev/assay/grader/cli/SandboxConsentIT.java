@@ -28,28 +28,31 @@ final class SandboxConsentIT {
             refused("class %s --lab raft-election".formatted(command));
         }
 
-        assertEquals(0, run("laptop", "worker --until-empty" + CONSENT).exitCode());
+        assertEquals(0, run("worker --until-empty" + CONSENT).exitCode());
         refused("worker --until-empty");
 
-        Program.Result required = run("laptop", "class update --require-level 2" + CONSENT);
+        Program.Result required = run("class update --require-level 2" + CONSENT);
         assertTrue(required.exitCode() == 4 && required.err().contains("level 2 is required"), required.toString());
 
-        assertEquals(0, run("laptop", "class update" + CONSENT).exitCode());
+        assertEquals(0, run("class update" + CONSENT).exitCode());
         assertTrue(Files.exists(folder.resolve("feedback/raft-election/students/ada/feedback.txt")));
-        assertEquals(0, run("laptop", "class regrade --lab raft-election").exitCode());
-        assertEquals(4, run("other", "class regrade --lab raft-election").exitCode());
-        assertEquals(0, run("other", "class update").exitCode(), "nothing is left to run");
+        assertEquals(0, run("class regrade --lab raft-election").exitCode());
+
+        // Another machine has the same course folder, but not this one's settings.
+        Files.move(folder.resolve("settings"), folder.resolve("former-settings"));
+        assertEquals(4, run("class regrade --lab raft-election").exitCode());
+        assertEquals(0, run("class update").exitCode(), "nothing is left to run");
     }
 
     private void refused(String command) throws Exception {
-        Program.Result result = run("laptop", command);
+        Program.Result result = run(command);
         assertTrue(result.exitCode() == 4 && result.err().contains(CONSENT), command + ": " + result);
     }
 
-    private Program.Result run(String machine, String command) throws Exception {
+    private Program.Result run(String command) throws Exception {
         return new Program(
                         folder,
-                        Map.of("XDG_CONFIG_HOME", folder.resolve(machine).toString()))
+                        Map.of("XDG_CONFIG_HOME", folder.resolve("settings").toString()))
                 .runIn(List.of("-Dassay.isolation=off"), command.split(" "));
     }
 }
