@@ -117,7 +117,7 @@ class JUnitLabIT {
     @BeforeAll
     static void importLab() throws Exception {
         bank = JUnitProject.importInto(shared);
-        grader = new Grader(bank.installation(), _ -> {});
+        grader = PreparedCache.grader(bank.installation());
     }
 
     @AfterAll
