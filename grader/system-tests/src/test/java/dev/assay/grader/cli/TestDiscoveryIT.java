@@ -3,7 +3,6 @@ package dev.assay.grader.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.bytecode.aot.AotCaches;
 import dev.assay.grader.bytecode.compile.Compiled;
 import dev.assay.grader.bytecode.compile.Compiler;
 import dev.assay.grader.input.intake.SourceFile;
@@ -49,7 +48,8 @@ class TestDiscoveryIT {
     void generatedHierarchiesHaveTheTestsAndTagsThatJUnitFinds() throws Exception {
         List<Path> libraries = new TestLibraries(Installation.fromSystemProperties()).classPath();
         int compared = 0;
-        try (Compiler compiler = new Compiler(AotCaches.none())) {
+        try (Compiler compiler = PreparedCache.compiler();
+                URLClassLoader junit = loader(libraries, TestDiscoveryIT.class.getClassLoader())) {
             for (int seed = 0; seed < HIERARCHIES; seed++) {
                 Map<String, String> sources = TestHierarchies.generate(seed);
                 List<SourceFile> files = Stream.concat(
@@ -58,7 +58,7 @@ class TestDiscoveryIT {
                         .toList();
                 if (compiler.compileLab(files, libraries) instanceof Compiled.Classes compiled) {
                     Map<String, List<Set<String>>> expected =
-                            ofJUnit(compiled.bytes(), libraries, folder.resolve("s" + seed));
+                            ofJUnit(compiled.bytes(), junit, folder.resolve("s" + seed));
                     Map<String, Set<String>> found = ofAssay(compiled.bytes());
                     Set<String> different = new TreeSet<>(expected.keySet());
                     different.addAll(found.keySet());
@@ -87,21 +87,23 @@ class TestDiscoveryIT {
                         TestMethod::method, test -> test.groups().tags()));
     }
 
-    private static Map<String, List<Set<String>>> ofJUnit(Map<String, byte[]> classes, List<Path> libraries, Path root)
-            throws Exception {
-        List<URL> classPath =
-                new ArrayList<>(List.of(Files.createDirectories(root).toUri().toURL()));
-        for (Path jar : libraries) {
-            classPath.add(jar.toUri().toURL());
+    private static URLClassLoader loader(List<Path> classPath, ClassLoader parent) throws Exception {
+        List<URL> urls = new ArrayList<>();
+        for (Path entry : classPath) {
+            urls.add(entry.toUri().toURL());
         }
+        return new URLClassLoader(urls.toArray(URL[]::new), parent);
+    }
+
+    private static Map<String, List<Set<String>>> ofJUnit(Map<String, byte[]> classes, ClassLoader junit, Path root)
+            throws Exception {
         for (Map.Entry<String, byte[]> type : classes.entrySet()) {
             Path file = root.resolve(type.getKey().replace('.', '/') + ".class");
             Files.createDirectories(file.getParent());
             Files.write(file, type.getValue());
         }
         Map<String, List<Set<String>>> tests = new TreeMap<>();
-        try (URLClassLoader loader =
-                new URLClassLoader(classPath.toArray(URL[]::new), TestDiscoveryIT.class.getClassLoader())) {
+        try (URLClassLoader loader = loader(List.of(Files.createDirectories(root)), junit)) {
             LauncherDiscoveryRequestBuilder request =
                     LauncherDiscoveryRequestBuilder.request().enableImplicitConfigurationParameters(false);
             for (String name : classes.keySet()) {
