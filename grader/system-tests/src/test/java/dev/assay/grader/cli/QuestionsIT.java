@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
@@ -113,8 +114,14 @@ class QuestionsIT {
                 .edited("votes.size() > ctx.clusterSize() / 2", "votes.size() == ctx.clusterSize()");
         StudentProject.in(Files.createDirectories(folder.resolve("in/Student One_2_assignsubmission_file")));
         Program assay = new Program(folder);
+        // The questions come from the public tests. One hidden test in each part keeps all steps assigned.
+        Stream<String> publicTests = Installation.fromSystemProperties().labFolders().lab(SmallLab.ID)
+                .withPublicTests().manifest().tests().stream().map(LabManifest.Test::id);
+        new SmallLab(Stream.concat(publicTests, Stream.of("A1", "B5", "C2", "D2", "E4")).toList())
+                .writeOverrides(folder);
         Path course = Files.writeString(folder.resolve("course.json"), """
-                {"schema": "assay/course/v1", "labs": {"raft-election": {"submissions": "in"}}}""");
+                {"schema": "assay/course/v1",
+                 "labs": {"raft-election": {"overrides": "overrides.json", "submissions": "in"}}}""");
         assertEquals(0, assay.run("class", "update").exitCode());
         // Without a key, the questions would differ from run to run.
         Readers.STAFF.write(folder.resolve("quiz.key"), "k".repeat(32).getBytes(StandardCharsets.UTF_8));
