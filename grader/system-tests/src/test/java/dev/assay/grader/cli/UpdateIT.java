@@ -19,6 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 class UpdateIT {
     private static final String LAB = "key-value-server";
 
+    /** The hidden tests with many schedules. Every part has others. */
+    private static final String LONG_TESTS = "'A3', 'B5', 'C4', 'D4'";
+
     @TempDir
     private Path folder;
 
@@ -32,12 +35,16 @@ class UpdateIT {
         assertTrue(text.contains(part), text);
     }
 
-    private void course(String moreFields) throws IOException {
+    /** Writes the course file, and overrides that turn off these tests, which are in single quotes. */
+    private void courseWithout(String tests) throws IOException {
+        Files.writeString(folder.resolve("off.json"), """
+                {"schema": "assay/overrides/v1", "lab": "%s", "off": [%s]}
+                """.formatted(LAB, tests.replace('\'', '"')));
         Files.writeString(folder.resolve("course.json"), """
                 {"schema": "assay/course/v1", "classList": "canvas.csv", "labs": {"%s":
                   {"submissions": "roster.csv", "rubric": "rubric.csv", "items": {"report": {"max": 12}},
-                   "testPoints": 40, "maxPoints": 50%s}}}
-                """.formatted(LAB, moreFields));
+                   "testPoints": 40, "maxPoints": 50, "overrides": "off.json"}}}
+                """.formatted(LAB));
     }
 
     @Test
@@ -73,7 +80,7 @@ class UpdateIT {
 
     @Test
     void aTerm() throws Exception {
-        course("");
+        courseWithout(LONG_TESTS);
         JUnitProject.write(
                 folder,
                 Map.of(
@@ -85,10 +92,7 @@ class UpdateIT {
                                         .formatted(Checkout.root().resolve("solutions/" + LAB + "/reference")),
                         "rubric.csv", "student,report\nada,12\nbo,8\n",
                         "canvas.csv",
-                                "Student,ID,SIS User ID,Key/value server (7)\nPoints Possible,,,50\nAda Quill,1,ada,\nBo Lind,2,bo,0\n",
-                        "off.json",
-                                "{\"schema\": \"assay/overrides/v1\", \"lab\": \"%s\", \"off\": [\"D3\"]}"
-                                        .formatted(LAB)));
+                                "Student,ID,SIS User ID,Key/value server (7)\nPoints Possible,,,50\nAda Quill,1,ada,\nBo Lind,2,bo,0\n"));
         run(2, "export");
         assertContains("ada  - -> 52", run(1, "update --dry-run --verbose"));
         assertFalse(Files.exists(folder.resolve("class.db")) || Files.exists(folder.resolve("feedback")));
@@ -113,7 +117,7 @@ class UpdateIT {
                 run(0, "correct bo --lab " + LAB + " --points 50/100 --reason Typo."));
         assertContains("bo (Bo Lind)'s grade changes from 28 to 8", run(0, "undo 2"));
 
-        course(", \"overrides\": \"off.json\"");
+        courseWithout(LONG_TESTS + ", 'D3'");
         assertContains("have changed since grading", run(1, "export"));
         Process worker = new Program(folder).start(List.of(), "worker");
         try {
