@@ -56,26 +56,38 @@ class HandoutPracticeIT {
         COMPILER.close();
     }
 
+    /** A lab's tasks and examples share one test process. Not every lab has steps with tasks. */
     @ParameterizedTest
     @CsvSource({
-        "ad-click-aggregation, C",
-        "chat, 5",
-        "file-storage, B C D",
-        "leaderboard, A C",
-        "music-streaming, 3",
-        "payment-gateway, B",
-        "rate-limiter, A"
+        "ad-click-aggregation, C, SuppressesNothing",
+        "chat, 5, GapNoSync",
+        "consistent-hashing, , CollisionOverwrites",
+        "file-storage, B C D, CutsWithoutMax NoCopy",
+        "hotel-booking, , RepeatIsReused",
+        "leaderboard, A C, AboveCountsEquals UnknownIsSuccess",
+        "music-streaming, 3, RetriesAtOnce",
+        "payment-gateway, B, SplitRoundsEachPart TimeoutIsFailure",
+        "raft-election, , ForgetsTermAtBoot",
+        "rate-limiter, A, FailsClosed"
     })
-    void tasksTurnTheirTestsGreenInOrder(String labId, String stepIds) throws Exception {
+    void tasksTurnTheirTestsGreenInOrderAndExamplesCatchABug(String labId, String stepIds, String bugNames)
+            throws Exception {
         try (LabRuns runs = new LabRuns(PROGRAM, labId, COMPILER, EXAMINER)) {
-            LabManifest lab = runs.lab().manifest();
-            SubmittedSources skeleton =
-                    new Intake().read(ROOT.resolve("skeletons/" + labId).toString());
-            StepSolutions solutions = new StepSolutions(ROOT, lab, runs.reference(), skeleton);
-            List<String> ids = lab.guidance().steps().stream().map(Step::id).toList();
-            for (String stepId : stepIds.split(" ", -1)) {
-                checkTasks(runs, solutions, ids.indexOf(stepId));
+            if (stepIds != null) {
+                checkSteps(runs, stepIds);
             }
+            checkExamples(runs, bugNames);
+        }
+    }
+
+    private static void checkSteps(LabRuns runs, String stepIds) throws Exception {
+        LabManifest lab = runs.lab().manifest();
+        SubmittedSources skeleton =
+                new Intake().read(ROOT.resolve("skeletons/" + lab.id()).toString());
+        StepSolutions solutions = new StepSolutions(ROOT, lab, runs.reference(), skeleton);
+        List<String> ids = lab.guidance().steps().stream().map(Step::id).toList();
+        for (String stepId : stepIds.split(" ", -1)) {
+            checkTasks(runs, solutions, ids.indexOf(stepId));
         }
     }
 
@@ -133,42 +145,28 @@ class HandoutPracticeIT {
         return tasks.stream().flatMap(task -> task.tests().stream()).toList();
     }
 
-    /** Each test of an example must catch the buggy solution at the same position. */
-    @ParameterizedTest
-    @CsvSource({
-        "ad-click-aggregation, SuppressesNothing",
-        "chat, GapNoSync",
-        "consistent-hashing, CollisionOverwrites",
-        "file-storage, CutsWithoutMax NoCopy",
-        "hotel-booking, RepeatIsReused",
-        "leaderboard, AboveCountsEquals UnknownIsSuccess",
-        "music-streaming, RetriesAtOnce",
-        "payment-gateway, SplitRoundsEachPart TimeoutIsFailure",
-        "raft-election, ForgetsTermAtBoot",
-        "rate-limiter, FailsClosed"
-    })
-    void examplesPassOnTheReferenceAndCatchABug(String labId, String bugNames) throws Exception {
+    /** Each test of an example must pass on the reference, and catch the buggy solution at the same position. */
+    private static void checkExamples(LabRuns runs, String bugNames) throws Exception {
+        String labId = runs.lab().manifest().id();
         String code = TestExample.of(ROOT, labId)
                 .orElseThrow()
                 .insertInto(Files.readString(ROOT.resolve("docs/how-to/writing-tests.md")))
                 .replaceFirst("(?s).*```java\n(.*?)```.*", "$1");
-        try (LabRuns runs = new LabRuns(PROGRAM, labId, COMPILER, EXAMINER)) {
-            String studentPackage = runs.lab().manifest().studentPackage();
-            List<LabManifest.Test> tests = EXAMPLE_TEST
-                    .matcher(code)
-                    .results()
-                    .map(found -> ownTest(studentPackage, found))
-                    .toList();
-            UnaryOperator<ExaminationRequest> withExample =
-                    withOwnTests(runs.lab(), SourceFile.of(studentPackage + "/MyTest.java", code));
-            assertFailures(List.of(), runs.run(runs.reference(), tests, withExample), labId);
-            String[] bugs = bugNames.split(" ", -1);
-            assertEquals(bugs.length, tests.size());
-            for (int i = 0; i < bugs.length; i++) {
-                SubmittedSources buggy = Overlay.flawed(ROOT, labId, bugs[i]).submission();
-                LabManifest.Test test = tests.get(i);
-                assertFailures(List.of(test.id()), runs.run(buggy, List.of(test), withExample), bugs[i]);
-            }
+        String studentPackage = runs.lab().manifest().studentPackage();
+        List<LabManifest.Test> tests = EXAMPLE_TEST
+                .matcher(code)
+                .results()
+                .map(found -> ownTest(studentPackage, found))
+                .toList();
+        UnaryOperator<ExaminationRequest> withExample =
+                withOwnTests(runs.lab(), SourceFile.of(studentPackage + "/MyTest.java", code));
+        assertFailures(List.of(), runs.run(runs.reference(), tests, withExample), labId);
+        String[] bugs = bugNames.split(" ", -1);
+        assertEquals(bugs.length, tests.size());
+        for (int i = 0; i < bugs.length; i++) {
+            SubmittedSources buggy = Overlay.flawed(ROOT, labId, bugs[i]).submission();
+            LabManifest.Test test = tests.get(i);
+            assertFailures(List.of(test.id()), runs.run(buggy, List.of(test), withExample), bugs[i]);
         }
     }
 
