@@ -83,9 +83,11 @@ class SimulatedSocketsIT {
                 CASES.add(new Case(parts[0], parts[1], parts[2]));
             }
         }
-        CASES.add(largeLibrary());
+        CASES.add(largeLibrary(500));
         write("project/src", _ -> "return 2;");
         write("student", Case::body);
+        // No replayed test loads the library, but each replay would compile and rewrite all of its code.
+        write("replayed", one -> (one.name().equals("largeLibrary") ? largeLibrary(0) : one).body());
         String tests = CASES.stream()
                 .map(one ->
                         "@Test @DisplayName(\"%s\") void %1$s() throws Exception { Assertions.assertEquals(2, new Programs().%1$s()); }"
@@ -94,7 +96,8 @@ class SimulatedSocketsIT {
         JUnitProject.write(
                 folder.resolve("project/test"), Map.of("ProgramsTest.java", tests, "SecretTest.java", SECRET_TEST));
         assay = new Program(folder);
-        run("new-lab demo --from project --dir pack --hidden Secret* --runtime threads");
+        String importing = "new-lab demo --from project --dir pack --hidden Secret* --runtime threads";
+        assertSucceeded(assay.setUp(importing.split(" ")));
         Path manifest = folder.resolve("pack/labs/demo/lab.json");
         String settings = "\"schedules\": 40, \"networkFaults\": [\"split\", \"lose\", \"duplicate\", \"reorder\"]";
         Files.writeString(
@@ -102,7 +105,7 @@ class SimulatedSocketsIT {
                 Files.readString(manifest)
                         .replace("\"schedules\": 200", settings)
                         .replace("1000000000", "200000000"));
-        run("grade demo student --labs pack --out out");
+        assertSucceeded(assay.run("grade demo student --labs pack --out out".split(" ")));
         JsonParser.parseString(Files.readString(folder.resolve("out/score.json")))
                 .getAsJsonObject()
                 .getAsJsonArray("tests")
@@ -111,18 +114,16 @@ class SimulatedSocketsIT {
     }
 
     /** Classes with much code that never runs. Their static fields make each schedule load them again. */
-    private static Case largeLibrary() {
-        String unused = "void unused(int[] a) { %s }".formatted("a[0]++;".repeat(500));
+    private static Case largeLibrary(int statementsPerClass) {
+        String unused = "void unused(int[] a) { %s }".formatted("a[0]++;".repeat(statementsPerClass));
         String classes = IntStream.range(0, 60)
                 .mapToObj(i -> "class C%d { static int starts; %s } C%1$d.starts++;\n".formatted(i, unused))
                 .collect(Collectors.joining());
         return new Case("largeLibrary", "-", classes + "new ServerSocket(0); return 2;");
     }
 
-    private static String run(String command) throws Exception {
-        Program.Result result = assay.run(command.split(" ", -1));
+    private static void assertSucceeded(Program.Result result) {
         assertEquals(0, result.exitCode(), result.out() + result.err());
-        return result.out();
     }
 
     private static void write(String path, Function<Case, String> body) throws IOException {
@@ -147,7 +148,7 @@ class SimulatedSocketsIT {
     }
 
     private static String replay(String test) throws Exception {
-        Program.Result result = assay.run("replay", "out/" + field(test, "trace"), "student", "--labs", "pack");
+        Program.Result result = assay.run("replay", "out/" + field(test, "trace"), "replayed", "--labs", "pack");
         return result.out();
     }
 
