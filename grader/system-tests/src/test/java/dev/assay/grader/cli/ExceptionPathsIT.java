@@ -94,7 +94,8 @@ class ExceptionPathsIT {
                         "src/test/java/CasesTest.java",
                         classOf("CasesTest", "@org.junit.jupiter.api.Test void %1$s() { Cases.%1$s(); }")));
         JUnitProject.write(folder.resolve("submission"), Map.of("Cases.java", SUBMISSION));
-        run("new-lab cases --from project --dir pack --hidden CasesTest --accept-weak-tests --runtime " + runtime);
+        String importing = "new-lab cases --from project --dir pack --hidden CasesTest --accept-weak-tests --runtime ";
+        assertSucceeded(new Program(folder).setUp((importing + runtime).split(" ")));
 
         Map<String, String> full = messages("instructor");
         Map<String, String> filtered = messages("student");
@@ -150,15 +151,15 @@ class ExceptionPathsIT {
     }
 
     private Map<String, String> messages(String audience) throws Exception {
-        run("grade cases submission --labs pack --formats json --audience " + audience);
+        String grading = "grade cases submission --labs pack --formats json --audience ";
+        assertSucceeded(new Program(folder).run((grading + audience).split(" ")));
         return ScoreJson.read(Files.readAllBytes(folder.resolve("assay-out/score.json"))).tests().stream()
                 .collect(Collectors.toMap(
                         test -> test.title().replace("()", ""),
                         test -> test.message().orElseThrow()));
     }
 
-    private void run(String command) throws Exception {
-        Program.Result result = new Program(folder).run(command.split(" "));
+    private static void assertSucceeded(Program.Result result) {
         assertEquals(0, result.exitCode(), result.out() + result.err());
     }
 }
