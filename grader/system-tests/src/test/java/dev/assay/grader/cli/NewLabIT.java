@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,10 +20,10 @@ class NewLabIT {
     @TempDir
     Path folder;
 
-    /** Returns both output streams. */
+    /** Runs a command on the folder {@code pack}, and returns both output streams. */
     private String run(int exitCode, String command) throws Exception {
-        Map<String, String> pack = Map.of("ASSAY_LABS", folder.resolve("pack").toString());
-        Program.Result result = new Program(folder, pack).runIn(NO_CACHE, command.split(" "));
+        String pack = command.startsWith("new-lab ") ? "" : " --labs pack";
+        Program.Result result = new Program(folder).runIn(NO_CACHE, (command + pack).split(" "));
         assertEquals(exitCode, result.exitCode(), result.out() + result.err());
         return result.out() + result.err();
     }
