@@ -75,13 +75,15 @@ class PipelineIT {
     }
 
     @BeforeAll
-    void publishAReleaseAndImportALabWithIt(@TempDir Path temporary) throws Exception {
+    void importALabAndPublishARelease(@TempDir Path temporary) throws Exception {
         folder = Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
         workspace = JUnitProject.write(folder.resolve("project"), JUnitProject.files(PROJECT));
+        Program.Result imported =
+                new Program(folder).setUp("new-lab cart --from project --dir pack --hidden Secret*".split(" "));
+        assertEquals(0, imported.exitCode(), imported.out() + imported.err());
         String clone = """
                 git init -q && echo '*.jar' > .gitignore
                 mkdir ../clone && cd ../clone && ln -s "$LAUNCHER" assay
-                ./assay new-lab cart --from ../project --dir ../pack --hidden 'Secret*'
                 """;
         // The checkout's own launcher might start a build during this one.
         Path launcher = Files.writeString(folder.resolve("launcher"), """
