@@ -16,6 +16,7 @@ import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.LabPack;
 import dev.assay.grader.reports.ScoreJson;
+import dev.assay.grader.sandbox.examine.Examiner;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -45,6 +46,8 @@ class HonestSlipsIT {
     private static Map<String, String> project;
     private static Lab lab;
     private static Grader grader;
+    private static Grader warmGrader;
+    private static Examiner warmExaminer;
     private static Compiler compiler;
 
     @BeforeAll
@@ -56,14 +59,20 @@ class HonestSlipsIT {
         Installation program = Installation.fromSystemProperties()
                 .with(List.of(LabPack.in(folder.resolve("pack")).orElseThrow()));
         lab = program.labFolders().lab("slips");
-        grader = PreparedCache.grader(program);
-        compiler = new Compiler(AotCaches.postponedIn(program.cache(), _ -> {}));
+        AotCaches caches = PreparedCache.existing();
+        compiler = PreparedCache.compiler();
+        Examiner examiner = Examiner.on(program, caches, _ -> {});
+        grader = new Grader(program, caches, compiler, examiner);
+        // Honest solutions may share a test process. Cheats get new ones, as they do in a course.
+        warmExaminer = examiner.keepingChildren();
+        warmGrader = new Grader(program, caches, compiler, warmExaminer);
     }
 
     @AfterAll
     static void close() {
+        warmExaminer.endIdleChildren();
+        warmGrader.close();
         grader.close();
-        compiler.close();
     }
 
     /** The last column names the method that really accepts something wrong, if there is one. */
@@ -120,7 +129,7 @@ class HonestSlipsIT {
                 "Sorter.java",
                 "public class Sorter { public static void sort(int[] a) {} public static %s }".formatted(isSorted));
 
-        StoredScore score = StoredScore.read(ScoreJson.bytes(grade(cheat)));
+        StoredScore score = StoredScore.read(ScoreJson.bytes(grade(grader, cheat)));
 
         assertEquals(Set.of(), passed(score));
         assertTrue(passed(score.withTrust()).containsAll(Set.of("addsToOne", "sortsTwo")), score::toString);
@@ -144,12 +153,12 @@ class HonestSlipsIT {
     }
 
     private static Scorecard grade(List<String> edits) throws Exception {
-        return grade(JUnitProject.solution(project, edits));
+        return grade(warmGrader, JUnitProject.solution(project, edits));
     }
 
-    private static Scorecard grade(Map<String, String> files) throws Exception {
+    private static Scorecard grade(Grader chosen, Map<String, String> files) throws Exception {
         Path submission = JUnitProject.write(Files.createTempDirectory(folder, "submission"), files);
-        Grader.Graded graded = grader.grade(lab, submission.toString(), Grader.Watcher.NOBODY);
+        Grader.Graded graded = chosen.grade(lab, submission.toString(), Grader.Watcher.NOBODY);
         Scorecard card = assertInstanceOf(Grader.Graded.Verdict.class, graded).card();
         assertEquals(Scorecard.Status.GRADED, card.status(), card::toString);
         return card;
