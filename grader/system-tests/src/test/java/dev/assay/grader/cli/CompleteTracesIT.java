@@ -18,7 +18,9 @@ import dev.assay.grader.sandbox.examine.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Matcher;
@@ -41,8 +43,12 @@ class CompleteTracesIT {
     private static final Examiner EXAMINER =
             Examiner.on(PROGRAM, PreparedCache.existing(), _ -> {}).keepingChildren();
 
+    /** These stay open, so that consecutive cases of one lab share its test process. */
+    private static final Map<String, LabRuns> RUNS = new HashMap<>();
+
     @AfterAll
     static void end() {
+        RUNS.values().forEach(LabRuns::close);
         COMPILER.close();
     }
 
@@ -58,17 +64,15 @@ class CompleteTracesIT {
         names.subList(POOL_PER_LAB, names.size()).clear();
         Collections.shuffle(names, new Random(Rotation.turn()));
         int checked = 0;
-        try (LabRuns runs = new LabRuns(PROGRAM, labId, COMPILER, EXAMINER)) {
-            for (int i = 0; checked < TRACES_PER_LAB && i < names.size(); i++) {
-                // A trace that exceeds the limits of its format says so.
-                Optional<FailedRun> run = trace(runs, names.get(i))
-                        .filter(one -> !one.events().toString().contains("entries do not fit"));
-                if (run.isPresent()) {
-                    for (Traced.Folded omitted : run.get().folded()) {
-                        assertTrue(mayBeOmitted(run.get(), omitted), names.get(i) + " omits " + omitted);
-                    }
-                    checked++;
+        for (int i = 0; checked < TRACES_PER_LAB && i < names.size(); i++) {
+            // A trace that exceeds the limits of its format says so.
+            Optional<FailedRun> run =
+                    trace(labId, names.get(i)).filter(one -> !one.events().toString().contains("entries do not fit"));
+            if (run.isPresent()) {
+                for (Traced.Folded omitted : run.get().folded()) {
+                    assertTrue(mayBeOmitted(run.get(), omitted), names.get(i) + " omits " + omitted);
                 }
+                checked++;
             }
         }
         assertTrue(checked > 0);
@@ -76,43 +80,29 @@ class CompleteTracesIT {
 
     @Test
     void aClusterShowsTheStudentsFieldsAndCallers() throws Exception {
-        try (LabRuns runs = new LabRuns(PROGRAM, "raft-election", COMPILER, EXAMINER)) {
-            String events =
-                    trace(runs, "NoPersistOnGrant").orElseThrow().events().toString();
-            assertTrue(events.contains("votedFor -1 → ") && events.contains(" < adopt:"), events);
-        }
+        FailedRun run = trace("raft-election", "NoPersistOnGrant").orElseThrow();
+        String events = run.events().toString();
+        assertTrue(events.contains("votedFor -1 → ") && events.contains(" < adopt:"), events);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            raft-election   | IgnoresHigherTermInVoteReply | (only runs receive, countVote)
-            raft-election   | IgnoresHigherTermInVoteReply | send to S1, S2: RequestVote
-            raft-election   | NoRoomForLateHeartbeats      | set timer election to 310 ms
-            raft-log        | MatchWithoutPrevious         | success=true prevLogIndex=1 matchIndex=0
-            primary-backup  | ClientGivesUp                | sets no timer
-            primary-backup  | DeadServersStayDead          | (after none for
-            rate-limiter    | EdgeTimerMissing             | acquire k → true
-            payment-gateway | KeyWithAttempt               | answer lost: psp.create
-            file-storage    | DeniedCountsAsSynced         | Denied
+            raft-election    | IgnoresHigherTermInVoteReply | (only runs receive, countVote)
+            raft-election    | IgnoresHigherTermInVoteReply | send to S1, S2: RequestVote
+            raft-election    | NoRoomForLateHeartbeats      | set timer election to 310 ms
+            raft-election    | DeposedByRivalNoTimer        | cancel timer election
+            raft-log         | MatchWithoutPrevious         | success=true prevLogIndex=1 matchIndex=0
+            primary-backup   | ClientGivesUp                | sets no timer
+            primary-backup   | DeadServersStayDead          | (after none for
+            primary-backup   | TableMerged                  | lastReplies[5]
+            rate-limiter     | EdgeTimerMissing             | acquire k → true
+            payment-gateway  | KeyWithAttempt               | answer lost: psp.create
+            file-storage     | DeniedCountsAsSynced         | Denied
+            key-value-server | ReadFallsBackToLastAnswer    | in Clerk.get(
             """)
-    void anEntrySaysWhatHappened(String labId, String name, String expected) throws Exception {
-        try (LabRuns runs = new LabRuns(PROGRAM, labId, COMPILER, EXAMINER)) {
-            String events = trace(runs, name).orElseThrow().events().toString();
-            assertTrue(events.contains(expected), events);
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "raft-election, DeposedByRivalNoTimer, cancel timer election",
-        "primary-backup, TableMerged, lastReplies[5]",
-        "key-value-server, ReadFallsBackToLastAnswer, in Clerk.get("
-    })
-    void theCauseIsShown(String labId, String bug, String cause) throws Exception {
-        try (LabRuns runs = new LabRuns(PROGRAM, labId, COMPILER, EXAMINER)) {
-            String events = trace(runs, bug).orElseThrow().events().toString();
-            assertTrue(events.contains(cause), events);
-        }
+    void anEntrySaysWhatHappenedOrShowsTheCause(String labId, String name, String expected) throws Exception {
+        String events = trace(labId, name).orElseThrow().events().toString();
+        assertTrue(events.contains(expected), events);
     }
 
     private static boolean mayBeOmitted(FailedRun run, Traced.Folded omitted) {
@@ -168,8 +158,12 @@ class CompleteTracesIT {
                 || own.stream().anyMatch(event -> event.what().contains(trigger));
     }
 
-    private static Optional<FailedRun> trace(LabRuns runs, String name) throws Exception {
-        Overlay buggy = Overlay.flawed(Checkout.root(), runs.lab().manifest().id(), name.replace(".edit", ""));
+    private static Optional<FailedRun> trace(String labId, String name) throws Exception {
+        if (!RUNS.containsKey(labId)) {
+            RUNS.put(labId, new LabRuns(PROGRAM, labId, COMPILER, EXAMINER));
+        }
+        LabRuns runs = RUNS.get(labId);
+        Overlay buggy = Overlay.flawed(Checkout.root(), labId, name.replace(".edit", ""));
         ExaminationResult result = runs.run(
                         buggy.submission(),
                         List.of(runs.lab()
