@@ -66,8 +66,8 @@ class CompleteTracesIT {
         int checked = 0;
         for (int i = 0; checked < TRACES_PER_LAB && i < names.size(); i++) {
             // A trace that exceeds the limits of its format says so.
-            Optional<FailedRun> run =
-                    trace(labId, names.get(i)).filter(one -> !one.events().toString().contains("entries do not fit"));
+            Optional<FailedRun> run = trace(labId, names.get(i))
+                    .filter(one -> !one.events().toString().contains("entries do not fit"));
             if (run.isPresent()) {
                 for (Traced.Folded omitted : run.get().folded()) {
                     assertTrue(mayBeOmitted(run.get(), omitted), names.get(i) + " omits " + omitted);

@@ -32,8 +32,8 @@ final class TutorialReader {
     private static final long TIMEOUT_SECONDS = 480;
 
     /** A call of Assay in which a shell would only split words and remove quotes. */
-    private static final Pattern PLAIN_CALL = Pattern.compile(
-            "(?<program>(?:\\./)?assay) (?<arguments>(?<name>[a-z-]+)(?: [\\w.,/-]+| \"[\\w*]+\")*)");
+    private static final Pattern PLAIN_CALL =
+            Pattern.compile("(?<program>(?:\\./)?assay) (?<arguments>(?<name>[a-z-]+)(?: [\\w.,/-]+| \"[\\w*]+\")*)");
 
     /** The commands that a tutorial has started through a launcher that a warm grader can replace. */
     private static final Set<String> LAUNCHED = ConcurrentHashMap.newKeySet();

@@ -85,14 +85,15 @@ class UpdateIT {
                 folder,
                 Map.of(
                         "broken/src/main/java/keyvalue/Solution.java",
-                                Files.readString(Checkout.root()
-                                        .resolve("skeletons/" + LAB + "/src/main/java/keyvalue/Solution.java")),
+                        Files.readString(
+                                Checkout.root().resolve("skeletons/" + LAB + "/src/main/java/keyvalue/Solution.java")),
                         "roster.csv",
-                                "student,path\nada,%s\nBo Lind,broken\n"
-                                        .formatted(Checkout.root().resolve("solutions/" + LAB + "/reference")),
-                        "rubric.csv", "student,report\nada,12\nbo,8\n",
+                        "student,path\nada,%s\nBo Lind,broken\n"
+                                .formatted(Checkout.root().resolve("solutions/" + LAB + "/reference")),
+                        "rubric.csv",
+                        "student,report\nada,12\nbo,8\n",
                         "canvas.csv",
-                                "Student,ID,SIS User ID,Key/value server (7)\nPoints Possible,,,50\nAda Quill,1,ada,\nBo Lind,2,bo,0\n"));
+                        "Student,ID,SIS User ID,Key/value server (7)\nPoints Possible,,,50\nAda Quill,1,ada,\nBo Lind,2,bo,0\n"));
         run(2, "export");
         assertContains("ada  - -> 52", run(1, "update --dry-run --verbose"));
         assertFalse(Files.exists(folder.resolve("class.db")) || Files.exists(folder.resolve("feedback")));
