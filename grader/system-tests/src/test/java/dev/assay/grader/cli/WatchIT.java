@@ -253,7 +253,8 @@ class WatchIT {
                 "check",
                 project.folder().toString(),
                 "--watch");
-        String command = Stream.concat(Program.java().stream(), arguments)
+        String command = Stream.of(Program.java().stream(), Program.cacheFlags().stream(), arguments)
+                .flatMap(words -> words)
                 .map(Shell.SH::quote)
                 .collect(Collectors.joining(" "));
         ProcessBuilder builder = new ProcessBuilder("script", "-qec", script.replace("%s", command), "/dev/null");
