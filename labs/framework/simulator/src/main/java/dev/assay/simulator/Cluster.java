@@ -102,6 +102,14 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
         observation.state(id, state);
     }
 
+    /**
+     * From now on, each node receives a {@link Rebuilt} message, so that comparing its records or strings with {@code ==}
+     * fails. Use this if messages contain such values.
+     */
+    public void rebuildMessages() {
+        nodes.rebuildMessages();
+    }
+
     /** Tells a player, if there is one, where the disk of each node is: its fields are shown. */
     public void showDisks(IntFunction<?> disks) {
         if (controls != null) {

@@ -20,6 +20,7 @@ final class Nodes<M, N extends Node<M, C>, C extends Context<M>> {
     private final List<N> nodes = new ArrayList<>();
     private final List<Puppet<M>> puppets = new ArrayList<>();
     private boolean asking;
+    private boolean rebuildsMessages;
 
     Nodes(Cluster<M, N, C> cluster, Cluster.Setup<M, N, C> setup, Observation<M> observation) {
         this.setup = setup;
@@ -111,13 +112,17 @@ final class Nodes<M, N extends Node<M, C>, C extends Context<M>> {
 
     // ------------------------------------------------------------------------------------------------ handlers
 
+    void rebuildMessages() {
+        rebuildsMessages = true;
+    }
+
     void receive(int from, int to, M message, int recorded) {
         observation.delivered(from, to, message, recorded);
         Machine<M> machine = machines.get(to);
         machine.begin();
         int depth = Fuel.depth();
         try {
-            nodes.get(to).receive(from, message);
+            nodes.get(to).receive(from, rebuildsMessages ? Rebuilt.of(message) : message);
         } catch (Throwable thrown) {
             caught(machine, thrown, depth);
         }

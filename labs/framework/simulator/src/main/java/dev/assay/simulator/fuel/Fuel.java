@@ -431,6 +431,18 @@ public final class Fuel {
         }
     }
 
+    /** Refunds what has been spent since the {@link #mark}, up to so many steps and bytes, both at least 0. */
+    public static void refund(long[] mark, long maxSteps, long maxBytes) {
+        if (tripped == null) {
+            left += Math.clamp(mark[0] - left - held, 0, maxSteps);
+            STEPS.rewind(isPaused ? -1 : left + held);
+            holdSteps(left + held);
+            bytesLeft += Math.clamp(mark[1] - bytesLeft - bytesHeld, 0, maxBytes);
+            BYTES.rewind(isPaused ? -1 : bytesLeft + bytesHeld);
+            holdBytes(bytesLeft + bytesHeld);
+        }
+    }
+
     /**
      * Refunds most of what a simulated process has spent since the mark on one line of debug output. Formatting costs
      * more than a typical handler does, and would otherwise decide whether a correct solution stays within its budget.
