@@ -9,7 +9,7 @@ import dev.assay.kit.port.Versioned;
  * <p>A client calls the server through this same interface, over a network. A call or its answer can be lost, and a
  * call can arrive up to a second late, after the client has given up and retried. In these cases the call throws
  * {@link dev.assay.kit.port.OutcomeUnknown} after 200 ms. It throws {@link dev.assay.kit.port.Unavailable} if the
- * server could not be reached and the call had no effect.
+ * server could not be reached and the call had no effect. Arguments and results arrive as copies.
  */
 public interface KeyValueServer {
     /** A key's value and version. A key that was never written has version 0 and an empty string. */

@@ -7,6 +7,7 @@ import dev.assay.labs.keyvalue.CommandServer;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.Session;
 import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Rebuilt;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Instance;
@@ -102,12 +103,12 @@ public final class CommandSystem {
                 duplicates.add(() -> repeat(command));
             }
             return retries.call("execute",
-                    () -> world.call(wire, "execute " + command, TIMEOUT_MILLIS, () -> server.execute(command)));
+                    () -> world.call(wire, "execute " + command, TIMEOUT_MILLIS, () -> server.execute(Rebuilt.of(command))));
         }
 
         private void repeat(Command command) {
             int before = appended.size();
-            server.execute(command);
+            server.execute(Rebuilt.of(command));
             world.mention(() -> "duplicate from " + client + ": " + command + " is "
                     + (appended.size() > before ? "executed" : "not executed"));
         }

@@ -4,6 +4,7 @@ import dev.assay.kit.port.OutcomeUnknown;
 import dev.assay.kit.port.PutResult;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.keyvalue.KeyValueServer;
+import dev.assay.simulator.Rebuilt;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Service;
 import dev.assay.simulator.service.World;
@@ -82,7 +83,7 @@ final class StoreCalls implements KeyValueServer {
         try {
             Versioned<String> found = call("get", key, () -> {
                 world.reads("server", key);
-                return answer(server.get(key));
+                return Rebuilt.of(answer(server.get(Rebuilt.of(key))));
             });
             operation.isRefused |= isPartOfPut && found.version() != operation.version;
             return found;
@@ -97,7 +98,7 @@ final class StoreCalls implements KeyValueServer {
         Operation mine = operation;
         try {
             boolean isWritten = call("put", key + " over version " + version, () -> {
-                boolean written = server.put(key, value, version);
+                boolean written = server.put(Rebuilt.of(key), Rebuilt.of(value), version);
                 world.attemptsWrite("server", key, written);
                 mine.writes += written ? 1 : 0;
                 Situation.WRITE_AFTER_REFUSAL.reachedIf(written && mine.isRefused);

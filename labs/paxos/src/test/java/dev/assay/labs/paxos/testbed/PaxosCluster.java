@@ -69,6 +69,7 @@ public final class PaxosCluster {
                 LinkOptions.LAN,
                 solution.getClass().getPackageName(),
                 schedule));
+        world.rebuildMessages();
         world.showDisks(id -> disks[id]);
         world.showLogs(id -> disks[id].shownLog());
         world.watch(rules);

@@ -58,6 +58,7 @@ final class Deployment {
                 LinkOptions.LAN,
                 solution.getClass().getPackageName(),
                 schedule));
+        cluster.rebuildMessages();
         cluster.watch(new Status());
         cluster.watch(new MessageRules(this));
     }

@@ -5,6 +5,7 @@ import dev.assay.labs.transactions.Group;
 import dev.assay.labs.transactions.Shards;
 import dev.assay.simulator.Blame;
 import dev.assay.simulator.FixedText;
+import dev.assay.simulator.Rebuilt;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.PlainData;
 import dev.assay.simulator.service.PortCall;
@@ -179,7 +180,9 @@ public final class ShardedGroups {
         trace(group, () -> RecordValues.asOperation(request));
         return guarded(() -> {
             try {
-                return groups.get(group).apply(request, replica -> copyOfResult("apply", replica.apply(request)));
+                Record received = Rebuilt.of(request);
+                return Rebuilt.of(
+                        groups.get(group).apply(request, replica -> copyOfResult("apply", replica.apply(received))));
             } catch (Violation violation) {
                 throw violation.about(name(group));
             }
