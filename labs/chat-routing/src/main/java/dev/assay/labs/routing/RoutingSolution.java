@@ -10,7 +10,8 @@ import dev.assay.kit.port.Time;
  *
  * <p>A call to another process takes 2 to 10 ms. It throws {@link dev.assay.kit.port.Unavailable} if it had no effect,
  * and {@link dev.assay.kit.port.OutcomeUnknown} after 200 ms without a reply. In the second case it may have taken
- * effect, or may do so later. No argument is ever null.
+ * effect, or may do so later. No argument is ever null. Arguments and results arrive as copies, so an equal record or
+ * string is not the same object.
  */
 @Entry("routing.Solution")
 public interface RoutingSolution {

@@ -85,5 +85,6 @@ final class Forwards {
     @Test
     @Check(id = "C5", title = "A message reaches the largest group", points = 5, schedules = 0)
     @AlsoRuns(stress = "RouterStress#fullSize", schedules = 1)
+    @AlsoRuns(stress = "RouterStress#eachCall", schedules = 1)
     void fullSize() {}
 }

@@ -39,6 +39,7 @@ final class Reconnects {
 
     @Test
     @Check(id = "D3", title = "Retries become rare, and do not come in waves", points = 6)
+    @AlsoRuns(stress = "DeviceStress#longOutages", schedules = 1)
     void retries(RoutingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Storm storm = new Storm(solution, schedule);

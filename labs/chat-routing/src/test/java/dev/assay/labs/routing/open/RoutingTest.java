@@ -82,6 +82,10 @@ final class RoutingTest {
             server.beginClose(PHONE);
             server.checkDelivery(List.of(PHONE, LAPTOP));
             server.await();
+            if (schedule.includes("two more messages")) {
+                server.checkDelivery(List.of(bob));
+                server.checkDelivery(List.of(bob));
+            }
         });
     }
 

@@ -48,6 +48,12 @@ final class DeviceStress {
     }
 
     @Test
+    @Check(id = "X15", title = "Retries stay rare during an outage of a day")
+    void longOutages(RoutingSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> Storm.checkLongOutages(solution, schedule));
+    }
+
+    @Test
     @Check(id = "X13", title = "Phones move and servers crash while calls fail", schedules = 12)
     void system(RoutingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

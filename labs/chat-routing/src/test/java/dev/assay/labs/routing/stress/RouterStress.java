@@ -4,14 +4,17 @@ import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.routing.Connection;
+import dev.assay.labs.routing.Registry;
 import dev.assay.labs.routing.RoutingSolution;
 import dev.assay.labs.routing.testbed.Remote;
 import dev.assay.labs.routing.testbed.RouterBench;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +74,26 @@ final class RouterStress {
             router.inject(Faults.streak(call -> call.port().equals("registry"), at -> at > 0, new Fault.Refused()));
             router.checkRoute(some);
         });
+    }
+
+    @Test
+    @Check(id = "X14", title = "Each call for a group of four lookups fails once")
+    void eachCall(RoutingSolution solution, Schedules schedules) {
+        List<String> users = Names.numbered("u", 0, 3 * Registry.MAX_LOOKUP_USERS + 1);
+        // Four lookups, and a forward and an unregister for each of two servers.
+        List<Faults> cases = IntStream.range(0, 8)
+                .boxed()
+                .flatMap(call -> Remote.FAULTS.stream().map(fault -> Faults.at(Map.of(call, fault))))
+                .toList();
+        schedules.forEach(schedule -> Explorer.everyCase(schedule, cases, faults -> {
+            RouterBench router = new RouterBench(solution, schedule);
+            for (int at = 0; at < users.size(); at += 50) {
+                router.connect(new Connection(users.get(at), "phone", 1, "s" + at / 50 % 2));
+                router.addStale(new Connection(users.get(at), "laptop", 1, "s" + at / 100 % 2));
+            }
+            router.inject(faults);
+            router.checkRoute(users);
+        }));
     }
 
     @Test

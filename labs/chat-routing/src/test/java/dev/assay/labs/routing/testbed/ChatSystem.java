@@ -12,6 +12,7 @@ import dev.assay.labs.routing.Reconnector;
 import dev.assay.labs.routing.Registry;
 import dev.assay.labs.routing.Router;
 import dev.assay.labs.routing.RoutingSolution;
+import dev.assay.simulator.Rebuilt;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Instance;
@@ -81,12 +82,14 @@ public final class ChatSystem {
     private final Map<String, ChatServer> running = new HashMap<>();
     private final Map<String, Phone> phones = new LinkedHashMap<>();
     private final Set<Connection> closed = new HashSet<>();
+    private final boolean checksServers;
     private long messages;
     private int handshakes;
 
     /** A system in which all phones have begun to connect. */
     public ChatSystem(RoutingSolution solution, Schedule schedule, Faults faults, List<String> users) {
         world = Remote.world(solution, schedule, faults);
+        checksServers = schedule.isRevised("checked deliveries");
         balancer = new Remote(world, "balancer");
         network = new Remote(world, "servers");
         RegistryClock clock = new RegistryClock(world::nowMillis);
@@ -209,7 +212,7 @@ public final class ChatSystem {
         void begin() {
             servers.get(connection.server()).request("opened " + Remote.text(connection), server -> {
                 process = server;
-                server.opened(connection, phone::receive);
+                server.opened(Rebuilt.of(connection), phone::receive);
                 isOpen = true;
                 closeIfAbandoned(phone, connection, server);
                 return "done";
@@ -227,7 +230,7 @@ public final class ChatSystem {
                     && isRunning(connection.server(), process)
                     && closed.add(connection)) {
                 servers.get(connection.server()).request("closed " + Remote.text(connection), server -> {
-                    server.closed(connection);
+                    server.closed(Rebuilt.of(connection));
                     return "done";
                 });
             }
@@ -245,35 +248,52 @@ public final class ChatSystem {
             if (!servers.containsKey(server) || !servers.get(server).isUp()) {
                 throw new Unavailable(server + " is down");
             }
-            List<Connection> gone = running.get(server).deliver(message, new ArrayList<>(targets));
-            return new ArrayList<>(Returned.list("The result of deliver", Connection.class, gone));
+            List<Connection> result = running.get(server).deliver(Rebuilt.of(message), Remote.received(targets));
+            List<Connection> gone = Returned.list("The result of deliver", Connection.class, result);
+            if (checksServers) {
+                targets.stream().filter(target -> !gone.contains(target)).forEach(sent -> requireSent(message, sent));
+            }
+            return Remote.received(gone);
         });
+    }
+
+    /** Without this check, the router would be blamed for believing the server. */
+    private void requireSent(Message message, Connection target) {
+        Phone phone = phones.get(target.user());
+        Require.about(target.user())
+                .that(
+                        "deliver",
+                        phone != null && phone.received.contains(message),
+                        "deliver must return exactly the connections to which it did not send the message.",
+                        "deliver neither sent message " + message.id() + " to " + Remote.text(target)
+                                + " nor returned that connection.");
     }
 
     private record RemoteRegistry(Remote remote, Registry table, RegistryClock clock) implements Registry {
         @Override
         public void register(Connection connection) {
-            remote.run("register " + Remote.text(connection), () -> clock.run(() -> table.register(connection)));
+            Connection copy = Rebuilt.of(connection);
+            remote.run("register " + Remote.text(copy), () -> clock.run(() -> table.register(copy)));
         }
 
         @Override
         public void unregister(List<Connection> given) {
             List<Connection> copy =
-                    new ArrayList<>(Returned.list("The argument of unregister", Connection.class, given));
+                    Remote.received(Returned.list("The argument of unregister", Connection.class, given));
             remote.run("unregister " + Remote.text(copy), () -> clock.run(() -> table.unregister(copy)));
         }
 
         @Override
         public void heartbeat(String server) {
-            remote.run("heartbeat " + server, () -> clock.run(() -> table.heartbeat(server)));
+            remote.run("heartbeat " + server, () -> clock.run(() -> table.heartbeat(Rebuilt.of(server))));
         }
 
         @Override
         public List<Connection> lookup(List<String> given) {
-            List<String> users = new ArrayList<>(Returned.list("The argument of lookup", String.class, given));
+            List<String> users = Remote.received(Returned.list("The argument of lookup", String.class, given));
             return remote.call(
                     "lookup " + Remote.text(users),
-                    () -> new ArrayList<>(Returned.list(
+                    () -> Remote.received(Returned.list(
                             "The result of lookup", Connection.class, clock.get(() -> table.lookup(users)))));
         }
     }

@@ -4,6 +4,7 @@ import dev.assay.exam.Footprint;
 import dev.assay.labs.routing.Connection;
 import dev.assay.labs.routing.Registry;
 import dev.assay.labs.routing.RoutingSolution;
+import dev.assay.simulator.Rebuilt;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +45,7 @@ public final class RegistryBench {
         Situation.LATE_REGISTER.reachedIf(isOutdated(connection));
         remember(true, connection);
         renewedAtMillis.put(connection.server(), nowMillis);
-        clock.run(() -> registry.register(connection));
+        clock.run(() -> registry.register(Rebuilt.of(connection)));
         return connection;
     }
 
@@ -54,19 +55,19 @@ public final class RegistryBench {
             Situation.LATE_UNREGISTER.reachedIf(isOutdated(connection));
             remember(false, connection);
         }
-        clock.run(() -> registry.unregister(new ArrayList<>(connections)));
+        clock.run(() -> registry.unregister(Remote.received(connections)));
     }
 
     /** Sends a server's heartbeat. */
     public void heartbeat(String server) {
         renewedAtMillis.put(server, nowMillis);
-        clock.run(() -> registry.heartbeat(server));
+        clock.run(() -> registry.heartbeat(Rebuilt.of(server)));
     }
 
     /** Looks up different users, and fails unless the result is what the contract demands. */
     public void checkLookup(List<String> users) {
         Set<Connection> found = Remote.distinct(
-                "The result of lookup", Connection.class, clock.get(() -> registry.lookup(new ArrayList<>(users))));
+                "The result of lookup", Connection.class, clock.get(() -> registry.lookup(Remote.received(users))));
         for (String user : users) {
             for (Connection entry : entries(user)) {
                 boolean isFound = found.remove(entry);

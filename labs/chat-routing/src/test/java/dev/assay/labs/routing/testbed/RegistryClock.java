@@ -40,6 +40,7 @@ final class RegistryClock implements Time {
     @Override
     public void sleep(long millis) {
         call.require();
-        throw Violation.of("API", "The registry called Time.sleep, but it must answer at once.");
+        throw Violation.of("API", "The registry called Time.sleep, but it must answer at once.")
+                .withHint("Do not wait for a lease to expire. Compare its time with Time.now in each lookup.");
     }
 }

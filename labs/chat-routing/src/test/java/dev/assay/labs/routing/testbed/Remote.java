@@ -3,6 +3,7 @@ package dev.assay.labs.routing.testbed;
 import dev.assay.exam.Returned;
 import dev.assay.labs.routing.Connection;
 import dev.assay.labs.routing.RoutingSolution;
+import dev.assay.simulator.Rebuilt;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
@@ -10,10 +11,12 @@ import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.Service;
 import dev.assay.simulator.service.World;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -56,6 +59,24 @@ public final class Remote {
         });
     }
 
+    /** A list as another process receives it. The receiver may change it. */
+    static <T> List<T> received(Collection<T> sent) {
+        return new ArrayList<>(Rebuilt.of(List.copyOf(sent)));
+    }
+
+    /** The id of a test's message with this number, counted from 1. The ids are out of order: 2, 1, 4, 3 and so on. */
+    static LongUnaryOperator messageIds(Schedule schedule) {
+        return schedule.isRevised("unordered ids")
+                ? number -> number % 2 == 0 ? number - 1 : number + 1
+                : number -> number;
+    }
+
+    /** The failure of a component that has called a method which is meant for another one. */
+    static Violation wrongRole(String statement) {
+        return Violation.of("API", statement)
+                .withHint("The Javadoc of RoutingSolution says which methods each component may call.");
+    }
+
     /** A connection, as in {@code ann/phone#3@s1}. */
     static String text(Connection connection) {
         return connection.user() + "/" + connection.device() + "#" + connection.epoch() + "@" + connection.server();
@@ -76,9 +97,11 @@ public final class Remote {
         for (T element : Returned.list(what, type, list)) {
             if (!elements.add(element)) {
                 throw Violation.of(
-                        "API",
-                        "A list from your code has the same element twice.",
-                        what + " has " + text(List.of(element)) + " twice.");
+                                "API",
+                                "A list from your code has the same element twice.",
+                                what + " has " + text(List.of(element)) + " twice.")
+                        .withHint("Add each element once. A user can have several devices. If you repeat calls after"
+                                + " a failure, discard what the earlier attempt has collected.");
             }
         }
         return elements;

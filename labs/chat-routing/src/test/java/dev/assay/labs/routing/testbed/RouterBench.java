@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 
 /** Runs one router against a registry and servers that the test plays, and checks each of its calls and results. */
 public final class RouterBench {
@@ -59,6 +60,7 @@ public final class RouterBench {
     private final Remote registry;
     private final Remote servers;
     private final Router router;
+    private final LongUnaryOperator messageIds;
     private final Map<String, List<Connection>> entries = new HashMap<>();
     private final Set<String> serverNames = new HashSet<>();
     private final Set<Connection> live = new HashSet<>();
@@ -71,6 +73,7 @@ public final class RouterBench {
     /** A router, an empty registry, and no faults. */
     public RouterBench(RoutingSolution solution, Schedule schedule) {
         world = Remote.world(solution, schedule, call -> faults.at(call));
+        messageIds = Remote.messageIds(schedule);
         machine = world.instance("router");
         registry = new Remote(world, "registry");
         servers = new Remote(world, "servers");
@@ -111,7 +114,7 @@ public final class RouterBench {
         batch = new Batch();
         int neededLookups = 0;
         for (List<String> recipients : audiences) {
-            Message message = new Message(++messages, "hello");
+            Message message = new Message(messageIds.applyAsLong(++messages), "hello");
             Route route = new Route(recipients);
             batch.routes.put(message, route);
             neededLookups += Math.ceilDiv(recipients.size(), Registry.MAX_LOOKUP_USERS);
@@ -216,7 +219,7 @@ public final class RouterBench {
         }
         targets.stream().filter(live::contains).forEach(target -> route.reached.add(target.user()));
         gone.stream().filter(reportedGone::add).forEach(batch.toUnregister::add);
-        return new ArrayList<>(gone);
+        return Remote.received(gone);
     }
 
     private void checkTarget(Route route, String server, Connection target) {
@@ -246,7 +249,7 @@ public final class RouterBench {
             }
             lookedUp.addAll(found);
             // The order is unspecified, so it must not be that of the argument.
-            return new ArrayList<>(found.reversed());
+            return Remote.received(found.reversed());
         }
 
         @Override
@@ -288,13 +291,13 @@ public final class RouterBench {
         @Override
         public void register(Connection connection) {
             registry.run("register", () -> {});
-            throw Violation.of("API", "A router called register, which only chat servers may call.");
+            throw Remote.wrongRole("A router called register, which only chat servers may call.");
         }
 
         @Override
         public void heartbeat(String server) {
             registry.run("heartbeat", () -> {});
-            throw Violation.of("API", "A router called heartbeat, which only chat servers may call.");
+            throw Remote.wrongRole("A router called heartbeat, which only chat servers may call.");
         }
     }
 }

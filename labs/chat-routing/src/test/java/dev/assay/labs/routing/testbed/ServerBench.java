@@ -9,6 +9,7 @@ import dev.assay.labs.routing.Connection;
 import dev.assay.labs.routing.Message;
 import dev.assay.labs.routing.Registry;
 import dev.assay.labs.routing.RoutingSolution;
+import dev.assay.simulator.Rebuilt;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Faults;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 
 /** Runs one chat server against a registry that only watches its calls, and checks what it does with each connection. */
 public final class ServerBench {
@@ -64,6 +66,7 @@ public final class ServerBench {
 
     private final World world;
     private final Remote remote;
+    private final LongUnaryOperator messageIds;
     private final Server<TickCounter> process;
     private final Map<Connection, Watched> connections = new LinkedHashMap<>();
     private final Map<List<String>, Long> newestEpochs = new HashMap<>();
@@ -84,6 +87,7 @@ public final class ServerBench {
     public ServerBench(RoutingSolution solution, Schedule schedule) {
         world = Remote.world(solution, schedule, call -> faults.at(call));
         remote = new Remote(world, "registry");
+        messageIds = Remote.messageIds(schedule);
         process = new Server<>(world, NAME, 0, _ -> {
             chat = solution.server(NAME, new WatchingRegistry());
             return new TickCounter();
@@ -132,7 +136,7 @@ public final class ServerBench {
         begin("opened " + Remote.text(connection), () -> {
             int failedBefore = failedCalls;
             try {
-                chat.opened(connection, message -> send(connection, message));
+                chat.opened(Rebuilt.of(connection), message -> send(connection, message));
             } catch (PortException failure) {
                 watched.state = State.CLOSED;
                 Require.that("register", failedCalls > failedBefore, "opened gave up although no call had failed.");
@@ -155,7 +159,7 @@ public final class ServerBench {
         Situation.OLD_CONNECTION_CLOSES.reachedIf(isSuperseded(connection));
         begin("closed " + Remote.text(connection), () -> {
             watched.state = State.CLOSED;
-            chat.closed(connection);
+            chat.closed(Rebuilt.of(connection));
             Require.that(
                     "unregister",
                     watched.isUnregistered || isSuperseded(connection),
@@ -165,11 +169,11 @@ public final class ServerBench {
 
     /** Delivers a new message to different connections now, and checks the sockets and the result. */
     public void checkDelivery(List<Connection> targets) {
-        Message message = new Message(++messages, "hello");
+        Message message = new Message(messageIds.applyAsLong(++messages), "hello");
         begin("deliver to " + Remote.text(targets), () -> {
             sent.clear();
             delivering = message;
-            List<Connection> result = chat.deliver(message, new ArrayList<>(targets));
+            List<Connection> result = chat.deliver(message, Remote.received(targets));
             delivering = null;
             Set<Connection> gone = Remote.distinct("The result of deliver", Connection.class, result);
             Set<Connection> reached = new HashSet<>(sent);
@@ -338,7 +342,7 @@ public final class ServerBench {
         @Override
         public List<Connection> lookup(List<String> users) {
             call("lookup");
-            throw Violation.of("API", "A chat server called lookup, which only routers may call.");
+            throw Remote.wrongRole("A chat server called lookup, which only routers may call.");
         }
 
         private void renew(String server) {

@@ -3,6 +3,8 @@ package dev.assay.labs.routing.testbed;
 import dev.assay.exam.Require;
 import dev.assay.labs.routing.RoutingSolution;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.fuel.Fuel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,6 +18,7 @@ public final class Storm {
     private static final int MAX_IN_WINDOW = DEVICES / 3;
     private static final long MINUTE_MILLIS = 60_000;
     private static final int OUTAGE_MINUTES = 4;
+    private static final int MAX_LATER_ATTEMPTS = 6;
 
     private final List<DeviceBench> devices;
 
@@ -49,7 +52,7 @@ public final class Storm {
             long count = Arrays.stream(attempts)
                     .filter(at -> at >= fromMillis && at < fromMillis + MINUTE_MILLIS)
                     .count();
-            int limit = minute == 0 ? 20 : 6;
+            int limit = minute == 0 ? 20 : MAX_LATER_ATTEMPTS;
             Require.that(
                     "backoff",
                     count <= 11L * limit * DEVICES / 10,
@@ -71,6 +74,41 @@ public final class Storm {
                 "After the first minute of an outage, more than a quarter of the devices retried within one second.",
                 "After the first minute of an outage, 1,000 devices made " + peak + " attempts within one second."
                         + " The limit is one for every four devices.");
+    }
+
+    /**
+     * Checks the rate after the first minute of much longer outages, in which a backoff can overflow. Fewer devices go
+     * through a longer outage, and their attempts are counted over longer periods.
+     */
+    public static void checkLongOutages(RoutingSolution solution, Schedule schedule) {
+        checkLongOutage(solution, schedule, 200, 1, 30);
+        checkLongOutage(solution, schedule, 20, 60, 24);
+    }
+
+    private static void checkLongOutage(
+            RoutingSolution solution, Schedule schedule, int devices, int periodMinutes, int periods) {
+        long periodMillis = periodMinutes * MINUTE_MILLIS;
+        long limit = (long) MAX_LATER_ATTEMPTS * periodMinutes * devices;
+        long[] counts = new long[periods];
+        for (int number = 0; number < devices; number++) {
+            // Each device is a run of its own. Together, their exceptions would use up the memory budget.
+            Fuel.refillMemory(Fuel.DEFAULT_BYTES);
+            DeviceBench device = new DeviceBench(solution, schedule, number);
+            for (long atMillis : device.connect(MINUTE_MILLIS + periods * periodMillis, DeviceBench.Failure.BOTH, 0)) {
+                int period = (int) Math.floorDiv(atMillis - MINUTE_MILLIS, periodMillis);
+                if (period >= 0 && period < periods && ++counts[period] > limit * 3 / 2) {
+                    throw Violation.of(
+                                    "backoff",
+                                    "Late in a long outage, the devices made more attempts than the contract allows.",
+                                    "From minute " + (1 + period * periodMinutes) + " to minute "
+                                            + (1 + (period + 1) * periodMinutes) + " of an outage, " + (number + 1)
+                                            + " devices made at least " + counts[period]
+                                            + " attempts. The limit is 6 a minute for each device.")
+                            .withHint("The pauses must average 10 s or more, however many attempts have failed. A shift"
+                                    + " or a product overflows after some dozen doublings, so cap the window first.");
+                }
+            }
+        }
     }
 
     /** The times of all failed attempts, in ascending order. */
