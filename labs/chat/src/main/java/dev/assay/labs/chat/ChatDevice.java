@@ -17,10 +17,12 @@ package dev.assay.labs.chat;
  * about 1,000, 10,000 and 600 of them, and seqs that do not fit an {@code int}.
  *
  * <p><b>Recovery.</b> While it is online it sends a heartbeat every beatMillis. It fetches missing messages when it
- * comes online, and when a push or a heartbeat's reply reveals them. It retries every failed call. It may back off or
- * use a circuit breaker, if it retries within 2,000 ms. Once no call has failed for 60 s and three further calls have
- * been made, every rule for runs without faults applies again, however many faults came before. The same work, or an
- * idle period, may then take at most twice as many calls of each kind as on a new device, plus 10.
+ * comes online, and when a push or a heartbeat's reply reveals them. It may limit its calls in flight, but leaves no
+ * work for the next heartbeat: without faults, it makes progress at least every 10 s until it has sent, fetched and
+ * reported all that it knows of. It retries every failed call. It may back off or use a circuit breaker, if it retries
+ * within 2,000 ms. Once no call has failed for 60 s and three further calls have been made, every rule for runs without
+ * faults applies again, however many faults came before. The same work, or an idle period, may then take at most twice
+ * as many calls of each kind as on a new device, plus 10.
  *
  * <p><b>Receipts.</b> It acknowledges what it has shown, and reports what its user has read, however busy it is. It
  * repeats this until a server has received it, also after a reconnect. Acknowledgements must also survive a crash. The
@@ -29,7 +31,7 @@ package dev.assay.labs.chat;
  * <p>Conventions: Receipts and retries are sent within 2,000 ms. Without other faults, an online device shows a message
  * within 500 ms after it was accepted. If its push is lost, it does so within 2,000 ms after the conversation's next
  * push, or within beatMillis + 5,000 ms if none comes. It shows up to 200 missed messages within 5,000 ms after
- * {@link #onOnline}.
+ * {@link #onOnline}, in however many conversations they are.
  */
 public interface ChatDevice {
     /** Called before any other method. The device is offline. */

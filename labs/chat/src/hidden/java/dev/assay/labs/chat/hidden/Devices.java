@@ -15,6 +15,7 @@ import dev.assay.labs.chat.Presence;
 import dev.assay.labs.chat.Reply;
 import dev.assay.labs.chat.Request;
 import dev.assay.labs.chat.Tick;
+import dev.assay.labs.chat.testbed.DeviceBench;
 import dev.assay.labs.chat.testbed.DeviceRecovery;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
@@ -440,7 +441,7 @@ final class Devices {
     @Test
     @Check(
             id = "B5",
-            title = "A device catches up on 137 missed messages within five seconds, page by page",
+            title = "A device catches up within five seconds, page by page and in many conversations",
             points = 3,
             schedules = 6,
             hint = "A heartbeat's reply lists every conversation. Fetch each one page by page, continuing from"
@@ -502,6 +503,7 @@ final class Devices {
             messenger.audit().settle(g, "u0", true);
         });
         emptyPage(solution);
+        DeviceBench.checkCatchUp(solution, Schedule.of(11));
     }
 
     /** A page may cover nothing but messages from before its reader's stay. */

@@ -9,6 +9,7 @@ import dev.assay.labs.chat.ChatSolution;
 import dev.assay.labs.chat.Frame;
 import dev.assay.labs.chat.Message;
 import dev.assay.labs.chat.Tick;
+import dev.assay.labs.chat.testbed.DeviceBench;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
 import java.util.List;
@@ -64,6 +65,12 @@ final class DeviceTest {
             messenger.world().runFor(5_000);
             messenger.audit().settle(g, "u0", true);
         });
+    }
+
+    @Test
+    @Check(id = "P36", title = "A device catches up on 200 messages, in one conversation or in many")
+    void manyConversations(ChatSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> DeviceBench.checkCatchUp(solution, schedule));
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.assay.simulator.FinalAudit;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,6 +37,9 @@ public final class DeviceBench {
 
     /** A timeout, the contract's 2,000 ms each for a retry, a gap and a receipt, and time for the network. */
     private static final long RECOVERY_MILLIS = 13_000;
+
+    private static final String POSTPONED_HINT = "Do not leave work for the next heartbeat. If you limit the calls in"
+            + " flight, start the next one as soon as a reply arrives.";
 
     private static final List<String> TEXTS =
             List.of("ok", "ok", " a  b ", "a\nb\r\n", "\\n\\", ",;:|/=\t", "%20\"\0\u001f", "\u00e9\ud83d\ude00");
@@ -134,6 +139,7 @@ public final class DeviceBench {
      */
     public static void runAtFullSize(ChatSolution solution, Schedule schedule) {
         ChatConfig config = ChatConfig.standard();
+        boolean requiresSteadyProgress = schedule.isRevised("steady progress");
         RandomStream random = schedule.stream("sizes");
         DeviceBench bench = new DeviceBench(solution, schedule, config);
         bench.network = call -> bench.world.after(10, () -> {
@@ -158,17 +164,49 @@ public final class DeviceBench {
         bench.phone.crash(1);
         bench.world.runFor(10);
         bench.phone.online();
-        bench.awaitAllWork(config);
+        bench.awaitAllWork(config, requiresSteadyProgress);
 
         bench.phone.offline(true);
         bench.chats.values().forEach(bench::readAll);
         bench.post(ancient, 1);
         bench.phone.online();
-        bench.awaitAllWork(config);
+        bench.awaitAllWork(config, requiresSteadyProgress);
 
         bench.post(busy, 300);
         IntStream.range(0, 299).forEach(fromEnd -> bench.push(busy, fromEnd)); // the oldest push is lost
-        bench.awaitAllWork(config);
+        bench.awaitAllWork(config, requiresSteadyProgress);
+    }
+
+    /**
+     * Lets the solution's device miss 200 messages, which are spread over 1, 20 or 200 conversations, and requires that
+     * it shows them within 5 s after coming online. The network is so fast that one call at a time is enough.
+     *
+     * @throws Violation if the device breaks its contract
+     */
+    public static void checkCatchUp(ChatSolution solution, Schedule schedule) {
+        Explorer.everyCase(schedule, List.of(1, 20, 200), conversations -> {
+            DeviceBench bench = new DeviceBench(solution, schedule, ChatConfig.standard());
+            bench.network = call -> bench.world.after(5, () -> bench.answer(call));
+            IntStream.range(0, conversations).forEach(i -> bench.addChat("c-" + i, 200 / conversations));
+            bench.phone.online();
+            bench.world.runFor(5_000);
+            int shown = Tolerances.observe(bench.world, Tolerances.GRACE_MILLIS, 200, bench::shownMessages);
+            if (shown < 200) {
+                Violation late = Violation.of(
+                        "catch-up",
+                        "A device did not show 200 missed messages within 5 s after coming online.",
+                        "A device had missed 200 messages, " + 200 / conversations + " in each of its conversations. It"
+                                + " showed only " + shown + " of them within 5 s after coming online.");
+                // With a single conversation, the lab's hint about heartbeats and pages fits better.
+                throw conversations == 1 ? late : late.withHint(POSTPONED_HINT);
+            }
+        });
+    }
+
+    private int shownMessages() {
+        return chats.keySet().stream()
+                .mapToInt(name -> phone.history(name).size())
+                .sum();
     }
 
     private void readAll(Chat chat) {
@@ -179,26 +217,46 @@ public final class DeviceBench {
     }
 
     /** The contract sets no rate for so much work, so a device may take its time while it makes progress. */
-    private void awaitAllWork(ChatConfig config) {
-        long left = workLeft();
-        long deadline = world.nowMillis() + config.beatMillis() + RECOVERY_MILLIS;
-        while (left > 0 && world.nowMillis() < deadline) {
-            world.runFor(1_000);
-            long stillLeft = workLeft();
-            if (stillLeft < left) {
-                deadline = world.nowMillis() + config.beatMillis() + RECOVERY_MILLIS;
-            }
-            left = stillLeft;
+    private void awaitAllWork(ChatConfig config, boolean requiresSteadyProgress) {
+        if (requiresSteadyProgress) {
+            // The messages that the device sends from now on are not pushed, so only a later heartbeat reveals them.
+            Map<Chat, Long> revealed = new HashMap<>();
+            chats.values().forEach(chat -> revealed.put(chat, chat.head()));
+            awaitWork(config, revealed::get, RECOVERY_MILLIS);
         }
+        awaitWork(config, Chat::head, Long.MAX_VALUE);
         chats.values().forEach(chat -> requireDone(chat, _ -> true));
     }
 
-    /** How many messages are still to be sent, shown, acknowledged, or reported as read. */
-    private long workLeft() {
+    /** The wait outlasts a heartbeat, to tell a device that postpones its work from one that has forgotten it. */
+    private void awaitWork(ChatConfig config, ToLongFunction<Chat> head, long maxIdleMillis) {
+        long left = workLeft(head);
+        long progressMillis = world.nowMillis();
+        while (left > 0 && world.nowMillis() < progressMillis + config.beatMillis() + RECOVERY_MILLIS) {
+            world.runFor(1_000);
+            long stillLeft = workLeft(head);
+            if (stillLeft < left) {
+                long idleMillis = world.nowMillis() - progressMillis;
+                if (idleMillis > maxIdleMillis) {
+                    throw Violation.of(
+                                    "catch-up",
+                                    "Without faults, a device with work left made no progress for more than 10 s.",
+                                    "Without faults, the device made no progress for about " + idleMillis / 1_000
+                                            + " s, although it still had messages to send, fetch or report.")
+                            .withHint(POSTPONED_HINT);
+                }
+                progressMillis = world.nowMillis();
+            }
+            left = stillLeft;
+        }
+    }
+
+    /** How many messages are still to be sent, or to be shown, acknowledged or reported as read up to these heads. */
+    private long workLeft(ToLongFunction<Chat> head) {
         return chats.values().stream()
                 .mapToLong(chat -> Math.max(0, chat.written.size() - chat.received.size())
-                        + Math.max(0, chat.head() - shown(chat))
-                        + Math.max(0, chat.head() - Math.max(chat.serverAck, chat.serverRead))
+                        + Math.max(0, head.applyAsLong(chat) - shown(chat))
+                        + Math.max(0, head.applyAsLong(chat) - Math.max(chat.serverAck, chat.serverRead))
                         + Math.max(0, chat.readInLife - chat.serverRead))
                 .sum();
     }
