@@ -39,7 +39,8 @@ final class FullSize {
     @Check(
             id = "X24",
             title = "An upload of 12,288 chunks of very different sizes",
-            hint = "If you work in batches, handle every batch, including the last one.",
+            hint =
+                    "If you work in batches, handle every batch, including the last one. If one fails, repeat only that one.",
             hintFor = FullSize.RULE)
     void uploader(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> LargeTransfers.checkUploader(solution, schedule));

@@ -1,6 +1,7 @@
 package dev.assay.labs.filestorage.stress;
 
 import dev.assay.exam.Require;
+import dev.assay.kit.port.Unavailable;
 import dev.assay.labs.filestorage.CdcParams;
 import dev.assay.labs.filestorage.Chunker;
 import dev.assay.labs.filestorage.DataPlane;
@@ -119,13 +120,17 @@ final class LargeTransfers {
                 store.needlessPuts);
     }
 
-    /** A chunk store that never fails, and keeps only hashes. */
+    /** A chunk store that keeps only hashes. If an uploader asks in batches, the second and the tenth call fail. */
     private static final class ChunkStore implements DataPlane {
         private final Set<String> hashes = new HashSet<>();
         private int needlessPuts;
+        private int questions;
 
         @Override
         public Set<String> missing(String uploadId, List<String> wanted) {
+            if (++questions == 2 || questions == 10) {
+                throw new Unavailable("missing");
+            }
             Set<String> absent = new HashSet<>(PlainData.copy(String.class, wanted));
             absent.removeIf(hashes::contains);
             return PlainData.copy(absent);
