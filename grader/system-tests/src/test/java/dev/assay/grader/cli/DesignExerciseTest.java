@@ -39,6 +39,7 @@ class DesignExerciseTest {
         for (String lab : LABS) {
             pages.add(ROOT.resolve("solutions/" + lab + "/design/model-answer.md"));
             pages.add(ROOT.resolve("solutions/" + lab + "/design/guide.md"));
+            pages.add(ROOT.resolve("solutions/" + lab + "/design/estimates.md"));
         }
         return pages;
     }

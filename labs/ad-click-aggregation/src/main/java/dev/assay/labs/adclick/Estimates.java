@@ -1,6 +1,11 @@
 package dev.assay.labs.adclick;
 
-/** Back-of-the-envelope capacity estimates. Arguments are positive, and results are not rounded. */
+/**
+ * Back-of-the-envelope capacity estimates. Arguments are positive.
+ *
+ * <p>An answer is correct if it is within 1 % of the true value, or if it is that value rounded to one or two
+ * significant digits.
+ */
 public interface Estimates {
     /** The average number of clicks per second. A day has 86,400 seconds. */
     double averageQps(double clicksPerDay);

@@ -2,7 +2,10 @@ package dev.assay.labs.chat;
 
 /**
  * Capacity questions: a messenger with 500 million users online at some time of a day, 50 million of them at the same
- * moment, who send 15 billion messages a day. Give each answer to three significant digits.
+ * moment, who send 15 billion messages a day.
+ *
+ * <p>An answer is correct if it is the true value, which you may round to one or more significant digits. Do not round
+ * where a question says "Exact".
  */
 public interface Estimates {
     /** Messages a second, on average over the day. */
@@ -14,7 +17,7 @@ public interface Estimates {
     /** Terabytes (10^12 bytes) that a day's messages take, at 50,000 bytes each with their media. */
     double terabytesPerDay();
 
-    /** Petabytes (10^15 bytes) that 30 such days take. */
+    /** Petabytes (10^15 bytes) that 30 such days take. Exact. */
     double petabytesPerMonth();
 
     /** Servers that hold the connections of the 50 million, at 50,000 sockets each. */

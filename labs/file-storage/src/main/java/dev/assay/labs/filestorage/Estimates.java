@@ -1,6 +1,11 @@
 package dev.assay.labs.filestorage;
 
-/** The capacity questions of the handout. Counts and sizes are at least 1, and results are not rounded. */
+/**
+ * The capacity questions of the handout. Counts and sizes are at least 1.
+ *
+ * <p>An answer is correct if it is the true value, or that value rounded to one or two significant digits. Do not round
+ * where a question says "Exact".
+ */
 public interface Estimates {
     /** The total size of all files, in bytes. */
     double totalBytes(long users, long filesPerUser, long bytesPerFile);
@@ -8,7 +13,7 @@ public interface Estimates {
     /** The average number of edits per second. A day has 86,400 s. */
     double metadataWritesPerSecond(long dailyUsers, long editsPerUserAndDay);
 
-    /** The size of an object with {@code maxParts} parts of {@code partBytes} each. Exact. */
+    /** The size of an object with {@code maxParts} parts of {@code partBytes} each. */
     long maxObjectBytes(long partBytes, int maxParts);
 
     /** The smallest part size for which the object fits into {@code maxParts} parts. Exact. */

@@ -4,6 +4,8 @@ package dev.assay.labs.hotel;
  * Capacity questions of the handout. They are about a hotel chain with 5,000 hotels, 20 room types each, 1,000,000
  * rooms in all, 70 % of them taken every night, 3 nights a stay on average, one room a booking, two years (730 nights)
  * on sale.
+ *
+ * <p>An answer is correct if it is the true value, which you may round to one or more significant digits.
  */
 public interface Estimates {
     /** Bookings per day, assuming that arrivals equal departures. */
@@ -24,12 +26,12 @@ public interface Estimates {
      */
     double readyStaysPerRoomType();
 
-    /** How many of these entries contain one given night in the middle of the two years. Exact. */
+    /** How many of these entries contain one given night in the middle of the two years. */
     double readyStaysPerNight();
 
     /**
      * A hot row of 15 rooms with 10 % overbooking is split over three shards of 5 rooms each, to reduce lock
-     * contention. How many fewer rooms can be sold in total. Exact.
+     * contention. How many fewer rooms can be sold in total.
      */
     double roomsLostBySplitting();
 

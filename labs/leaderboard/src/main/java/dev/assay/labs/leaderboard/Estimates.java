@@ -3,6 +3,9 @@ package dev.assay.labs.leaderboard;
 /**
  * Capacity questions. A million is 10^6 and a megabyte is 10^6 bytes; a day has 86,400 s. Answer with a number, or with
  * an expression that shows how you got it.
+ *
+ * <p>An answer is correct if it is the true value, which you may round to one or more significant digits. Do not round
+ * where a question says "Exact".
  */
 public interface Estimates {
     /** 5 million users play on a day. How many users a second is that, on average? */
@@ -16,7 +19,7 @@ public interface Estimates {
 
     /**
      * A member of a month's sorted set is an id of 24 bytes and a score of 2 bytes. How many megabytes are 25 million
-     * of them?
+     * of them? Exact.
      */
     double rawMegabytes();
 
@@ -28,16 +31,16 @@ public interface Estimates {
 
     /**
      * How many levels does a skip list of a million members have, if one node in four of each level is also on the
-     * next? Give the logarithm, without rounding it.
+     * next? The answer is a logarithm.
      */
     double skipListLevels();
 
-    /** Two snapshots a second go to 100,000 clients. How many messages a second? Exact. */
+    /** Two snapshots a second go to 100,000 clients. How many messages a second? */
     double messagesPerSecond();
 
     /**
      * A board is sharded over 16 servers by a hash of the user's id. How many of them have to be asked for the rank of
-     * a known total? Exact.
+     * a known total?
      */
     double serversAskedForRank();
 }

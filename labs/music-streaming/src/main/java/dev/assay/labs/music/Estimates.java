@@ -3,8 +3,10 @@ package dev.assay.labs.music;
 import java.util.List;
 
 /**
- * The handout's capacity estimates, as formulas. Results must be within 1 % unless stated otherwise. 1 kbps is 1,000
- * bits a second; a byte has 8 bits.
+ * The handout's capacity estimates, as formulas. 1 kbps is 1,000 bits a second; a byte has 8 bits.
+ *
+ * <p>An answer is correct if it is within 0.5 % of the true value, or if it is that value rounded to one or two
+ * significant digits.
  */
 public interface Estimates {
     /** Bytes of all songs, if each is stored {@code replicas} times. */
@@ -33,7 +35,7 @@ public interface Estimates {
 
     /**
      * The fraction of requests that go to the most popular songs, if the song of rank r is requested 1/r times as often
-     * as the first. Within 0.5 %.
+     * as the first.
      *
      * @param catalogue how many songs there are, up to 30,000,000
      * @param cached how many of the most popular songs are counted

@@ -1,6 +1,11 @@
 package dev.assay.labs.payment;
 
-/** Capacity questions. You may return plain numbers or compute them. */
+/**
+ * Capacity questions. You may return plain numbers or compute them.
+ *
+ * <p>An answer is correct if it is within 10 % of the true value, or if it is that value rounded to one or two
+ * significant digits. Do not round where a question says "Exact".
+ */
 public interface Estimates {
     /** 1,000,000 payments a day: how many a second, on average? */
     double paymentsPerSecond();
@@ -19,7 +24,7 @@ public interface Estimates {
 
     /**
      * With {@link PaymentConfig#standard} and every call refused at once: how many seconds of backoff pass in total
-     * before an order is given up? Exactly.
+     * before an order is given up? Exact.
      */
     double secondsBeforeGivingUp();
 }

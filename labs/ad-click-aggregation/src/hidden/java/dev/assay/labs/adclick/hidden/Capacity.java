@@ -1,24 +1,15 @@
 package dev.assay.labs.adclick.hidden;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Estimate;
 import dev.assay.exam.Part;
-import dev.assay.exam.Require;
 import dev.assay.labs.adclick.AdClickSolution;
 import dev.assay.labs.adclick.Estimates;
-import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
-/** The same questions with other numbers. */
+/** The capacity questions. Their worked solutions explain the wrong values that each one lists. */
 @Part(id = "Q", title = "Capacity estimates")
 final class Capacity {
-    private static void near(String what, double expected, double actual) {
-        Require.that(
-                "estimate",
-                Math.abs(actual - expected) <= expected / 100,
-                FixedText.of(what, "() is not within 1 % of the right value."),
-                what + " is not within 1 %.");
-    }
-
     @Test
     @Check(
             id = "Q1",
@@ -28,12 +19,14 @@ final class Capacity {
             hintFor = "estimate")
     void rates(AdClickSolution solution) {
         Estimates estimates = solution.estimates();
-        near("averageQps", 2_893.52, estimates.averageQps(2.5e8));
-        near("averageQps", 1, estimates.averageQps(86_400));
-        near("averageQps", 46_296.3, estimates.averageQps(4e9));
-        near("peakQps", 8_680.56, estimates.peakQps(2.5e8, 3));
-        near("peakQps", 1.5, estimates.peakQps(86_400, 1.5));
-        near("peakQps", 462_963, estimates.peakQps(4e9, 10));
+        Estimate.of(2_893.52).withinPercent(1).unlike(2_500, 2.5e8 / 1_440)
+                .check("averageQps", "2.5e8", estimates.averageQps(2.5e8));
+        Estimate.of(1).withinPercent(1).check("averageQps", "86400", estimates.averageQps(86_400));
+        Estimate.of(46_296.3).withinPercent(1).check("averageQps", "4e9", estimates.averageQps(4e9));
+        Estimate.of(8_680.56).withinPercent(1).unlike(2_893.52, 7_500)
+                .check("peakQps", "2.5e8, 3", estimates.peakQps(2.5e8, 3));
+        Estimate.of(1.5).withinPercent(1).check("peakQps", "86400, 1.5", estimates.peakQps(86_400, 1.5));
+        Estimate.of(462_963).withinPercent(1).check("peakQps", "4e9, 10", estimates.peakQps(4e9, 10));
     }
 
     @Test
@@ -45,12 +38,14 @@ final class Capacity {
             hintFor = "estimate")
     void storage(AdClickSolution solution) {
         Estimates estimates = solution.estimates();
-        near("rawBytes", 3.5e11, estimates.rawBytes(2.5e8, 200, 7));
-        near("rawBytes", 3.65e13, estimates.rawBytes(1e9, 100, 365));
-        near("rawBytes", 1, estimates.rawBytes(1, 1, 1));
-        near("doublingYears", 1, estimates.doublingYears(1));
-        near("doublingYears", 14.2067, estimates.doublingYears(0.05));
-        near("doublingYears", 0.630930, estimates.doublingYears(2));
+        Estimate.of(3.5e11).withinPercent(1).unlike(5e10, 8 * 3.5e11)
+                .check("rawBytes", "2.5e8, 200, 7", estimates.rawBytes(2.5e8, 200, 7));
+        Estimate.of(3.65e13).withinPercent(1).check("rawBytes", "1e9, 100, 365", estimates.rawBytes(1e9, 100, 365));
+        Estimate.of(1).withinPercent(1).check("rawBytes", "1, 1, 1", estimates.rawBytes(1, 1, 1));
+        Estimate.of(1).withinPercent(1).check("doublingYears", "1", estimates.doublingYears(1));
+        Estimate.of(14.2067).withinPercent(1).unlike(20, 40)
+                .check("doublingYears", "0.05", estimates.doublingYears(0.05));
+        Estimate.of(0.630930).withinPercent(1).check("doublingYears", "2", estimates.doublingYears(2));
     }
 
     @Test
@@ -58,17 +53,18 @@ final class Capacity {
             id = "Q3",
             title = "Bloom filters",
             points = 1,
-            hint = "A false-positive rate of p needs ln(1/p) / (ln 2)^2 bits per element. With b bits and an integer"
-                    + " number k of hash functions, the rate is (1 - e^(-k/b))^k.",
+            hint = "At best, each bit per element multiplies the rate by the same factor, which the handout gives."
+                    + " A real filter has a whole number of hash functions.",
             hintFor = "estimate")
     void bloom(AdClickSolution solution) {
         Estimates estimates = solution.estimates();
-        near("bloomBitsPerElement", 9.58506, estimates.bloomBitsPerElement(0.01));
-        near("bloomBitsPerElement", 4.79253, estimates.bloomBitsPerElement(0.1));
-        near("bloomBitsPerElement", 28.7552, estimates.bloomBitsPerElement(1e-6));
-        near("bloomFpRate", 0.0215772, estimates.bloomFpRate(8));
-        near("bloomFpRate", 0.632121, estimates.bloomFpRate(1));
-        near("bloomFpRate", 0.000458709, estimates.bloomFpRate(16));
+        Estimate.of(9.58506).withinPercent(1).unlike(6.64386, 4.60517)
+                .check("bloomBitsPerElement", "0.01", estimates.bloomBitsPerElement(0.01));
+        Estimate.of(4.79253).withinPercent(1).check("bloomBitsPerElement", "0.1", estimates.bloomBitsPerElement(0.1));
+        Estimate.of(28.7552).withinPercent(1).check("bloomBitsPerElement", "1e-6", estimates.bloomBitsPerElement(1e-6));
+        Estimate.of(0.0215772).withinPercent(1).check("bloomFpRate", "8", estimates.bloomFpRate(8));
+        Estimate.of(0.632121).withinPercent(1).unlike(0.618503).check("bloomFpRate", "1", estimates.bloomFpRate(1));
+        Estimate.of(0.000458709).withinPercent(1).check("bloomFpRate", "16", estimates.bloomFpRate(16));
     }
 
     @Test
@@ -81,14 +77,16 @@ final class Capacity {
             hintFor = "estimate")
     void minutes(AdClickSolution solution) {
         Estimates estimates = solution.estimates();
-        near(
-                "nonEmptyMinutesPerAdPerDay",
-                1_440 * (1 - Math.exp(-1)),
-                estimates.nonEmptyMinutesPerAdPerDay(1.44e9, 1e6));
-        near("nonEmptyMinutesPerAdPerDay", 1_438.61, estimates.nonEmptyMinutesPerAdPerDay(1e9, 1e5));
-        near("nonEmptyMinutesPerAdPerDay", 0.999653, estimates.nonEmptyMinutesPerAdPerDay(1e6, 1e6));
-        near("catchUpSeconds", 330, estimates.catchUpSeconds(300, 30, 2));
-        near("catchUpSeconds", 60, estimates.catchUpSeconds(0.0001, 60, 2));
-        near("catchUpSeconds", 800, estimates.catchUpSeconds(100, 300, 1.5));
+        Estimate.of(1_440 * (1 - Math.exp(-1))).withinPercent(1).unlike(1_440, 1_440 * Math.exp(-1))
+                .check("nonEmptyMinutesPerAdPerDay", "1.44e9, 1e6", estimates.nonEmptyMinutesPerAdPerDay(1.44e9, 1e6));
+        Estimate.of(1_438.61).withinPercent(1)
+                .check("nonEmptyMinutesPerAdPerDay", "1e9, 1e5", estimates.nonEmptyMinutesPerAdPerDay(1e9, 1e5));
+        Estimate.of(0.999653).withinPercent(1)
+                .check("nonEmptyMinutesPerAdPerDay", "1e6, 1e6", estimates.nonEmptyMinutesPerAdPerDay(1e6, 1e6));
+        Estimate.of(330).withinPercent(1).check("catchUpSeconds", "300, 30, 2", estimates.catchUpSeconds(300, 30, 2));
+        Estimate.of(60).withinPercent(1)
+                .check("catchUpSeconds", "0.0001, 60, 2", estimates.catchUpSeconds(0.0001, 60, 2));
+        Estimate.of(800).withinPercent(1).unlike(400 / 1.5, 200, 600)
+                .check("catchUpSeconds", "100, 300, 1.5", estimates.catchUpSeconds(100, 300, 1.5));
     }
 }

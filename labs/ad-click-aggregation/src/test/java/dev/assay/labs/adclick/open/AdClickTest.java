@@ -1,6 +1,7 @@
 package dev.assay.labs.adclick.open;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Estimate;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -505,8 +506,8 @@ final class AdClickTest {
     private static void near(String what, double expected, double actual) {
         Require.that(
                 "estimate",
-                Math.abs(actual - expected) <= expected / 100,
-                FixedText.of(what, " is not within 1 % of the right value."),
-                what + " must be within 1 % of " + expected + ", but is " + actual + ".");
+                Estimate.of(expected).withinPercent(1).accepts(actual),
+                FixedText.of(what, " is not close enough to the right value."),
+                what + " must be about " + expected + ", but is " + actual + ".");
     }
 }

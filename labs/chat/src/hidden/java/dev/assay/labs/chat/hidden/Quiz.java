@@ -1,20 +1,15 @@
 package dev.assay.labs.chat.hidden;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Estimate;
 import dev.assay.exam.Part;
-import dev.assay.exam.Require;
 import dev.assay.labs.chat.ChatSolution;
-import dev.assay.simulator.FixedText;
+import dev.assay.labs.chat.Estimates;
 import org.junit.jupiter.api.Test;
 
-/** Capacity questions. */
+/** The capacity questions. Their worked solutions explain the wrong values that each one lists. */
 @Part(id = "Q", title = "Capacity estimates")
 final class Quiz {
-    private static void about(String what, double expected, double actual) {
-        boolean fits = Math.abs(actual - expected) <= expected * 0.03;
-        Require.that("estimate", fits, FixedText.of("The estimate of ", what, " is outside its tolerance."));
-    }
-
     @Test
     @Check(
             id = "Q1",
@@ -23,16 +18,22 @@ final class Quiz {
             hint = "A day has 86,400 seconds, and the peak is three times the average.",
             hintFor = "estimate")
     void messages(ChatSolution solution) {
-        about("averageMessagesPerSecond", 173_611, solution.estimates().averageMessagesPerSecond());
-        about("peakMessagesPerSecond", 520_833, solution.estimates().peakMessagesPerSecond());
+        Estimates estimates = solution.estimates();
+        Estimate.of(173_611).withinPercent(3).unlike(15e9 / 1_440, 15e9 / 3_600)
+                .check("averageMessagesPerSecond", estimates.averageMessagesPerSecond());
+        Estimate.of(520_833).withinPercent(3).unlike(173_611)
+                .check("peakMessagesPerSecond", estimates.peakMessagesPerSecond());
     }
 
     @Test
     @Check(id = "Q2", title = "Storage", points = 1, hint = "A terabyte is 10^12 bytes here, and a petabyte 10^15.",
             hintFor = "estimate")
     void storage(ChatSolution solution) {
-        about("terabytesPerDay", 750, solution.estimates().terabytesPerDay());
-        about("petabytesPerMonth", 22.5, solution.estimates().petabytesPerMonth());
+        Estimates estimates = solution.estimates();
+        Estimate.of(750).withinPercent(3).unlike(750e12 / (1L << 40))
+                .check("terabytesPerDay", estimates.terabytesPerDay());
+        Estimate.of(22.5).withinPercent(3).unlike(22.5e15 / (1L << 50), 22_500)
+                .check("petabytesPerMonth", estimates.petabytesPerMonth());
     }
 
     @Test
@@ -43,8 +44,10 @@ final class Quiz {
             hint = "50 million are connected at the same moment, and each of them sends a heartbeat every 30 s.",
             hintFor = "estimate")
     void connections(ChatSolution solution) {
-        about("connectionServers", 1_000, solution.estimates().connectionServers());
-        about("heartbeatsPerSecond", 1_666_667, solution.estimates().heartbeatsPerSecond());
+        Estimates estimates = solution.estimates();
+        Estimate.of(1_000).withinPercent(3).unlike(10_000).check("connectionServers", estimates.connectionServers());
+        Estimate.of(1_666_667).withinPercent(3).unlike(50e6 / 60, 500e6 / 30)
+                .check("heartbeatsPerSecond", estimates.heartbeatsPerSecond());
     }
 
     @Test
@@ -52,17 +55,16 @@ final class Quiz {
             id = "Q4",
             title = "Copies, cursors and encryptions",
             points = 1,
-            hint = "100 users with 5 devices each are 500 inboxes. With cursors a message is written once. A device"
-                    + " does"
-                    + " not encrypt to itself.",
+            hint = "Inboxes and keys belong to devices, not to users. Sending a message moves no cursor.",
             hintFor = "estimate")
     void copies(ChatSolution solution) {
-        about("inboxRowsPerMessage", 500, solution.estimates().inboxRowsPerMessage());
-        about("inboxTransactionsPerMessage", 5, solution.estimates().inboxTransactionsPerMessage());
-        about("cursorRowsPerMessage", 1, solution.estimates().cursorRowsPerMessage());
-        double encryptions = solution.estimates().encryptionsPerMessage();
-        Require.that(
-                "estimate", encryptions >= 297 && encryptions <= 300,
-                        "The estimate of encryptionsPerMessage is wrong.");
+        Estimates estimates = solution.estimates();
+        Estimate.of(500).withinPercent(3).unlike(100).check("inboxRowsPerMessage", estimates.inboxRowsPerMessage());
+        Estimate.of(5).withinPercent(3).unlike(1, 500)
+                .check("inboxTransactionsPerMessage", estimates.inboxTransactionsPerMessage());
+        Estimate.of(1).withinPercent(3).unlike(500, 501)
+                .check("cursorRowsPerMessage", estimates.cursorRowsPerMessage());
+        Estimate.of(299).between(297, 300).unlike(1, 99)
+                .check("encryptionsPerMessage", estimates.encryptionsPerMessage());
     }
 }

@@ -1,26 +1,15 @@
 package dev.assay.labs.filestorage.hidden;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Estimate;
 import dev.assay.exam.Part;
-import dev.assay.exam.Require;
 import dev.assay.labs.filestorage.Estimates;
 import dev.assay.labs.filestorage.FileStorageSolution;
-import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
-/** Capacity questions, with a small tolerance. */
+/** The capacity questions. Their worked solutions explain the wrong values that each one lists. */
 @Part(id = "Q", title = "Capacity estimates")
 final class Questions {
-    private static void within(String method, String question, double expected, double tolerance, double answer) {
-        Require.that("estimate", Math.abs(answer - expected) <= tolerance,
-                FixedText.of(method, " returned a wrong value."),
-                question + ": " + answer + " is not right.");
-    }
-
-    private static void percent(String method, String question, double expected, double answer) {
-        within(method, question, expected, expected / 100, answer);
-    }
-
     @Test
     @Check(
             id = "Q1",
@@ -30,12 +19,11 @@ final class Questions {
             hintFor = "estimate")
     void bytes(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
-        percent("totalBytes()", "100 million users with 100 files of 1 MB", 1e16, estimates.totalBytes(100_000_000, 100, 1_000_000));
-        percent(
-                "totalBytes()",
-                "10 billion users with 1,000 files of 1 GB",
-                1e22,
-                estimates.totalBytes(10_000_000_000L, 1_000, 1_000_000_000));
+        Estimate.of(1e16).withinPercent(1)
+                .check("totalBytes", "100000000, 100, 1000000", estimates.totalBytes(100_000_000, 100, 1_000_000));
+        Estimate.of(1e22).withinPercent(1).unlike(1.8647e18)
+                .check("totalBytes", "10000000000L, 1000, 1000000000",
+                        estimates.totalBytes(10_000_000_000L, 1_000, 1_000_000_000));
     }
 
     @Test
@@ -47,8 +35,10 @@ final class Questions {
             hintFor = "estimate")
     void writes(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
-        percent("metadataWritesPerSecond()", "1 million users with 100 edits a day", 1_157.4, estimates.metadataWritesPerSecond(1_000_000, 100));
-        percent("metadataWritesPerSecond()", "8,640 users with 5 edits a day", 0.5, estimates.metadataWritesPerSecond(8_640, 5));
+        Estimate.of(1_157.4).withinPercent(1).unlike(115_740, 1e8 / 1_440)
+                .check("metadataWritesPerSecond", "1000000, 100", estimates.metadataWritesPerSecond(1_000_000, 100));
+        Estimate.of(0.5).withinPercent(1).unlike(0)
+                .check("metadataWritesPerSecond", "8640, 5", estimates.metadataWritesPerSecond(8_640, 5));
     }
 
     @Test
@@ -56,35 +46,18 @@ final class Questions {
             id = "Q3",
             title = "Parts and objects",
             points = 1,
-            hint = "Both answers must be exact long values. Round the part size up.",
+            hint = "Compute with long values. The part size must be exact, so decide which way to round the"
+                    + " division.",
             hintFor = "estimate")
     void parts(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
-        Require.matches(
-                "estimate",
-                "maxObjectBytes() did not return the exact size of the largest object that the parts can hold.",
-                "maxObjectBytes() for 10,000 parts of 5 MiB",
-                52_428_800_000L,
-                estimates.maxObjectBytes(5 << 20, 10_000));
-        Require.matches(
-                "estimate",
-                "maxObjectBytes() did not return the exact size of the largest object that the parts can hold.",
-                "maxObjectBytes() for 10,000 parts of 5 GiB",
-                53_687_091_200_000L,
-                estimates.maxObjectBytes(5L << 30, 10_000));
-        Require.matches(
-                "estimate",
-                "minPartBytes() did not return the smallest whole part size with which the object fits into the parts.",
-                "minPartBytes() for 1 TiB in 10,000 parts",
-                109_951_163L,
-                estimates.minPartBytes(1L << 40, 10_000));
-        Require.matches(
-                "estimate",
-                "minPartBytes() did not return the smallest whole part size with which the object fits into the parts.",
-                "minPartBytes() for 1,000 bytes in 10 parts",
-                100L,
-                estimates.minPartBytes(1_000,
-                        10));
+        Estimate.of(52_428_800_000.0).withinPercent(1).unlike(889_192_448)
+                .check("maxObjectBytes", "5 << 20, 10000", estimates.maxObjectBytes(5 << 20, 10_000));
+        Estimate.of(53_687_091_200_000.0).withinPercent(1)
+                .check("maxObjectBytes", "5L << 30, 10000", estimates.maxObjectBytes(5L << 30, 10_000));
+        Estimate.of(109_951_163).unlike(109_951_162)
+                .check("minPartBytes", "1L << 40, 10000", estimates.minPartBytes(1L << 40, 10_000));
+        Estimate.of(100).unlike(101).check("minPartBytes", "1000, 10", estimates.minPartBytes(1_000, 10));
     }
 
     @Test
@@ -96,24 +69,12 @@ final class Questions {
             hintFor = "estimate")
     void struck(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
-        within(
-                "expectedChunkHitByEdit()",
-                "The chunk that an edit strikes, at least 2,048 and a rest of 8,192",
-                16_793.6,
-                840,
-                estimates.expectedChunkHitByEdit(2_048, 8_192));
-        within(
-                "expectedChunkHitByEdit()",
-                "The chunk that an edit strikes, of 0 and a rest of 1,000",
-                2_000,
-                100,
-                estimates.expectedChunkHitByEdit(0, 1_000));
-        within(
-                "expectedChunkHitByEdit()",
-                "The chunk that an edit strikes, of 4,096 and a rest of 1",
-                4_097,
-                205,
-                estimates.expectedChunkHitByEdit(4_096, 1));
+        Estimate.of(16_793.6).within(840).unlike(10_240, 20_480, 12_424.5)
+                .check("expectedChunkHitByEdit", "2048, 8192", estimates.expectedChunkHitByEdit(2_048, 8_192));
+        Estimate.of(2_000).within(100)
+                .check("expectedChunkHitByEdit", "0, 1000", estimates.expectedChunkHitByEdit(0, 1_000));
+        Estimate.of(4_097).within(205)
+                .check("expectedChunkHitByEdit", "4096, 1", estimates.expectedChunkHitByEdit(4_096, 1));
     }
 
     @Test
@@ -125,12 +86,10 @@ final class Questions {
             hintFor = "estimate")
     void index(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
-        percent("chunkIndexBytes()", "10 PB in chunks of 8 KiB, 48 bytes an entry", 5.86e13, estimates.chunkIndexBytes(1e16, 8_192, 48));
-        percent(
-                "chunkIndexBytes()",
-                "10 PB in chunks of 4 MiB, 48 bytes an entry",
-                1.144e11,
-                estimates.chunkIndexBytes(1e16, 4_194_304, 48));
+        Estimate.of(5.86e13).withinPercent(1).unlike(1e16 / 8_192)
+                .check("chunkIndexBytes", "1e16, 8192, 48", estimates.chunkIndexBytes(1e16, 8_192, 48));
+        Estimate.of(1.144e11).withinPercent(1)
+                .check("chunkIndexBytes", "1e16, 4194304, 48", estimates.chunkIndexBytes(1e16, 4_194_304, 48));
     }
 
     @Test
@@ -143,23 +102,14 @@ final class Questions {
             hintFor = "estimate")
     void collision(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
-        within(
-                "log10CollisionProbability()",
-                "The logarithm for 10 PB in chunks of 8 KiB and 256 bits",
-                -53.19,
-                0.05,
-                estimates.log10CollisionProbability(1e16, 8_192, 256));
-        within(
-                "log10CollisionProbability()",
-                "The logarithm for 10 PB in chunks of 8 KiB and 160 bits",
-                -24.29,
-                0.05,
-                estimates.log10CollisionProbability(1e16, 8_192, 160));
-        within(
-                "log10CollisionProbability()",
-                "The logarithm for 10 PB in chunks of 8 KiB and 2,048 bits",
-                -592.6,
-                0.05,
-                estimates.log10CollisionProbability(1e16, 8_192, 2_048));
+        Estimate.of(-53.19).within(0.05).unlike(-52.89, -65.28)
+                .check("log10CollisionProbability", "1e16, 8192, 256",
+                        estimates.log10CollisionProbability(1e16, 8_192, 256));
+        Estimate.of(-24.29).within(0.05)
+                .check("log10CollisionProbability", "1e16, 8192, 160",
+                        estimates.log10CollisionProbability(1e16, 8_192, 160));
+        Estimate.of(-592.6).within(0.05)
+                .check("log10CollisionProbability", "1e16, 8192, 2048",
+                        estimates.log10CollisionProbability(1e16, 8_192, 2_048));
     }
 }

@@ -1,6 +1,7 @@
 package dev.assay.labs.filestorage.open;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Estimate;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -13,7 +14,6 @@ import dev.assay.labs.filestorage.CommitResult;
 import dev.assay.labs.filestorage.Committed;
 import dev.assay.labs.filestorage.CopyPart;
 import dev.assay.labs.filestorage.DataPlane;
-import dev.assay.labs.filestorage.Estimates;
 import dev.assay.labs.filestorage.FileChunk;
 import dev.assay.labs.filestorage.FileEntry;
 import dev.assay.labs.filestorage.FileService;
@@ -327,24 +327,24 @@ final class FileStorageTest {
             hintFor = "estimate")
     void writes(FileStorageSolution solution) {
         double writes = solution.estimates().metadataWritesPerSecond(1_000_000, 100);
-        Require.that("estimate", Math.abs(writes - 1_157.4) < 11.5,
+        Require.that("estimate", Estimate.of(1_157.4).withinPercent(1).accepts(writes),
                 "The estimate of edits per second was outside its tolerance.",
-                "metadataWritesPerSecond(1000000, 100) must be within 1 % of 1157.4, but is " + writes + ".");
+                "metadataWritesPerSecond(1000000, 100) must be about 1157.4, but is " + writes + ".");
     }
 
     @Test
     @Check(
             id = "P11",
             title = "10,000 parts of 5 MiB",
-            hint = "Multiply as long values; the answer must be exact.",
+            hint = "Multiply as long values, because the product does not fit in an int.",
             hintFor = "estimate")
     void parts(FileStorageSolution solution) {
-        Estimates estimates = solution.estimates();
-        Require.equal(
+        long bytes = solution.estimates().maxObjectBytes(5 << 20, 10_000);
+        Require.that(
                 "estimate",
-                "maxObjectBytes() for 10,000 parts of 5 MiB",
-                52_428_800_000L,
-                estimates.maxObjectBytes(5 << 20, 10_000));
+                Estimate.of(52_428_800_000.0).withinPercent(1).accepts(bytes),
+                "maxObjectBytes() for 10,000 parts of 5 MiB did not have the expected value.",
+                "maxObjectBytes() for 10,000 parts of 5 MiB must be about 52428800000, but is " + bytes + ".");
     }
 
     @Test

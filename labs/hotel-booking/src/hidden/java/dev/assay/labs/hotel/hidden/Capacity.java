@@ -1,24 +1,15 @@
 package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Estimate;
 import dev.assay.exam.Part;
-import dev.assay.exam.Require;
 import dev.assay.labs.hotel.Estimates;
 import dev.assay.labs.hotel.HotelSolution;
-import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
-/** The capacity questions. */
+/** The capacity questions. Their worked solutions explain the wrong values that each one lists. */
 @Part(id = "Q", title = "Capacity estimates")
 final class Capacity {
-    private static void within(double expected, double tolerance, double answer, String method) {
-        Require.that(
-                "estimate",
-                Math.abs(answer - expected) <= tolerance,
-                FixedText.of(method, " is not close enough to the correct answer."),
-                method + " is " + answer + ", which is outside its tolerance.");
-    }
-
     @Test
     @Check(
             id = "Q1",
@@ -28,8 +19,10 @@ final class Capacity {
             hintFor = "estimate")
     void bookings(HotelSolution solution) {
         Estimates estimates = solution.estimates();
-        within(700_000 / 3.0, 0.04 * 700_000 / 3, estimates.bookingsPerDay(), "bookingsPerDay()");
-        within(700_000 / 3.0 / 86_400, 70_000 / 3.0 / 86_400, estimates.bookingsPerSecond(), "bookingsPerSecond()");
+        Estimate.of(700_000 / 3.0).withinPercent(4).unlike(700_000, 1e6 / 3)
+                .check("bookingsPerDay", estimates.bookingsPerDay());
+        Estimate.of(700_000 / 3.0 / 86_400).withinPercent(10).unlike(700_000.0 / 86_400, 700_000.0 / 3 / 43_200)
+                .check("bookingsPerSecond", estimates.bookingsPerSecond());
     }
 
     @Test
@@ -41,8 +34,10 @@ final class Capacity {
             hintFor = "estimate")
     void rows(HotelSolution solution) {
         Estimates estimates = solution.estimates();
-        within(73_000_000, 730_000, estimates.inventoryRows(), "inventoryRows()");
-        within(700_000, 35_000, estimates.nightRowsChangedPerDay(), "nightRowsChangedPerDay()");
+        Estimate.of(73_000_000).withinPercent(1).unlike(730e6, 36.5e6)
+                .check("inventoryRows", estimates.inventoryRows());
+        Estimate.of(700_000).withinPercent(5).unlike(700_000 / 3.0, 4 * 700_000 / 3.0)
+                .check("nightRowsChangedPerDay", estimates.nightRowsChangedPerDay());
     }
 
     @Test
@@ -54,9 +49,10 @@ final class Capacity {
             hintFor = "estimate")
     void ready(HotelSolution solution) {
         Estimates estimates = solution.estimates();
-        within(21_465, 214.65, estimates.readyStaysPerRoomType(), "readyStaysPerRoomType()");
-        within(465, 1e-9, estimates.readyStaysPerNight(), "readyStaysPerNight()");
-        within(1, 1e-9, estimates.roomsLostBySplitting(), "roomsLostBySplitting()");
+        Estimate.of(21_465).withinPercent(1).unlike(30 * 730)
+                .check("readyStaysPerRoomType", estimates.readyStaysPerRoomType());
+        Estimate.of(465).within(1e-9).unlike(30, 435, 900).check("readyStaysPerNight", estimates.readyStaysPerNight());
+        Estimate.of(1).within(1e-9).unlike(0, 1.5).check("roomsLostBySplitting", estimates.roomsLostBySplitting());
     }
 
     @Test
@@ -68,7 +64,9 @@ final class Capacity {
             hintFor = "estimate")
     void chances(HotelSolution solution) {
         Estimates estimates = solution.estimates();
-        within(0.13666, 0.01, estimates.probabilityOfAWalk(), "probabilityOfAWalk()");
-        within(3_645.8, 364.6, estimates.roomsBlockedByAbandonedHolds(), "roomsBlockedByAbandonedHolds()");
+        Estimate.of(0.13666).within(0.01).unlike(0.2181, 0.8633)
+                .check("probabilityOfAWalk", estimates.probabilityOfAWalk());
+        Estimate.of(3_645.8).within(364.6).unlike(6_076.4, 14_583.3)
+                .check("roomsBlockedByAbandonedHolds", estimates.roomsBlockedByAbandonedHolds());
     }
 }

@@ -1,26 +1,15 @@
 package dev.assay.labs.leaderboard.hidden;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Estimate;
 import dev.assay.exam.Part;
-import dev.assay.exam.Require;
+import dev.assay.labs.leaderboard.Estimates;
 import dev.assay.labs.leaderboard.LeaderboardSolution;
-import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
-/** The capacity questions. */
+/** The capacity questions. Their worked solutions explain the wrong values that each one lists. */
 @Part(id = "Q", title = "Capacity estimates")
 final class Capacity {
-    private static void near(String what, double expected, double percent, double actual) {
-        boolean isNear = Math.abs(actual - expected) <= expected * percent / 100;
-        Require.that(
-                "estimate",
-                isNear,
-                FixedText.of(what, " is outside its tolerance."),
-                what + " is not right: " + (actual > expected ? "too large" : actual < expected ? "too small"
-                        : "not a number") + (actual > 2 * expected
-                        || actual < expected / 2 ? ", by more than a factor of 2." : "."));
-    }
-
     @Test
     @Check(
             id = "Q1",
@@ -28,8 +17,11 @@ final class Capacity {
             hint = "A day has 86,400 seconds.",
             hintFor = "estimate")
     void load(LeaderboardSolution solution) {
-        near("usersPerSecond()", 5_000_000 / 86_400.0, 15, solution.estimates().usersPerSecond());
-        near("peakEventsPerSecond()", 5_000_000 / 86_400.0 * 10 * 5, 15, solution.estimates().peakEventsPerSecond());
+        Estimates estimates = solution.estimates();
+        Estimate.of(5e6 / 86_400).withinPercent(15).unlike(5e6 / 1_440)
+                .check("usersPerSecond", estimates.usersPerSecond());
+        Estimate.of(5e6 / 86_400 * 10 * 5).withinPercent(15).unlike(5e7 / 86_400, 25e6 / 86_400)
+                .check("peakEventsPerSecond", estimates.peakEventsPerSecond());
     }
 
     @Test
@@ -40,8 +32,11 @@ final class Capacity {
             hint = "Use the size per member that each question gives. A megabyte is 10^6 bytes.",
             hintFor = "estimate")
     void memory(LeaderboardSolution solution) {
-        near("rawMegabytes()", 650, 2, solution.estimates().rawMegabytes());
-        near("measuredMegabytes()", 2_995, 3, solution.estimates().measuredMegabytes());
+        Estimates estimates = solution.estimates();
+        Estimate.of(650).withinPercent(2).unlike(25 * 24, 650e6 / (1 << 20))
+                .check("rawMegabytes", estimates.rawMegabytes());
+        Estimate.of(2_995).withinPercent(3).unlike(2 * 650, 2_995e6 / (1 << 20))
+                .check("measuredMegabytes", estimates.measuredMegabytes());
     }
 
     @Test
@@ -53,8 +48,10 @@ final class Capacity {
                     + " of the nodes of the one below.",
             hintFor = "estimate")
     void bits(LeaderboardSolution solution) {
-        near("largestPackedScore()", 2_097_151, 0, solution.estimates().largestPackedScore());
-        near("skipListLevels()", 9.97, 6, solution.estimates().skipListLevels());
+        Estimates estimates = solution.estimates();
+        Estimate.of(2_097_151).unlike(1 << 21, (1 << 20) - 1)
+                .check("largestPackedScore", estimates.largestPackedScore());
+        Estimate.of(9.97).withinPercent(6).unlike(19.93, 6).check("skipListLevels", estimates.skipListLevels());
     }
 
     @Test
@@ -66,8 +63,8 @@ final class Capacity {
                     + " with a higher total.",
             hintFor = "estimate")
     void fanOut(LeaderboardSolution solution) {
-        near("messagesPerSecond()", 200_000, 0, solution.estimates().messagesPerSecond());
-        double servers = solution.estimates().serversAskedForRank();
-        Require.that("estimate", servers == 16 || servers == 17, "serversAskedForRank() is not right.");
+        Estimates estimates = solution.estimates();
+        Estimate.of(200_000).unlike(100_000, 50_000).check("messagesPerSecond", estimates.messagesPerSecond());
+        Estimate.of(16).between(16, 17).unlike(1, 4, 15).check("serversAskedForRank", estimates.serversAskedForRank());
     }
 }

@@ -1,48 +1,32 @@
 package dev.assay.labs.music.hidden;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Estimate;
 import dev.assay.exam.Part;
-import dev.assay.exam.Require;
 import dev.assay.labs.music.Estimates;
 import dev.assay.labs.music.MusicSolution;
-import dev.assay.simulator.FixedText;
 import java.util.List;
-import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** Capacity questions. */
+/** The capacity questions. Their worked solutions explain the wrong values that each one lists. */
 @Part(id = "Q", title = "Capacity estimates")
 final class Quiz {
-    private static void within(String method, String what, double wanted, double given, double tolerance) {
-        if (!(Math.abs(given - wanted) <= tolerance * wanted)) {
-            Require.matches(
-                    "estimate",
-                    FixedText.of(
-                            method, " did not return the quantity that Estimates describes, within the tolerance."),
-                    what,
-                    given < wanted ? "more" : "less",
-                    String.format(Locale.ROOT,
-                            "%.4g",
-                            given));
-        }
-    }
-
     @Test
     @Check(id = "Q1", title = "Bytes of all songs", points = 1,
             hint = "Count every replica. A song's size is proportional to its bit rate.",
             hintFor = "estimate")
     void bytes(MusicSolution solution) {
         Estimates estimates = solution.estimates();
-        within("replicatedBytes()",
-                "30 million songs of 3 MB, three times", 2.7e14, estimates.replicatedBytes(3e7, 3e6, 3), 0.01);
-        within("replicatedBytes()",
-                "2,000 songs of 5 MB, once", 1e10, estimates.replicatedBytes(2_000, 5e6, 1), 0.01);
-        within("allRenditionsBytes()",
-                "30 million songs of 3 MB at 128 kbit/s, in 64, 128 and 320 kbit/s", 3.6e14,
-                estimates.allRenditionsBytes(3e7, 3e6, 128, List.of(64, 128, 320)), 0.01);
-        within("allRenditionsBytes()",
-                "1,000 songs of 4 MB at 64 kbit/s, in 64 and 96 kbit/s", 1e10,
-                estimates.allRenditionsBytes(1_000, 4e6, 64, List.of(64, 96)), 0.01);
+        Estimate.of(2.7e14).withinPercent(1).unlike(9e13, 3.6e14)
+                .check("replicatedBytes", "3e7, 3e6, 3", estimates.replicatedBytes(3e7, 3e6, 3));
+        Estimate.of(1e10).withinPercent(1)
+                .check("replicatedBytes", "2000, 5e6, 1", estimates.replicatedBytes(2_000, 5e6, 1));
+        Estimate.of(3.6e14).withinPercent(1).unlike(2.7e14)
+                .check("allRenditionsBytes", "3e7, 3e6, 128, [64, 128, 320]",
+                        estimates.allRenditionsBytes(3e7, 3e6, 128, List.of(64, 128, 320)));
+        Estimate.of(1e10).withinPercent(1)
+                .check("allRenditionsBytes", "1000, 4e6, 64, [64, 96]",
+                        estimates.allRenditionsBytes(1_000, 4e6, 64, List.of(64, 96)));
     }
 
     @Test
@@ -51,17 +35,14 @@ final class Quiz {
             hintFor = "estimate")
     void objects(MusicSolution solution) {
         Estimates estimates = solution.estimates();
-        within("songSeconds()",
-                "3 MB at 128 kbit/s", 187.5, estimates.songSeconds(3e6, 128), 0.01);
-        within("songSeconds()",
-                "3 MB at 320 kbit/s", 75, estimates.songSeconds(3e6, 320), 0.01);
-        within("objects()",
-                "Segments of 6 s of 30 million songs of 187.5 s in three bit rates", 2.88e9,
-                estimates.objects(3e7, 187.5, 6, 3), 0.01);
-        within("objects()",
-                "Segments of 10 s of 100 songs of 10 s in one bit rate", 100, estimates.objects(100, 10, 10, 1), 0.01);
-        within("objects()",
-                "Segments of 10 s of 100 songs of 11 s in two bit rates", 400, estimates.objects(100, 11, 10, 2), 0.01);
+        Estimate.of(187.5).withinPercent(1).unlike(187.5 / 8, 234.375)
+                .check("songSeconds", "3e6, 128", estimates.songSeconds(3e6, 128));
+        Estimate.of(75).withinPercent(1).check("songSeconds", "3e6, 320", estimates.songSeconds(3e6, 320));
+        Estimate.of(2.88e9).withinPercent(1).check("objects", "3e7, 187.5, 6, 3", estimates.objects(3e7, 187.5, 6, 3));
+        Estimate.of(100).withinPercent(1).unlike(200)
+                .check("objects", "100, 10, 10, 1", estimates.objects(100, 10, 10, 1));
+        Estimate.of(400).withinPercent(1).unlike(200, 220)
+                .check("objects", "100, 11, 10, 2", estimates.objects(100, 11, 10, 2));
     }
 
     @Test
@@ -73,13 +54,11 @@ final class Quiz {
             hintFor = "estimate")
     void egress(MusicSolution solution) {
         Estimates estimates = solution.estimates();
-        within("egressBps()",
-                "10 million streams of 128 kbit/s", 1.28e12, estimates.egressBps(1e7, 128), 0.01);
-        within("originBps()",
-                "The origin's part, with 95 % hits", 6.4e10, estimates.originBps(1e7, 128, 0.95), 0.01);
-        within("originBps()",
-                "The origin's part of 1,000 streams of 320 kbit/s, with 50 % hits", 1.6e8,
-                estimates.originBps(1_000, 320, 0.5), 0.01);
+        Estimate.of(1.28e12).withinPercent(1).unlike(1.31072e12, 1.28e12 / 8)
+                .check("egressBps", "1e7, 128", estimates.egressBps(1e7, 128));
+        Estimate.of(6.4e10).withinPercent(1).unlike(1.216e12)
+                .check("originBps", "1e7, 128, 0.95", estimates.originBps(1e7, 128, 0.95));
+        Estimate.of(1.6e8).withinPercent(1).check("originBps", "1000, 320, 0.5", estimates.originBps(1_000, 320, 0.5));
     }
 
     @Test
@@ -89,19 +68,13 @@ final class Quiz {
             hintFor = "estimate")
     void popular(MusicSolution solution) {
         Estimates estimates = solution.estimates();
-        within("zipfHitRatio()",
-                "The most popular 600 of 30,000 songs", 0.6407, estimates.zipfHitRatio(30_000, 600),
-                0.005);
-        within("zipfHitRatio()",
-                "The most popular song of two", 2 / 3.0, estimates.zipfHitRatio(2, 1), 0.005);
-        within("zipfHitRatio()",
-                "The three most popular of ten songs", 1.8333 / 2.9290, estimates.zipfHitRatio(10, 3), 0.005);
-        within("zipfHitRatio()",
-                "All songs", 1, estimates.zipfHitRatio(1_000, 1_000), 0.005);
-        within("startupMs()",
-                "A round trip of 80 ms and a first segment of 48 kB at 1,000 kbit/s", 624,
-                estimates.startupMs(80, 48_000, 1_000), 0.01);
-        within("startupMs()",
-                "A round trip of 20 ms and no segment", 60, estimates.startupMs(20, 0, 64), 0.01);
+        Estimate.of(0.6407).withinPercent(0.5).unlike(0.02, 0.6205)
+                .check("zipfHitRatio", "30000, 600", estimates.zipfHitRatio(30_000, 600));
+        Estimate.of(2 / 3.0).withinPercent(0.5).check("zipfHitRatio", "2, 1", estimates.zipfHitRatio(2, 1));
+        Estimate.of(1.8333 / 2.9290).withinPercent(0.5).check("zipfHitRatio", "10, 3", estimates.zipfHitRatio(10, 3));
+        Estimate.of(1).withinPercent(0.5).check("zipfHitRatio", "1000, 1000", estimates.zipfHitRatio(1_000, 1_000));
+        Estimate.of(624).withinPercent(1).unlike(464, 288)
+                .check("startupMs", "80, 48000, 1000", estimates.startupMs(80, 48_000, 1_000));
+        Estimate.of(60).withinPercent(1).check("startupMs", "20, 0, 64", estimates.startupMs(20, 0, 64));
     }
 }

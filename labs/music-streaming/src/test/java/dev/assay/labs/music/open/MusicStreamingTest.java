@@ -1,6 +1,7 @@
 package dev.assay.labs.music.open;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Estimate;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -299,7 +300,7 @@ final class MusicStreamingTest {
             hintFor = "estimate")
     void estimates(MusicSolution solution) {
         double seconds = solution.estimates().songSeconds(3_000_000, 128);
-        Require.that("estimate", seconds > 185 && seconds < 190,
+        Require.that("estimate", Estimate.of(187.5).within(2.5).accepts(seconds),
                 "The estimate of a song's length was outside its tolerance.",
                 "songSeconds for 3 MB at 128 kbit/s must be 187.5, but is " + seconds + ".");
     }

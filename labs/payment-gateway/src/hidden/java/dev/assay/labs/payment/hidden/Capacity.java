@@ -1,25 +1,15 @@
 package dev.assay.labs.payment.hidden;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.Estimate;
 import dev.assay.exam.Part;
+import dev.assay.labs.payment.Estimates;
 import dev.assay.labs.payment.PaymentSolution;
-import dev.assay.simulator.FixedText;
-import dev.assay.simulator.Violation;
 import org.junit.jupiter.api.Test;
 
-/** How big it has to be. */
+/** The capacity questions. Their worked solutions explain the wrong values that each one lists. */
 @Part(id = "Q", title = "Capacity estimates")
 final class Capacity {
-    private static void near(String method, double expected, double tolerance, double answer) {
-        if (!(Math.abs(answer - expected) <= expected * tolerance)) {
-            throw Violation.of(
-                    "estimate",
-                    FixedText.of(method, " is not close enough to the correct answer."),
-                    method + " is " + answer + ", which is off by more than " + Math.round(tolerance * 100)
-                            + " %.");
-        }
-    }
-
     @Test
     @Check(
             id = "Q1",
@@ -28,7 +18,9 @@ final class Capacity {
             hint = "A day has 86,400 seconds.",
             hintFor = "estimate")
     void paymentsPerSecond(PaymentSolution solution) {
-        near("paymentsPerSecond()", 11.574, 0.15, solution.estimates().paymentsPerSecond());
+        Estimates estimates = solution.estimates();
+        Estimate.of(11.574).withinPercent(15).unlike(1e6 / 28_800, 1e6 / 1_440)
+                .check("paymentsPerSecond", estimates.paymentsPerSecond());
     }
 
     @Test
@@ -39,7 +31,9 @@ final class Capacity {
             hint = "Use Little's law: multiply the arrivals per second by the duration of a call in seconds.",
             hintFor = "estimate")
     void inFlight(PaymentSolution solution) {
-        near("callsInFlightAtPeak()", 34.722, 0.10, solution.estimates().callsInFlightAtPeak());
+        Estimates estimates = solution.estimates();
+        Estimate.of(34.722).withinPercent(10).unlike(3.4722, 34_722)
+                .check("callsInFlightAtPeak", estimates.callsInFlightAtPeak());
     }
 
     @Test
@@ -50,7 +44,9 @@ final class Capacity {
             hint = "Multiply the orders per day, the legs per order, the bytes per leg and the days.",
             hintFor = "estimate")
     void growth(PaymentSolution solution) {
-        near("journalGigabytesPerYear()", 170.82, 0.10, solution.estimates().journalGigabytesPerYear());
+        Estimates estimates = solution.estimates();
+        Estimate.of(170.82).withinPercent(10).unlike(170.82 / 1.3, 170.82 / 3)
+                .check("journalGigabytesPerYear", estimates.journalGigabytesPerYear());
     }
 
     @Test
@@ -61,6 +57,7 @@ final class Capacity {
             hint = "Six attempts have five waits between them.",
             hintFor = "estimate")
     void waiting(PaymentSolution solution) {
-        near("secondsBeforeGivingUp()", 31, 0.0, solution.estimates().secondsBeforeGivingUp());
+        Estimates estimates = solution.estimates();
+        Estimate.of(31).unlike(63, 30, 16).check("secondsBeforeGivingUp", estimates.secondsBeforeGivingUp());
     }
 }
