@@ -42,6 +42,7 @@
     <module>labs/leaderboard</module>
     <module>labs/chat</module>
     <module>labs/chat-routing</module>
+    <module>labs/capacity-planning</module>
     <module>labs/ad-click-aggregation</module>
     <module>labs/file-storage</module>
     <module>labs/music-streaming</module>

@@ -108,6 +108,11 @@
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
+      <artifactId>assay-capacity-planning</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
       <artifactId>assay-ad-click-aggregation</artifactId>
       <version>${project.version}</version>
     </dependency>

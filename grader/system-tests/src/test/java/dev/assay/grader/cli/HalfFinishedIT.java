@@ -117,6 +117,7 @@ class HalfFinishedIT {
     @DisplayName("with its later parts reset to the skeleton, a buggy solution's report starts with the bug")
     @CsvSource(textBlock = """
             ad-click-aggregation, FirstFilterOnly, ExactlyOnceWorker RowWriter ClickEndpoint ImpressionPartitioner TopReducer BatchReconciler Envelope
+            capacity-planning, ShardsDivideRanks, PaymentsPlanner.plan HotelPlanner.plan MusicPlanner.plan
             chat, SeqFromZero, Handset Ratchet Capacity
             chat-routing, UnregistersAnyEpoch, SocketServer MessageRouter Backoff
             concurrent-gateway, OverfillsBucket, WorkerPool Gateway

@@ -1,0 +1,2 @@
+/** The public tests. */
+package dev.assay.labs.capacity.open;

@@ -1,0 +1,2 @@
+/** The tests of {@code assay stress}. */
+package dev.assay.labs.capacity.stress;
