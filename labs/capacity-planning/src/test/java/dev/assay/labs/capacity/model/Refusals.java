@@ -8,6 +8,7 @@ final class Refusals {
     private Optional<Breach> first = Optional.empty();
 
     /** @param details a format for the values */
+    @SuppressWarnings("AnnotateFormatMethod") // Students' projects do not have that annotation.
     void require(boolean holds, String rule, String statement, String details, Object... values) {
         if (!holds && first.isEmpty()) {
             first = Optional.of(new Breach(rule, statement, details.formatted(values)));
