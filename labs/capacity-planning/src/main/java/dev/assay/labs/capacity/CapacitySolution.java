@@ -7,7 +7,9 @@ import dev.assay.kit.SameProcess;
  * Turns workloads into plans. The tests run each plan through a model of 30 minutes, in steps of 10 seconds.
  *
  * <p><b>Traffic.</b> A workload gives today's totals for a day of 86,400 seconds. Requests arrive at the day's average
- * rate, except during the peak, which lasts from minute 5 to minute 15.
+ * rate, except during the peak, which lasts from minute 5 to minute 15. A server or database machine above
+ * 100 % answers nobody in time, and clients then try twice more, which triples the load. A plan within the rules never
+ * causes such retries.
  *
  * <p><b>Scenarios.</b> A plan must survive today's peak, and the peak after a year's growth. It must then survive each
  * disturbance that its case names, during the whole of next year's peak. Disturbances never coincide.
@@ -29,6 +31,8 @@ import dev.assay.kit.SameProcess;
  * </ul>
  *
  * <p>Each workload's Javadoc gives the range of every input. The tests combine values near both ends of these ranges.
+ *
+ * <p>Conventions: The 1 s that a queue takes without a backlog counts toward the promised delay.
  */
 @Entry("capacity.Solution")
 @SameProcess

@@ -1,11 +1,13 @@
 package dev.assay.labs.capacity.model;
 
+import dev.assay.simulator.FixedText;
+
 /** Chooses the advice for an overloaded machine. The tests try the milder scenarios first, so this one is the cause. */
 final class OverloadHints {
     private OverloadHints() {}
 
     /** @param largest the work that loads the machine most */
-    static String of(Moment now, Gauge gauge, Term largest) {
+    static String of(Moment now, Gauge gauge, Term largest, boolean hasQueue) {
         if (gauge == Gauge.DISK) {
             return "Next year's data must fit into 80 % of the room. Count every time that a byte is stored.";
         }
@@ -21,7 +23,12 @@ final class OverloadHints {
             return "More shards do not relieve a request that asks them all. Divide it among the copies that a lost"
                     + " zone leaves, or choose a key that it knows.";
         }
-        return switch (now.scenario()) {
+        String queue = "The workers pass requests on as fast as they can, up to the queue's drain limit. ";
+        return FixedText.of(gauge == Gauge.DATABASE && hasQueue ? queue : "", inScenario(now.scenario()));
+    }
+
+    private static String inScenario(Scenario scenario) {
+        return switch (scenario) {
             case PEAK ->
                 "Size for the peak instead of the daily average. Add up all the work that a machine does, use at most"
                         + " 80 % of its capacity, and round up.";
@@ -29,8 +36,8 @@ final class OverloadHints {
                 "Size for next year's peak. Add up all the work that a machine does, use at most 80 % of its"
                         + " capacity, and round up.";
             case ZONE ->
-                "A lost zone takes a third of the machines, rounded up. The rest must carry the whole peak, and any"
-                        + " work that the loss itself causes.";
+                "A lost zone takes a third of the machines, rounded up. The rest must carry all the work of the peak,"
+                        + " so this is also where work that your formula has left out shows first.";
             case HOT ->
                 "A hot key stays on one machine, however many there are. Add its share to that machine's load, or"
                         + " spread the work by another key or by salts.";

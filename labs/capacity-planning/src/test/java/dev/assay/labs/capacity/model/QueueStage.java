@@ -40,7 +40,7 @@ final class QueueStage implements Stage {
         backlog = Math.max(0, backlog + (offered - taken) * Moment.STEP_SECONDS);
         double delay = ServiceRules.ageSeconds(route) + (backlog < EMPTY ? 0 : backlog / drain);
         run.record(now, Gauge.DELAY, delay);
-        if (Run.exceeds(delay, operation.maxAgeSeconds())) {
+        if (ServiceRules.isTooOld(delay, operation, route)) {
             run.report(() -> new Breach(
                     "delay",
                     "Requests waited in the queue for longer than the workload allows.",

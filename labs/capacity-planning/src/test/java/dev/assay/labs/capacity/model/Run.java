@@ -104,7 +104,7 @@ public final class Run {
         return sum;
     }
 
-    private static Breach overload(Moment now, Gauge gauge, List<Term> terms) {
+    private Breach overload(Moment now, Gauge gauge, List<Term> terms) {
         List<String> lines = new ArrayList<>(List.of("In minute %d, the busiest one had:".formatted(now.minute())));
         terms.forEach(term -> lines.add("  " + term));
         if (terms.size() > 1 && Double.isFinite(sum(terms))) {
@@ -115,6 +115,6 @@ public final class Run {
                 "load",
                 FixedText.of(gauge.resource(), " was more than 80 % used."),
                 String.join("\n", lines),
-                Optional.of(OverloadHints.of(now, gauge, largest)));
+                Optional.of(OverloadHints.of(now, gauge, largest, curves.containsKey(Gauge.DELAY))));
     }
 }

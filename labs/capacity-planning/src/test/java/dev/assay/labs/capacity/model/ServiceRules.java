@@ -1,5 +1,6 @@
 package dev.assay.labs.capacity.model;
 
+import dev.assay.exam.Conventions;
 import dev.assay.labs.capacity.Catalog;
 import dev.assay.labs.capacity.Database;
 import dev.assay.labs.capacity.Engine;
@@ -35,11 +36,18 @@ final class ServiceRules {
                 "It was %d.",
                 database.copies());
         checkKey(database.key());
-        refusals.require(
-                database.engine() != Engine.MEMORY || service.dataset().canBeRebuilt(),
-                "durability",
-                "Data that cannot be rebuilt was kept only in memory.",
-                "A restart would lose all of it.");
+        requireDurable(database.engine() != Engine.MEMORY, "A restart would lose all data.", "It is only in memory.");
+        requireDurable(
+                database.copies() > 1, "A lost zone would take a shard's data with it.", "Each shard has 1 copy.");
+        requireDurable(
+                database.synchronous(),
+                "A lost zone would take the latest writes with it.",
+                "The copies are asynchronous.");
+    }
+
+    /** A plan that can lose data fails in every scenario, so that this costs more than an overload. */
+    private void requireDurable(boolean holds, String statement, String details) {
+        refusals.require(holds || service.dataset().canBeRebuilt(), "durability", statement, "%s", details);
     }
 
     private void checkKey(Key key) {
@@ -90,7 +98,7 @@ final class ServiceRules {
         }
         double age = ageSeconds(route) + (operation.kind() instanceof Operation.Read read ? read.ageSeconds() : 0);
         refusals.require(
-                !Run.exceeds(age, operation.maxAgeSeconds()),
+                !isTooOld(age, operation, route),
                 "freshness",
                 "The plan made data older than the workload allows.",
                 "The operation %s may lag by %,.1f s, but lags by %,.1f s even without any load.",
@@ -101,6 +109,8 @@ final class ServiceRules {
 
     private void checkQueue(Route.Queued queue) {
         checkKey(queue.key());
+        requireDurable(
+                queue.durable(), "A lost zone would take the queued writes with it.", "The queue is not durable.");
         refusals.requireSome(queue.partitions(), "partitions");
         refusals.requireSome(queue.workers(), "workers");
         refusals.require(
@@ -132,6 +142,14 @@ final class ServiceRules {
                     merged.queue().key(),
                     database.key());
         }
+    }
+
+    /** Graded tests forgive a plan that has only forgotten the queue's own delay, unless no delay is allowed. */
+    static boolean isTooOld(double seconds, Operation operation, Route route) {
+        double max = operation.maxAgeSeconds();
+        boolean hasQueue = route instanceof Route.Queued || route instanceof Route.Merged;
+        double tolerance = hasQueue && max > 0 ? Catalog.QUEUE_DELAY_SECONDS : 0;
+        return Run.exceeds(seconds, max) && (Run.exceeds(seconds, max + tolerance) || Conventions.areEnforced());
     }
 
     /** The age that a route adds without any backlog. */

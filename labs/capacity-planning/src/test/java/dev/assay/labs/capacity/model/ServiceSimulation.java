@@ -44,11 +44,6 @@ final class ServiceSimulation {
         boolean isQueued() {
             return stage instanceof QueueStage;
         }
-
-        boolean hasLossyQueue() {
-            return (route instanceof Route.Merged merged ? merged.queue() : route) instanceof Route.Queued queue
-                    && !queue.durable();
-        }
     }
 
     ServiceSimulation(Service service) {
@@ -58,8 +53,8 @@ final class ServiceSimulation {
     }
 
     void step(Moment now, Run run) {
-        if (now.isStartOf(Scenario.ZONE)) {
-            checkDurability(run);
+        if (now.isStartOf(Scenario.ZONE) && database.copies() == 1) {
+            run.report(() -> new Breach("durability", "A shard lost its only copy.", "Each shard had 1 copy."));
         }
         Term stored = new Term(
                 "data",
@@ -79,25 +74,6 @@ final class ServiceSimulation {
         }
         double databaseLoad = run.load(now, Gauge.DATABASE, work);
         run.record(now, Gauge.FAILED, answer(serverLoad > 1, databaseLoad > 1));
-    }
-
-    private void checkDurability(Run run) {
-        if (database.copies() == 1) {
-            run.report(() -> new Breach("durability", "A shard lost its only copy.", "Each shard had 1 copy."));
-        }
-        if (service.dataset().canBeRebuilt()) {
-            return;
-        }
-        if (!database.synchronous()) {
-            run.report(() -> new Breach(
-                    "durability",
-                    "Confirmed writes were lost with a primary copy.",
-                    "The other copies are asynchronous, so they did not have the latest writes yet."));
-        }
-        if (lanes.stream().anyMatch(Lane::hasLossyQueue)) {
-            run.report(() -> new Breach(
-                    "durability", "Confirmed writes were lost with the queue.", "The queue is not durable."));
-        }
     }
 
     private double loadServers(Moment now, Run run) {

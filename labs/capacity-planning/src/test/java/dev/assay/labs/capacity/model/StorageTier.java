@@ -15,6 +15,9 @@ public record StorageTier(FileStorage.Workload workload, FileStorage.Plan plan) 
     public Optional<Breach> refusal() {
         Refusals refusals = new Refusals();
         refusals.requireSome(plan.machines(), "machines");
+        int parts = plan.redundancy().neededParts() + plan.redundancy().spareParts();
+        requireSpare(Math.ceilDiv(parts, 3), "Files would be lost with a zone.", refusals);
+        requireSpare(2, "Files would be lost with two machines.", refusals);
         return refusals.first();
     }
 
@@ -26,11 +29,6 @@ public record StorageTier(FileStorage.Workload workload, FileStorage.Plan plan) 
     private void step(Moment now, Run run) {
         FileStorage.Redundancy redundancy = plan.redundancy();
         int needed = redundancy.neededParts();
-        if (now.isStartOf(Scenario.ZONE)) {
-            lose(Math.ceilDiv(needed + redundancy.spareParts(), 3), "Files were lost with a zone.", run);
-        } else if (now.isStartOf(Scenario.REPAIR)) {
-            lose(2, "Files were lost when a second machine failed during the repair.", run);
-        }
         double terabytes = now.grown(workload.storedPetabytes()) * 1_000 * redundancy.overhead();
         Share ofAll = Share.even(plan.machines());
         run.load(now, Gauge.DISK, List.of(new Term("parts", terabytes, ofAll, Catalog.STORAGE_TERABYTES, " TB")));
@@ -58,11 +56,15 @@ public record StorageTier(FileStorage.Workload workload, FileStorage.Plan plan) 
         return new Term(label, gigabytesPerSecond, share, Catalog.STORAGE_GIGABYTES_PER_SECOND, " GB/s");
     }
 
-    private void lose(int parts, String statement, Run run) {
+    private void requireSpare(int parts, String statement, Refusals refusals) {
         int spare = plan.redundancy().spareParts();
-        if (parts > spare) {
-            String details = "They lost %d parts, but %s can spare only %d.".formatted(parts, plan.redundancy(), spare);
-            run.report(() -> new Breach("redundancy", statement, details));
-        }
+        refusals.require(
+                parts <= spare,
+                "redundancy",
+                statement,
+                "That takes %d parts, but %s can spare only %d.",
+                parts,
+                plan.redundancy(),
+                spare);
     }
 }

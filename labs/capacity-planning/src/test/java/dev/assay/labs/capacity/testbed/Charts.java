@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 
 /** Shows runs over time: as a table in a failure's message, and as plots in check.html. */
 final class Charts {
@@ -35,16 +36,23 @@ final class Charts {
         return table.toString();
     }
 
-    /** Plots every gauge. The title names the workload by its first value, because tests share plots by title. */
+    /**
+     * Plots what has gone wrong: the overloaded parts, the failed requests and the queue's delay. The titles name the
+     * workload by its first value, because tests share a plot that has the same title.
+     */
     static void ofFailure(String system, List<Double> values, Scenario scenario, Run run) {
-        String title = "%s (%,.0f), %s".formatted(system, values.getFirst(), scenario.title());
-        Plot loads = loadPlot(title + ", in %");
+        String title = "%s (%,.0f), %s: ".formatted(system, values.getFirst(), scenario.title());
         for (Gauge gauge : run.gauges()) {
-            if (gauge == Gauge.DELAY) {
-                Plot.curves(title + ", in s", "minute")
-                        .measure(gauge.label(), curve(step -> shown(run, gauge, step), MAX_PLOTTED_SECONDS));
-            } else {
-                loads.measure(gauge.label(), curve(step -> shown(run, gauge, step), MAX_PLOTTED_PERCENT));
+            IntToDoubleFunction value = step -> shown(run, gauge, step);
+            double max =
+                    IntStream.range(0, Moment.STEPS).mapToDouble(value).max().orElseThrow();
+            if (gauge.isLoad() && max > 100 * Catalog.MAX_LOAD) {
+                loadPlot(title + "load in %, up to 400").measure(gauge.label(), curve(value, MAX_PLOTTED_PERCENT));
+            } else if (gauge == Gauge.FAILED && max > 0) {
+                Plot.curves(title + "failures in %", "minute").measure(gauge.label(), curve(value, 100));
+            } else if (gauge == Gauge.DELAY) {
+                Plot.curves(title + "delay in s, up to 3,600", "minute")
+                        .measure(gauge.label(), curve(value, MAX_PLOTTED_SECONDS));
             }
         }
     }

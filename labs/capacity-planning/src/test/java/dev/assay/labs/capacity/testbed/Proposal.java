@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /**
  * The plan that a solution has returned for a workload. Each check throws a {@link Violation} that shows both.
@@ -23,25 +24,33 @@ import java.util.concurrent.atomic.AtomicReference;
 record Proposal<W extends Demand, P extends Priced>(Case<W, P> system, List<Double> values, P plan) {
     private static final long MAX_INSTRUCTIONS = 50_000;
 
-    static <W extends Demand, P extends Priced> Proposal<W, P> of(
-            Case<W, P> system, CapacitySolution solution, List<Double> values) {
-        P plan = system.planner().apply(solution, system.workload(values));
+    Proposal {
         if (plan == null) {
-            throw Violation.of("range", "The solution returned null instead of a plan.");
+            throw Violation.of("plan", FixedText.of(system.title(), ": The solution returned null."));
         }
-        return new Proposal<>(system, values, plan);
     }
 
-    /** Also limits the solution's instructions. Under plain JUnit, that marks the test as skipped. */
-    static <W extends Demand, P extends Priced> Proposal<W, P> metered(
+    static <W extends Demand, P extends Priced> Proposal<W, P> of(
             Case<W, P> system, CapacitySolution solution, List<Double> values) {
-        AtomicReference<Proposal<W, P>> result = new AtomicReference<>();
-        long steps = Work.of(() -> result.set(of(system, solution, values))).steps();
-        if (steps > MAX_INSTRUCTIONS) {
-            String statement = "A plan took more than 50,000 instructions.";
+        return new Proposal<>(system, values, system.planner().apply(solution, system.workload(values)));
+    }
+
+    /** Limits the solution's instructions, and then checks its plan. Under plain JUnit, this marks the test as skipped. */
+    static <W extends Demand, P extends Priced> void metered(
+            Case<W, P> system, CapacitySolution solution, List<Double> values, Consumer<Proposal<W, P>> checks) {
+        W workload = system.workload(values);
+        AtomicReference<P> plan = new AtomicReference<>();
+        if (Work.of(() -> plan.set(system.planner().apply(solution, workload))).steps() > MAX_INSTRUCTIONS) {
+            String statement = FixedText.of(system.title(), ": A plan took more than 50,000 instructions.");
             throw Violation.of("instructions", statement, statement + "\nWorkload: " + system.describe(values));
         }
-        return result.get();
+        try {
+            checks.accept(new Proposal<>(system, values, plan.get()));
+        } catch (Violation violation) {
+            // The grader would take a failure right after a measurement to be about instructions, and blame a line.
+            P _ = system.planner().apply(solution, workload);
+            throw violation;
+        }
     }
 
     /** The runs of the scenarios, all of which the plan has survived. */
@@ -75,7 +84,8 @@ record Proposal<W extends Demand, P extends Priced>(Case<W, P> system, List<Doub
         }
     }
 
-    private Violation violation(String statement, Breach breach, String details) {
+    private Violation violation(String what, Breach breach, String details) {
+        String statement = FixedText.of(system.title(), ": ", what);
         Violation violation = Violation.of(
                 breach.rule(),
                 statement,

@@ -44,9 +44,10 @@ public record Trials<W extends Demand, P extends Priced>(Case<W, P> system, List
                 ? List.of(scenario)
                 : Stream.of(Scenario.PEAK, Scenario.YEAR, scenario).distinct().toList();
         for (Row row : rows) {
-            Proposal<W, P> proposal = Proposal.metered(system, solution, row.values());
-            proposal.requireSurvives(scenarios);
-            proposal.requireCostsAtMost(row.budget(), "budget");
+            Proposal.metered(system, solution, row.values(), proposal -> {
+                proposal.requireSurvives(scenarios);
+                proposal.requireCostsAtMost(row.budget(), "budget");
+            });
         }
     }
 
@@ -55,19 +56,21 @@ public record Trials<W extends Demand, P extends Priced>(Case<W, P> system, List
         List<Double> percentages = new ArrayList<>();
         Charts.ofPrices(system.title(), percentages);
         for (Row row : rows) {
-            Proposal<W, P> proposal = Proposal.metered(system, solution, row.values());
-            proposal.requireSurvives(system.scenarios());
-            percentages.add(100 * proposal.plan().dollarsPerMonth() / row.target());
-            proposal.requireCostsAtMost(row.target(), "target");
+            Proposal.metered(system, solution, row.values(), proposal -> {
+                proposal.requireSurvives(system.scenarios());
+                percentages.add(100 * proposal.plan().dollarsPerMonth() / row.target());
+                proposal.requireCostsAtMost(row.target(), "target");
+            });
         }
     }
 
     /** As {@link #target}, with strict promises. */
     public void strict(CapacitySolution solution) {
         for (Row row : rows) {
-            Proposal<W, P> proposal = Proposal.metered(system, solution, system.strict(row.values()));
-            proposal.requireSurvives(system.scenarios());
-            proposal.requireCostsAtMost(row.strictTarget(), "target");
+            Proposal.metered(system, solution, system.strict(row.values()), proposal -> {
+                proposal.requireSurvives(system.scenarios());
+                proposal.requireCostsAtMost(row.strictTarget(), "target");
+            });
         }
     }
 
@@ -77,8 +80,11 @@ public record Trials<W extends Demand, P extends Priced>(Case<W, P> system, List
             RandomStream random = schedule.stream("workload");
             List<Double> values =
                     system.inputs().stream().map(input -> draw(input, random)).toList();
-            Proposal.metered(system, solution, random.chance(250) ? system.strict(values) : values)
-                    .requireSurvives(system.scenarios());
+            Proposal.metered(
+                    system,
+                    solution,
+                    random.chance(250) ? system.strict(values) : values,
+                    proposal -> proposal.requireSurvives(system.scenarios()));
         });
     }
 
