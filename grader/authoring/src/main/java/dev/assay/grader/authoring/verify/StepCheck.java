@@ -8,6 +8,7 @@ import dev.assay.grader.core.pack.Overlay;
 import dev.assay.grader.core.score.StepProgress;
 import dev.assay.grader.core.score.UnwrittenCode;
 import dev.assay.grader.core.score.WorkOrder;
+import dev.assay.grader.core.stub.SkeletonCode;
 import dev.assay.grader.core.stub.SkeletonStubs;
 import dev.assay.grader.core.stub.Stub;
 import dev.assay.grader.core.stub.StubMarks;
@@ -220,7 +221,8 @@ final class StepCheck {
     private Optional<Built> build(SubmittedSources sources, String problemPrefix, VerifyFindings findings) {
         PreparedSolution prepared = examiner.prepare(sources);
         if (prepared instanceof PreparedSolution.Fit fit) {
-            return Optional.of(new Built(sources, fit, UnwrittenCode.in(lab, fit.compiled(), sources.files())));
+            SkeletonCode code = SkeletonCode.of(solutions.skeleton().files());
+            return Optional.of(new Built(sources, fit, UnwrittenCode.in(lab, fit.compiled(), sources.files(), code)));
         }
         findings.problems.add(problemPrefix + ((SolutionResult.Unfit) prepared).why());
         return Optional.empty();
@@ -311,7 +313,7 @@ final class StepCheck {
     private void checkStubsAreListed(PreparedSolution.Fit skeleton, SubmittedSources sources, VerifyFindings findings) {
         List<String> listed = lab.manifest().guidance().methodsOfFirstSteps(steps.size());
         new SkeletonStubs(List.of(), SkeletonStubs.of(lab).starter())
-                .leftIn(skeleton.compiled(), sources.files()).stream()
+                .leftIn(skeleton.compiled(), sources.files(), SkeletonCode.of(sources.files())).stream()
                         .filter(Stub::stopsTests)
                         .map(Stub::name)
                         .distinct()

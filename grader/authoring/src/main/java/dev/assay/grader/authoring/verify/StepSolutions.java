@@ -35,6 +35,10 @@ public final class StepSolutions {
         this.stubs = SourceMethod.in(skeleton.files());
     }
 
+    SubmittedSources skeleton() {
+        return skeleton;
+    }
+
     /**
      * The solution after the first {@code count} steps: the reference with the step's edit, if it has one, and with the
      * skeleton's body in each method that only later steps list.

@@ -1,6 +1,7 @@
 package dev.assay.grader.core.score;
 
 import dev.assay.grader.bytecode.compile.Compiled;
+import dev.assay.grader.core.stub.SkeletonCode;
 import dev.assay.grader.core.stub.SkeletonStubs;
 import dev.assay.grader.core.stub.Stub;
 import dev.assay.grader.core.stub.StubMarks;
@@ -35,15 +36,20 @@ public record UnwrittenCode(List<Stub> stubs, boolean isInHandoutOrder, List<Stu
 
     /** The stubs that a compiled submission has left of a lab's skeleton. */
     public static UnwrittenCode in(Lab lab, Compiled.Classes classes, List<SourceFile> sources) {
+        return in(lab, classes, sources, SkeletonCode.of(lab));
+    }
+
+    /** The same for a skeleton that may be newer than the built lab's. */
+    public static UnwrittenCode in(Lab lab, Compiled.Classes classes, List<SourceFile> sources, SkeletonCode code) {
         SkeletonStubs skeleton = SkeletonStubs.of(lab);
         List<Stub> unassigned = lab.manifest().guidance().omitted().isEmpty()
                 ? List.of()
                 : new SkeletonStubs(List.of(), skeleton.starter())
-                        .leftIn(classes, sources).stream()
+                        .leftIn(classes, sources, code).stream()
                                 .filter(stub -> !skeleton.methods().contains(stub.name()))
                                 .toList();
         return new UnwrittenCode(
-                skeleton.leftIn(classes, sources), !skeleton.methods().isEmpty(), unassigned);
+                skeleton.leftIn(classes, sources, code), !skeleton.methods().isEmpty(), unassigned);
     }
 
     /** The rewritten classes with marks at the stubs, and with the copy that a lab's open tests use as the reference. */

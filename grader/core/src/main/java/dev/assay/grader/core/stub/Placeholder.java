@@ -31,7 +31,7 @@ sealed interface Placeholder {
     }
 
     /** The method is empty, or only returns a constant. */
-    record Returns(String constant, int line) implements Placeholder {
+    record Returns(boolean hasValue, String constant, int line) implements Placeholder {
         @Override
         public String text() {
             return ("return " + constant).replaceAll("\\R", " ").strip();
@@ -56,7 +56,9 @@ sealed interface Placeholder {
         }
         if (all.getLast() instanceof ReturnInstruction) {
             boolean isTrivial = all.size() == 1 || (all.size() == 2 && all.getFirst() instanceof ConstantInstruction);
-            return isTrivial ? Optional.of(new Returns(constant(all.getFirst()), line)) : Optional.empty();
+            return isTrivial
+                    ? Optional.of(new Returns(all.size() == 2, constant(all.getFirst()), line))
+                    : Optional.empty();
         }
         return lastNew < 0 ? Optional.empty() : thrown(all.subList(lastNew, all.size()), lineOfNew);
     }

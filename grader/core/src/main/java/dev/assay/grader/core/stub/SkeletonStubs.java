@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,6 +46,9 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
     private static final String UNSUPPORTED = "java/lang/UnsupportedOperationException";
     private static final String TODO = "// TODO";
     private static final Pattern EMPTY_BLOCK = Pattern.compile("\\{} *" + TODO);
+
+    /** A submitted source, and which of its lines are in a block that has the skeleton's code. */
+    private record Text(List<String> lines, IntPredicate unchanged) {}
 
     /** Reads what a lab says. */
     public static SkeletonStubs of(Lab lab) {
@@ -91,10 +95,12 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
     }
 
     /** The stubs that are left in a submission: in the order of {@link #methods}, or else by file and line. */
-    public List<Stub> leftIn(Compiled.Classes classes, List<SourceFile> sources) {
-        Map<String, List<String>> texts = sources.stream()
+    public List<Stub> leftIn(Compiled.Classes classes, List<SourceFile> sources, SkeletonCode skeleton) {
+        Map<String, Text> texts = sources.stream()
                 .collect(Collectors.toMap(
-                        SourceFile::path, file -> file.text().lines().toList(), (first, _) -> first));
+                        SourceFile::path,
+                        file -> new Text(file.text().lines().toList(), line -> skeleton.isUnchanged(file, line)),
+                        (first, _) -> first));
         List<Stub> stubs = new ArrayList<>();
         classes.bytes().forEach((name, bytes) -> {
             String file = classes.sources().getOrDefault(name, "");
@@ -167,7 +173,7 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
                         && call.type().equals(callee.methodType()));
     }
 
-    private List<Stub> stubsOf(String className, MethodModel method, String file, List<String> text) {
+    private List<Stub> stubsOf(String className, MethodModel method, String file, Text text) {
         String methodName = method.methodName().stringValue();
         String name = Stub.name(className, methodName);
         if (!methods.isEmpty() && !methods.contains(name)) {
@@ -188,8 +194,11 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
                 .toList();
     }
 
-    /** Whether it is a stub as Assay's own skeletons have them. Their exceptions name the method that throws. */
-    private static boolean isGenerated(Placeholder body, String name, List<String> text) {
+    /**
+     * Whether it is a stub as Assay's own skeletons have them. Their exceptions name the method that throws. A constant
+     * may be the student's answer, so it must be the skeleton's. Removing the TODO declares even such a method finished.
+     */
+    private static boolean isGenerated(Placeholder body, String name, Text text) {
         return switch (body) {
             case Placeholder.Throws thrown ->
                 thrown.exception().equals(UNSUPPORTED)
@@ -197,17 +206,20 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
                                 || thrown.message()
                                         .equals(name.substring(name.indexOf('.') + 1) + " is not implemented"));
             case Placeholder.Returns returns ->
-                line(text, returns.line()).contains(TODO) || followsTodo(text, returns.line());
+                (line(text, returns.line()).contains(TODO) || followsTodo(text, returns.line()))
+                        && (!returns.hasValue() || text.unchanged().test(returns.line()));
         };
     }
 
-    /** Whether a line is an empty block with a TODO, or ends a block in which nothing follows the TODO. */
-    private static boolean isEmptyTodo(List<String> text, int line) {
+    /** Whether a line is an empty block with a TODO, or ends a block of the skeleton's whose TODO comes last. */
+    private static boolean isEmptyTodo(Text text, int line) {
         return EMPTY_BLOCK.matcher(line(text, line)).find()
-                || (line(text, line).equals("}") && followsTodo(text, line));
+                || (line(text, line).equals("}")
+                        && followsTodo(text, line)
+                        && text.unchanged().test(line));
     }
 
-    private static boolean followsTodo(List<String> text, int line) {
+    private static boolean followsTodo(Text text, int line) {
         for (int above = line - 1; line(text, above).startsWith("//"); above--) {
             if (line(text, above).startsWith(TODO)) {
                 return true;
@@ -216,9 +228,9 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
         return false;
     }
 
-    private static String line(List<String> text, int number) {
-        return number >= 1 && number <= text.size()
-                ? text.get(number - 1).strip().replace(UNASSIGNED, TODO)
+    private static String line(Text text, int number) {
+        return number >= 1 && number <= text.lines().size()
+                ? text.lines().get(number - 1).strip().replace(UNASSIGNED, TODO)
                 : "";
     }
 }
