@@ -1,6 +1,8 @@
 package dev.assay.grader.core;
 
+import dev.assay.exam.protocol.DebuggerStop;
 import dev.assay.exam.protocol.ReplayOrder;
+import dev.assay.exam.protocol.Traced;
 import dev.assay.grader.bytecode.admit.Admission;
 import dev.assay.grader.bytecode.admit.ReferenceSolution;
 import dev.assay.grader.core.score.GradeInputs;
@@ -128,12 +130,15 @@ public final class Replayer {
      * Lets a run happen again under a debugger: not metered, in a JVM without a sandbox that waits for one. The
      * submission has to pass admission all the same.
      *
+     * @param step the trace's event before which the run waits; if empty, it waits at its start
      * @param waiting is told the port of this machine's loopback address at which the JVM waits
      * @see #replay(Lab, LabManifest.Test, TraceFile, String)
      */
-    public ReplayResult debug(Lab lab, LabManifest.Test test, TraceFile trace, String path, IntConsumer waiting)
+    public ReplayResult debug(
+            Lab lab, LabManifest.Test test, TraceFile trace, String path, Optional<Traced.Event> step, IntConsumer waiting)
             throws Rejected {
-        return replay(lab, test, trace, path, new UnderDebugger(new DebugSession(resources.installation, waiting)));
+        Optional<DebuggerStop> stop = step.map(event -> new DebuggerStop(event.id(), event.timeNanos()));
+        return replay(lab, test, trace, path, new UnderDebugger(new DebugSession(resources.installation, stop, waiting)));
     }
 
     private ReplayResult replay(Lab lab, LabManifest.Test test, TraceFile trace, String path, Way way) throws Rejected {

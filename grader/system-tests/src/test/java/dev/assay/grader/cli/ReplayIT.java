@@ -12,12 +12,20 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import com.sun.jdi.Bootstrap;
+import com.sun.jdi.VirtualMachine;
+import com.sun.jdi.connect.AttachingConnector;
+import com.sun.jdi.event.BreakpointEvent;
+import com.sun.jdi.event.EventSet;
+import com.sun.jdi.event.VMDeathEvent;
+import com.sun.jdi.event.VMDisconnectEvent;
 import dev.assay.grader.reports.ScoreJson;
 import java.io.BufferedReader;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -243,6 +251,61 @@ class ReplayIT {
         assertEquals(1, process.exitValue());
         String out = Files.readString(folder.resolve("out." + process.pid()));
         assertTrue(out.contains("\nREPRODUCED: "), out);
+    }
+
+    @Test
+    void atFailureWaitsJustBeforeTheFailingStep() throws Exception {
+        Process process = new Program(folder).start(
+                List.of(), "replay", trace(lateSave, "P6").toString(), lateSave.toString(), "--at-failure");
+        int votes;
+        try {
+            Path err = awaited(folder.resolve("err." + process.pid()));
+            Matcher port = Pattern.compile("before the failing step.*?127\\.0\\.0\\.1:(\\d+),").matcher("");
+            while (!port.reset(Files.readString(err)).find()) {
+                assertTrue(process.isAlive(), Files.readString(err));
+                Thread.sleep(20);
+            }
+            votes = callsOf("answerVoteRequest", attached(port.group(1)));
+            assertTrue(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS), "it does not go on");
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+        assertEquals(1, votes, "the run has two requests for a vote, and the second one fails");
+        assertTrue(Files.readString(folder.resolve("out." + process.pid())).contains("\nREPRODUCED: "));
+    }
+
+    private static VirtualMachine attached(String port) throws Exception {
+        AttachingConnector connector = Bootstrap.virtualMachineManager().attachingConnectors().stream()
+                .filter(one -> one.transport().name().equals("dt_socket"))
+                .findFirst()
+                .orElseThrow();
+        var arguments = connector.defaultArguments();
+        arguments.get("hostname").setValue("127.0.0.1");
+        arguments.get("port").setValue(port);
+        for (int tries = 0; ; tries++) {
+            try {
+                return connector.attach(arguments);
+            } catch (ConnectException notListeningYet) {
+                assertTrue(tries < 50 * PATIENCE_SECONDS, "nothing listens");
+                Thread.sleep(20);
+            }
+        }
+    }
+
+    /** Resumes a suspended JVM, and counts the calls of a method of the server until the JVM ends. */
+    private static int callsOf(String method, VirtualMachine jvm) throws InterruptedException {
+        EventSet stop = jvm.eventQueue().remove();
+        for (var type : jvm.classesByName("raft.RaftServer")) {
+            jvm.eventRequestManager().createBreakpointRequest(type.methodsByName(method).getFirst().location()).enable();
+        }
+        int calls = 0;
+        while (stop.stream().noneMatch(event -> event instanceof VMDeathEvent || event instanceof VMDisconnectEvent)) {
+            calls += (int) stop.stream().filter(BreakpointEvent.class::isInstance).count();
+            stop.resume();
+            stop = jvm.eventQueue().remove();
+        }
+        return calls;
     }
 
     private static Path awaited(Path file) throws InterruptedException {

@@ -284,6 +284,7 @@ record Recorder(Recording recording) {
             recording.current = null;
             return;
         }
+        recording.beforeEvent.begins(recording.events.size(), timeNanos);
         recording.current = new Event(recording.events.size(), timeNanos, node, kind, message, what);
         recording.events.add(recording.current);
         recording.rowsAskedFor.clear();

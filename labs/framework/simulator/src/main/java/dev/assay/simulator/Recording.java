@@ -360,6 +360,9 @@ public final class Recording {
     /** Tells the trial that the test has turned to this system. */
     Runnable onUse = () -> {};
 
+    /** Hears of each event before anything happens in it. */
+    Trial.EventListener beforeEvent = Trial.EventListener.NONE;
+
     Optional<String> settings = Optional.empty();
     boolean isSummarized;
     boolean isOfServices;

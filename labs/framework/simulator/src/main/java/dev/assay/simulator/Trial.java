@@ -65,6 +65,7 @@ public final class Trial {
     private final List<RunDigest<?>> runs = new ArrayList<>();
     private Recording recording;
     private Recording lastUsed;
+    private EventListener beforeEvent = EventListener.NONE;
     private boolean isExplained;
     private Controls.Listener listener;
     private long events;
@@ -263,10 +264,30 @@ public final class Trial {
         return active == null ? null : active.current;
     }
 
+    /** Hears of recorded events. It must not change the run. */
+    public interface EventListener {
+        /** Does nothing. */
+        EventListener NONE = (_, _) -> {};
+
+        /**
+         * Called before anything happens in an event.
+         *
+         * @param id the event's position in its system's recording, from 0
+         * @param timeNanos its virtual time
+         */
+        void begins(int id, long timeNanos);
+    }
+
+    /** Tells a listener of the events of all systems that this trial records from now on. */
+    public void beforeEachEvent(EventListener listener) {
+        beforeEvent = listener;
+    }
+
     private Recording begin(Recording next) {
         latest = next;
         if (next != null) {
             recording = next;
+            next.beforeEvent = beforeEvent;
             next.onUse = () -> {
                 latest = next;
                 lastUsed = next;

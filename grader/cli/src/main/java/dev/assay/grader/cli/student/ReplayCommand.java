@@ -18,11 +18,15 @@ import dev.assay.grader.input.lab.Installation;
 import dev.assay.grader.input.lab.Lab;
 import dev.assay.grader.input.lab.LabManifest;
 import dev.assay.grader.input.lab.TextFile;
+import dev.assay.grader.input.trace.FailingCall;
 import dev.assay.grader.input.trace.MalformedTrace;
 import dev.assay.grader.input.trace.TraceFile;
 import dev.assay.grader.input.trace.TraceJson;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -53,7 +57,8 @@ import picocli.CommandLine.Parameters;
             "  assay replay assay-out/traces/P5.json",
             "  assay replay assay-out/traces/P5.json my-raft --steps",
             "  assay replay assay-out/traces/P5.json --steps   # print the trace without running any code",
-            "  assay replay assay-out/traces/P5.json my-raft --debug"
+            "  assay replay assay-out/traces/P5.json my-raft --debug",
+            "  assay replay assay-out/traces/P5.json my-raft --debug --at-failure"
         })
 public final class ReplayCommand extends LabCommand {
     @Mixin
@@ -96,11 +101,18 @@ public final class ReplayCommand extends LabCommand {
                     + " budget, so use this only for code that you trust.")
     private boolean debug;
 
+    @Option(
+            names = "--at-failure",
+            description = "Like --debug, but run up to the step of your code in which the test failed, and wait for the"
+                    + " debugger just before it. In a service, wait before the request that this step is part of.")
+    private boolean atFailure;
+
     @Mixin
     private ProjectLab project;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        debug |= atFailure;
         if (allSteps) {
             steps = true;
             path = LabAndPath.path(null, path, installation.get());
@@ -125,6 +137,9 @@ public final class ReplayCommand extends LabCommand {
         Lab lab = course.on(program.labFolders().lab(trace.lab().id()));
         if (debug && !lab.manifest().has(Capability.SIMULATED_SERVERS)) {
             throw usage("--debug is not available for simulated threads; use --all-steps to see what each thread did");
+        }
+        if (atFailure && FailingCall.startIn(trace.run()).isEmpty()) {
+            throw usage("%s has no failing step of your code; use --debug without --at-failure".formatted(file));
         }
         CopyNotice notice = CopyNotice.of(installed, lab);
         notice.beforeRun(terminal);
@@ -218,11 +233,21 @@ public final class ReplayCommand extends LabCommand {
                         + " overrides that are not given now; that alone can make the run differ")
                         .formatted(trace.lab().id()));
             }
-            return debug
-                    ? replayer.debug(lab, test, trace, code, port -> line.announce(
-                            "waiting for a debugger at 127.0.0.1:%d, without sandbox or instruction budget"
-                                    .formatted(port)))
-                    : replayer.replay(lab, test, trace, code);
+            if (!debug) {
+                return replayer.replay(lab, test, trace, code);
+            }
+            AtomicBoolean hasWaited = new AtomicBoolean();
+            ReplayResult result = replayer.debug(
+                    lab, test, trace, code, atFailure ? FailingCall.startIn(trace.run()) : Optional.empty(), port -> {
+                        hasWaited.set(true);
+                        line.announce("%swaiting for a debugger at 127.0.0.1:%d, without sandbox or instruction budget"
+                                .formatted(atFailure ? "stopped before the failing step; " : "", port));
+                    });
+            if (result instanceof ReplayResult.Answer && !hasWaited.get()) {
+                line.announce("this run does not reach the recorded failing step, so it did not wait for a debugger;"
+                        + " record a new trace, or use --debug without --at-failure");
+            }
+            return result;
         } catch (Rejected rejected) {
             throw usage(rejected.getMessage());
         } finally {
@@ -232,7 +257,7 @@ public final class ReplayCommand extends LabCommand {
 
     private ReplayOutput output() {
         String command = spec.commandLine().getParseResult().originalArgs().stream()
-                .filter(word -> !word.equals("--steps") && !word.equals("--debug"))
+                .filter(word -> !List.of("--steps", "--debug", "--at-failure").contains(word))
                 .map(word -> word.matches("[\\w./\\\\:=@-]+") ? word : '"' + word + '"')
                 .collect(Collectors.joining(" ", style().program() + " ", ""));
         return new ReplayOutput(terminal, style(), command, steps, allSteps, debug);

@@ -1,7 +1,10 @@
 package dev.assay.grader.sandbox.examine;
 
+import dev.assay.exam.protocol.DebuggerStop;
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Frame;
 import dev.assay.exam.protocol.FrameCodec;
+import dev.assay.exam.protocol.Ready;
 import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.grader.input.intake.PrintableText;
 import dev.assay.grader.input.lab.Installation;
@@ -17,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,13 +33,16 @@ public final class DebugSession {
     private static final String MAIN = "dev.assay.exam.child.ChildMain";
 
     private final Installation installation;
+    private final Optional<DebuggerStop> stop;
     private final IntConsumer waiting;
 
     /**
      * @param installation where the jars of the child lie
+     * @param stop where the run waits; if empty, it waits at its start
      * @param waiting is told the port of the loopback address at which the JVM waits for a debugger
      */
-    public DebugSession(Installation installation, IntConsumer waiting) {
+    public DebugSession(Installation installation, Optional<DebuggerStop> stop, IntConsumer waiting) {
+        this.stop = stop;
         this.installation = installation;
         this.waiting = waiting;
     }
@@ -55,13 +62,21 @@ public final class DebugSession {
             int port = freePort();
             process = start(request.lab(), port);
             OutputTail errors = OutputTail.of(process.getErrorStream());
-            waiting.accept(port);
+            if (stop.isEmpty()) {
+                waiting.accept(port);
+            }
             ExaminationOrder order = request.order().repeating(new ReplayOrder(run.seed(), run.acts(), run.edits()));
             InputStream answers = new BufferedInputStream(process.getInputStream());
             try {
                 FrameCodec.write(process.getOutputStream(), order);
+                int readyFrames = 0;
                 while (!transcript.isDone()) {
-                    transcript.take(FrameCodec.read(answers));
+                    Frame frame = FrameCodec.read(answers);
+                    if (frame instanceof Ready && readyFrames++ > 0) {
+                        waiting.accept(port);
+                    } else {
+                        transcript.take(frame);
+                    }
                 }
             } catch (IOException e) {
                 return new ExaminationResult.Trouble(
@@ -88,15 +103,22 @@ public final class DebugSession {
         List<Path> classPath = new ArrayList<>(installation.childJars());
         Stream.of(lab.contractJar(), lab.publicJar(), lab.hiddenJar()).filter(Files::exists).forEach(classPath::add);
         // Quiet: standard output belongs to the protocol.
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:" + port,
-                        "-cp",
-                        classPath.stream()
-                                .map(jar -> jar.toAbsolutePath().toString())
-                                .collect(Collectors.joining(File.pathSeparator)),
-                        MAIN)
-                .start();
+        String agent = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:" + port;
+        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        if (stop.isPresent()) {
+            // With onthrow, the agent insists on launching a program, so it gets one that does nothing.
+            agent += ",onthrow=%s,launch=%s"
+                    .formatted(DebuggerStop.Reached.class.getName(), File.separatorChar == '/' ? "true" : "cmd /c rem");
+            command.addAll(stop.get().jvmOptions());
+        }
+        command.addAll(List.of(
+                agent,
+                "-cp",
+                classPath.stream()
+                        .map(jar -> jar.toAbsolutePath().toString())
+                        .collect(Collectors.joining(File.pathSeparator)),
+                MAIN));
+        return new ProcessBuilder(command).start();
     }
 
     /** A port that nobody uses now; that the JVM takes it a moment later, nobody can promise. */

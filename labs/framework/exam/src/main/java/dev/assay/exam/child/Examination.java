@@ -20,11 +20,13 @@ import dev.assay.exam.child.verdict.FaultAttribution;
 import dev.assay.exam.child.verdict.LabMismatch;
 import dev.assay.exam.child.verdict.ReachedStubs;
 import dev.assay.exam.child.verdict.TestResult;
+import dev.assay.exam.protocol.DebuggerStop;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.FuelBudget;
 import dev.assay.exam.protocol.Observations;
 import dev.assay.exam.protocol.Reach;
+import dev.assay.exam.protocol.Ready;
 import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.Series;
 import dev.assay.exam.protocol.Skipped;
@@ -55,6 +57,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.platform.commons.annotation.Testable;
@@ -261,10 +264,25 @@ final class Examination {
     private TestResult replayed(
             ExaminationOrder.Test test, SubmissionClassLoader parent, ReplayOrder replay, FuelBudget budgets) {
         Trial trial = Trial.recorded(new LinkedHashSet<>(replay.acts()), replay.edits());
+        DebuggerStop.ofThisProcess().ifPresent(stop -> stopAt(stop, trial));
         Schedule schedule = Schedule.of(replay.seed(), trial);
         Execution execution = execute(test, parent, Optional.of(schedule), budgets, _ -> trial.startCallLog());
         trial.stopCallLog();
         return repeated(execution, trial, replay);
+    }
+
+    private void stopAt(DebuggerStop stop, Trial trial) {
+        AtomicBoolean hasStopped = new AtomicBoolean();
+        trial.beforeEachEvent((id, timeNanos) -> {
+            if (id == stop.event() && timeNanos == stop.timeNanos() && !hasStopped.getAndSet(true)) {
+                try {
+                    channel.send(new Ready(System.getProperty("java.runtime.version")));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+                DebuggerStop.awaitDebugger();
+            }
+        });
     }
 
     /** @param only the run that takes the place of the test's own schedules */
